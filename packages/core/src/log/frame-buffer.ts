@@ -51,7 +51,7 @@ export class FrameBuffer {
     const { buffer, view } = this.#cursor;
     const recordsBytes = this.#length - FRAME_HEADER_BYTES;
     const bytes = frameBytes(recordsBytes);
-    invariant(bytes <= LIMITS.frameBytesMax, 'a frame is not larger than its limit');
+    invariant(bytes <= buffer.length, 'a frame lies in its buffer with its padding');
     buffer.fill(0, this.#length, bytes);
     const recordsCrc = crc32c(buffer, FRAME_HEADER_BYTES, this.#length);
     const recordCount = this.#records;
@@ -81,8 +81,9 @@ export class FrameBuffer {
   #grow(needed: number): void {
     invariant(needed <= LIMITS.frameBytesMax, 'the pending records fit into one frame');
     const old = this.#cursor.buffer;
-    // 8 more than needed leave room for the padding.
-    this.#resize(Math.min(Math.max(old.length * 2, needed + 8), LIMITS.frameBytesMax));
+    // The buffer ends where a frame can end: whatever records fit into it, now or later, their padding fits too.
+    const padded = frameBytes(needed - FRAME_HEADER_BYTES);
+    this.#resize(Math.min(Math.max(old.length * 2, padded), LIMITS.frameBytesMax));
     this.#cursor.buffer.set(old.subarray(0, this.#length));
   }
 

@@ -73,6 +73,17 @@ it('begins empty', () => {
   expect(log.storeId).toHaveLength(16);
 });
 
+it('writes the padding of a frame that just fits the buffer which a large one left behind', () => {
+  const log = open();
+  const lengths = [...Array.from({ length: 24 }, (_, more) => 200_001 + more), 5];
+  for (const length of lengths) commit(log, 'x'.repeat(length));
+  log.close();
+
+  const found: string[] = [];
+  expect(open(found).recovery.kind).toBe('clean');
+  expect(found.map(({ length }) => length)).toEqual(lengths);
+});
+
 it('gives back records in order, of all kinds of frames, after close and after a kill', () => {
   const log = open();
   append(log, 'one');

@@ -20,6 +20,14 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: { file: `${LOG}/crc32c.test.ts`, title: 'is CRC-32C: Castagnoli, not the sum of zlib' },
   },
   {
+    name: 'no-room-for-padding',
+    mistake: 'The buffer of frames grows to a length at which the records of a later frame fit, but not its padding.',
+    file: `${LOG}/frame-buffer.ts`,
+    text: 'frameBytes(needed - FRAME_HEADER_BYTES)',
+    replacement: 'needed + 8',
+    caughtBy: segmentedLog('writes the padding of a frame that just fits the buffer which a large one left behind'),
+  },
+  {
     name: 'frame-sum-skipped',
     mistake: 'The checksum over the records of a frame is not compared.',
     file: `${LOG}/frame-reader.ts`,
