@@ -197,8 +197,10 @@ export class PortClient<Calls extends CallTable> {
 
   #handOver(): void {
     for (const source of this.#sources) source.handOver();
-    this.#waiting.push(...this.#single);
-    for (const { call } of this.#single) this.#waitingWeight += call.weight;
+    for (const single of this.#single) {
+      this.#waiting.push(single);
+      this.#waitingWeight += single.call.weight;
+    }
     this.#single = [];
   }
 

@@ -27,6 +27,12 @@ function claimedJob(number: number): ClaimedJob {
 }
 
 describe('calls of one turn', () => {
+  it('may be more than a function takes arguments', async () => {
+    const store = await new ClientRig().open();
+    const answers = await Promise.all(Array.from({ length: 150_000 }, () => store.job('abcde-1')));
+    expect(answers).toHaveLength(150_000);
+  });
+
   it('are one call to the engine for each kind, settling first, and each gets its own answer', async () => {
     const rig = new ClientRig();
     const store = await rig.open();
