@@ -21,26 +21,49 @@ function countingFile(contents = CONTENTS) {
 
 const record = (offset: number, bytes = RECORD_BYTES) => CONTENTS.subarray(offset, offset + bytes);
 
+function read(ahead: ReadAhead, file: LogFile, offset: number, bytes: number, writtenEnd?: number): Uint8Array {
+  const { buffer, start } = ahead.read(file, offset, bytes, writtenEnd);
+  return buffer.subarray(offset - start, offset - start + bytes);
+}
+
+it('reads ahead in several places that are asked for in turn', () => {
+  const { file, asked } = countingFile();
+  const ahead = new ReadAhead();
+  for (let step = 0; step < 20_000; step += RECORD_BYTES) {
+    for (const offset of [step, step + 300_000, step + 600_000]) {
+      expect(read(ahead, file, offset, RECORD_BYTES)).toEqual(record(offset));
+    }
+  }
+  expect(asked.length).toBeLessThan(20);
+});
+
+it('reads little for a few records that follow each other, and nothing between those that lie far apart', () => {
+  const { file, asked } = countingFile();
+  const ahead = new ReadAhead();
+  for (const offset of [0, 100, 200_000, 400_000]) read(ahead, file, offset, RECORD_BYTES);
+  expect(asked).toEqual([100, 400, 100, 100]);
+});
+
 it('reads records that follow each other in pieces, with gaps between them', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
-    expect(ahead.read(file, offset, RECORD_BYTES)).toEqual(record(offset));
+    expect(read(ahead, file, offset, RECORD_BYTES)).toEqual(record(offset));
   }
-  expect(asked.length).toBeLessThan(10);
+  expect(asked.length).toBeLessThan(12);
 });
 
 it('reads no more than a record where the next one lies elsewhere', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
-  for (const offset of [600_000, 300_000, 0]) expect(ahead.read(file, offset, 50)).toEqual(record(offset, 50));
+  for (const offset of [600_000, 300_000, 0]) expect(read(ahead, file, offset, 50)).toEqual(record(offset, 50));
   expect(asked).toEqual([50, 50, 50]);
 });
 
 it('goes back inside the piece that it holds without another call', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
-  for (const offset of [0, 100, 500, 300]) expect(ahead.read(file, offset, 100)).toEqual(record(offset));
+  for (const offset of [0, 100, 400, 200]) expect(read(ahead, file, offset, 100)).toEqual(record(offset));
   expect(asked.length).toBe(2);
 });
 
@@ -48,9 +71,9 @@ it('keeps two files apart, and what it gave out unchanged', () => {
   const one = countingFile();
   const other = countingFile(CONTENTS.toReversed());
   const ahead = new ReadAhead();
-  const given = [0, 100, 200].map((offset) => ahead.read(one.file, offset, 100));
+  const given = [0, 100, 200].map((offset) => read(ahead, one.file, offset, 100));
   for (const offset of [0, 100, 200]) {
-    expect(ahead.read(other.file, offset, 100)).toEqual(CONTENTS.toReversed().subarray(offset, offset + 100));
+    expect(read(ahead, other.file, offset, 100)).toEqual(CONTENTS.toReversed().subarray(offset, offset + 100));
   }
   expect(given).toEqual([0, 100, 200].map((offset) => record(offset)));
 });
@@ -66,26 +89,26 @@ it('sees what was appended after a piece was read, and the end of the file', () 
     },
   } as LogFile;
   const ahead = new ReadAhead();
-  ahead.read(file, 0, 100);
-  ahead.read(file, 100, 100);
-  expect(ahead.read(file, 200, 100)).toHaveLength(0);
+  read(ahead, file, 0, 100);
+  read(ahead, file, 100, 100);
+  expect(read(ahead, file, 200, 100)).toHaveLength(0);
   contents.fill(9, 200);
   size = 300;
-  expect(ahead.read(file, 200, 100)).toEqual(new Uint8Array(100).fill(9));
+  expect(read(ahead, file, 200, 100)).toEqual(new Uint8Array(100).fill(9));
 });
 
 it('remembers nothing behind the end of what was written, where zeros may stand for what is to come', () => {
   const contents = new Uint8Array(300).fill(9, 0, 200);
   const { file } = countingFile(contents);
   const ahead = new ReadAhead();
-  for (const offset of [0, 100]) ahead.read(file, offset, 100, 200);
+  for (const offset of [0, 100]) read(ahead, file, offset, 100, 200);
   contents.fill(7, 200);
-  expect(ahead.read(file, 200, 100, 300)).toEqual(new Uint8Array(100).fill(7));
+  expect(read(ahead, file, 200, 100, 300)).toEqual(new Uint8Array(100).fill(7));
 });
 
 it('reads a record that is larger than a piece whole', () => {
   const { file } = countingFile();
   const ahead = new ReadAhead();
-  ahead.read(file, 0, 100);
-  expect(ahead.read(file, 100, 700_000)).toEqual(record(100, 700_000));
+  read(ahead, file, 0, 100);
+  expect(read(ahead, file, 100, 700_000)).toEqual(record(100, 700_000));
 });

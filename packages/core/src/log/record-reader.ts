@@ -2,8 +2,7 @@ import { LogCorruptError } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
 import type { FileSystem, LogFile } from './file-system.js';
 import type { LogRecord } from './log-record.js';
-import type { ReadAhead } from './read-ahead.js';
-import { readUpTo } from './read-window.js';
+import { type FilePiece, type ReadAhead, readPiece } from './read-ahead.js';
 import { RECORD_HEADER_BYTES, RecordCursor, recordMatches } from './record-codec.js';
 
 /** Descriptors kept open for reading. */
@@ -84,42 +83,31 @@ export function readRecord(
   if (recordBytes !== undefined) {
     return checkedRecord(ahead.read(file, place.offset, recordBytes, place.writtenEnd), recordBytes, place);
   }
-  const first = readUpTo(file, place.offset, GUESS_BYTES);
-  if (first.length < RECORD_HEADER_BYTES) return checkedRecord(first, undefined, place);
-  const found = RECORD_HEADER_BYTES + new DataView(first.buffer).getUint32(0, true);
+  const first = readPiece(file, place.offset, GUESS_BYTES);
+  if (first.buffer.length < RECORD_HEADER_BYTES) return checkedRecord(first, undefined, place);
+  const found = RECORD_HEADER_BYTES + first.view.getUint32(0, true);
   // A damaged length must not make anything large.
-  if (found <= first.length || found > LIMITS.frameBytesMax) return checkedRecord(first, undefined, place);
-  return checkedRecord(readUpTo(file, place.offset, found), undefined, place);
+  if (found <= first.buffer.length || found > LIMITS.frameBytesMax) return checkedRecord(first, undefined, place);
+  return checkedRecord(readPiece(file, place.offset, found), undefined, place);
 }
 
-let lastWhole = { bytes: new Uint8Array(0), view: new DataView(new ArrayBuffer(0)) };
-
-/** Many records are read from one piece of a file, so its views are remembered: to make them for each record costs more than its checksum. */
-function wholeOf(buffer: ArrayBuffer): {
-  readonly bytes: Uint8Array<ArrayBuffer>;
-  readonly view: DataView<ArrayBuffer>;
-} {
-  if (buffer !== lastWhole.bytes.buffer) lastWhole = { bytes: new Uint8Array(buffer), view: new DataView(buffer) };
-  return lastWhole;
-}
-
-/** The record at the beginning of `buffer`, checked. @throws LogCorruptError */
+/** The record at a place in a piece of its file, checked. @throws LogCorruptError */
 export function checkedRecord(
-  buffer: Uint8Array<ArrayBuffer>,
+  { buffer: bytes, view, start }: FilePiece,
   recordBytes: number | undefined,
   place: RecordPlace,
 ): LogRecord {
-  if (buffer.length < RECORD_HEADER_BYTES) throw new LogCorruptError(place.path, place.offset, 'a record is cut off');
+  const at = place.offset - start;
+  const left = bytes.length - at;
+  if (left < RECORD_HEADER_BYTES) throw new LogCorruptError(place.path, place.offset, 'a record is cut off');
   const cursor = new RecordCursor();
-  const at = buffer.byteOffset;
-  const { bytes, view } = wholeOf(buffer.buffer);
   cursor.buffer = bytes;
   cursor.view = view;
   cursor.point(at, place.location);
   if (cursor.recordBytes !== (recordBytes ?? cursor.recordBytes)) {
     throw new LogCorruptError(place.path, place.offset, 'a record has another length than it had');
   }
-  if (cursor.recordBytes > buffer.length || !recordMatches(bytes, view, at, cursor.recordBytes)) {
+  if (cursor.recordBytes > left || !recordMatches(bytes, view, at, cursor.recordBytes)) {
     throw new LogCorruptError(place.path, place.offset, 'a record does not match its checksum');
   }
   return cursor;

@@ -11,7 +11,7 @@ import type { LogRecord, LogRecovery, LogReplay } from './log-record.js';
 import { type OpenedLog, openLog } from './open-sequence.js';
 import { Poison } from './poison.js';
 import { Presence } from './presence.js';
-import { ReadAhead } from './read-ahead.js';
+import { FilePiece, ReadAhead } from './read-ahead.js';
 import { checkedRecord, RecordReader, readRecord } from './record-reader.js';
 import { SealedSegments } from './sealed-segments.js';
 import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName } from './segment-name.js';
@@ -309,7 +309,7 @@ export class SegmentedLog {
     if (offset < writtenEnd) return readRecord(file, place, recordBytes, this.#ahead);
     const at = offset - writtenEnd;
     const pending = this.#frame.pending().slice(at, recordBytes === undefined ? undefined : at + recordBytes);
-    return checkedRecord(pending, recordBytes, place);
+    return checkedRecord(new FilePiece(offset, pending), recordBytes, place);
   }
 
   #append(frame: Uint8Array, isLast = false): void {
