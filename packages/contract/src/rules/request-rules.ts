@@ -65,8 +65,15 @@ function termsOf(job: NewJob, index: number) {
   const asked = Object.entries(headers).filter(([header]) => !TRACE_HEADER.test(header));
   const pairs = asked.sort(([one], [other]) => (one < other ? -1 : 1));
   return {
-    ...{ queue, name, priority, maxAttempts, backoff: waits },
-    ...{ delayMs, runAtMs, expiresInMs, timeoutMs },
+    queue,
+    name,
+    priority,
+    maxAttempts,
+    backoff: waits,
+    delayMs,
+    runAtMs,
+    expiresInMs,
+    timeoutMs,
     headers: pairs.length === 0 ? undefined : pairs,
     dedupe: dedupe === undefined ? undefined : [dedupe.key, dedupe.onConflict, dedupe.forMs],
   };

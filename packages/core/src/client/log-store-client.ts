@@ -78,13 +78,13 @@ import { directoryPath } from './directory-path.js';
 import { EngineKeeper } from './engine-keeper.js';
 import type { EngineProcess } from './engine-process.js';
 import { EnqueueBatching } from './enqueue-batching.js';
-import { enqueueOnce } from './enqueue-once.js';
 import type { HealthListener } from './health-report.js';
 import type { LogStore } from './log-store.js';
 import { MergedCalls } from './merged-calls.js';
 import { wholePlan } from './plan-parts.js';
 import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
 import { type AskForQueues, allQueues, namedQueues } from './queues-in-parts.js';
+import { RepeatableEnqueues } from './repeatable-enqueues.js';
 import { searchPage } from './search-page.js';
 import { AckBatching, ExtendBatching, FailBatching, NoteBatching, ReleaseBatching } from './settle-batching.js';
 import { StoreEvents } from './store-events.js';
@@ -116,6 +116,7 @@ export class LogStoreClient implements LogStore {
   readonly #calls: PortClient<JobCalls>;
   readonly #keeper: EngineKeeper<JobCalls>;
   readonly #enqueues: MergedCalls<JobCalls, 'enqueue', NewJob, Enqueued>;
+  readonly #repeatable: RepeatableEnqueues;
   readonly #acks: MergedCalls<JobCalls, 'ack', AckItem, SettleAnswer>;
   readonly #fails: MergedCalls<JobCalls, 'fail', FailItem, SettleAnswer>;
   readonly #releases: MergedCalls<JobCalls, 'release', ReleaseItem, SettleAnswer>;
@@ -144,6 +145,7 @@ export class LogStoreClient implements LogStore {
     this.#fails = new MergedCalls(this.#calls, 'fail', new FailBatching(storeTag));
     this.#releases = new MergedCalls(this.#calls, 'release', new ReleaseBatching(storeTag));
     this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag));
+    this.#repeatable = new RepeatableEnqueues(this.#calls, this.#enqueues, storeTag);
     this.#keeper = new EngineKeeper<JobCalls>({
       ...options,
       startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
@@ -354,7 +356,7 @@ export class LogStoreClient implements LogStore {
     refuseTransaction('enqueue', options);
     if (requestId === undefined) return this.#merge(this.#enqueues, jobs);
     this.#refuseIfGone();
-    return enqueueOnce(this.#calls, this.#enqueues, () => this.#storeTag, jobs, requestId);
+    return this.#repeatable.add(jobs, requestId);
   }
 
   async #ackWith(items: readonly AckItem[], options: AckOptions): Promise<SettleAnswer[]> {

@@ -19,6 +19,18 @@ export interface Batching<Item, Args, Answer, Result> {
   result(answer: Answer, index: number): Result;
 }
 
+/** Appends the items of one call: all of them, or none where it throws. */
+export function appendAll<Item>(batching: Batching<Item, unknown, never, unknown>, items: readonly Item[]): void {
+  const { count, weight } = batching;
+  try {
+    batching.begin(items);
+    for (let index = 0; index < items.length; index++) batching.append(items[index]!, index);
+  } catch (error) {
+    batching.cutTo(count, weight);
+    throw error;
+  }
+}
+
 /** A batch is handed over before the end of its turn when it has grown to this, so that the engine starts on it meanwhile. */
 const BATCH_ITEMS_MAX = 512;
 const BATCH_WEIGHT_MAX = 1024 * 1024;
@@ -44,12 +56,9 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
   /** All items or, where one of them is refused, none. Resolves with a result for each, in order. */
   add(items: readonly Item[]): Promise<Result[]> {
     const batching = this.#batching;
-    const { count, weight } = batching;
     try {
-      batching.begin(items);
-      for (let index = 0; index < items.length; index++) batching.append(items[index]!, index);
+      appendAll(batching, items);
     } catch (error) {
-      batching.cutTo(count, weight);
       return Promise.reject(error);
     }
     if (items.length === 0) return Promise.resolve([]);

@@ -30,6 +30,9 @@ export class RequestTable {
   readonly #facts: SegmentBytes;
   /** The oldest first; after a replay only once `settle` was called. */
   #entries = new Map<string, Entry>();
+  #oldest: Entry | undefined;
+  /** Stands behind the oldest. It is kept because a new iterator would first pass the place of each entry that was deleted: tens of thousands. */
+  #younger = this.#entries.values();
   #jobs = 0;
 
   /** @param facts counts what the table remembers where it is said */
@@ -67,6 +70,8 @@ export class RequestTable {
   settle(): void {
     const entries = [...this.#entries].sort(([, one], [, other]) => one.request.order - other.request.order);
     this.#entries = new Map(entries);
+    this.#oldest = undefined;
+    this.#younger = this.#entries.values();
     this.#forgetOldest(entries.at(-1)?.[1].request.atMs ?? 0);
   }
 
@@ -108,9 +113,11 @@ export class RequestTable {
   }
 
   #forgetOldest(nowMs: number): void {
-    for (const [id, { request }] of this.#entries) {
+    while (this.#entries.size > 0) {
+      this.#oldest ??= this.#younger.next().value!;
+      const { id, atMs } = this.#oldest.request;
       const fits = this.#entries.size <= this.#bounds.requests && this.#jobs <= this.#bounds.jobs;
-      if (fits && nowMs < request.atMs + LIMITS.requestKeptMs) return;
+      if (fits && nowMs < atMs + LIMITS.requestKeptMs) return;
       this.#forget(id);
     }
   }
@@ -121,6 +128,7 @@ export class RequestTable {
     this.#jobs -= jobsOf(entry.request);
     this.#facts.remove(entry.location, entry.bytes);
     this.#entries.delete(id);
+    if (entry === this.#oldest) this.#oldest = undefined;
   }
 }
 

@@ -1,0 +1,40 @@
+import type { Enqueued, NewJob } from '@holdfast/contract';
+import { requestFingerprint } from '@holdfast/contract/rules';
+import type { EnqueuedBatch, JobCalls } from '../protocol/job-calls.js';
+import { EnqueueBatching } from './enqueue-batching.js';
+import { appendAll } from './merged-calls.js';
+import type { CallSource, PortClient } from './port-client.js';
+
+/** Enqueues that may be repeated: each is a call of its own, because its answer is remembered as a whole. */
+export class RepeatableEnqueues {
+  readonly #calls: PortClient<JobCalls>;
+  readonly #before: CallSource;
+  readonly #batching: EnqueueBatching;
+
+  /** @param before what was enqueued there earlier in the same turn crosses first */
+  constructor(calls: PortClient<JobCalls>, before: CallSource, storeTag: () => string) {
+    this.#calls = calls;
+    this.#before = before;
+    this.#batching = new EnqueueBatching(storeTag);
+  }
+
+  /** @throws InvalidArgumentError, InvalidJobError */
+  add(jobs: readonly NewJob[], requestId: string): Promise<Enqueued[]> | Enqueued[] {
+    const batching = this.#batching;
+    appendAll(batching, jobs);
+    // The caller may change its list before the answer comes.
+    const { count, weight } = batching;
+    if (count === 0) return [];
+    const { args, transfer } = batching.take();
+    const request = { id: requestId, fingerprint: requestFingerprint(jobs) };
+    this.#before.handOver();
+    return new Promise((resolve, reject) => {
+      const settled = (error: Error | undefined, answer: unknown) => {
+        if (error !== undefined) reject(error);
+        else resolve(Array.from({ length: count }, (_, index) => batching.result(answer as EnqueuedBatch, index)));
+      };
+      this.#calls.addMerged('enqueue', { request, ...args }, weight, { outcomeWhenLost: 'unknown', settled }, transfer);
+      this.#calls.flushSoon();
+    });
+  }
+}
