@@ -21,7 +21,7 @@ export {
   queueBytes,
 } from './state/act-records.js';
 export { type EnqueueAnswer, OUTCOMES } from './state/enqueue-answer.js';
-export { encodeCloneOrigin, encodeDedupe, encodeExpiry, encodeExtras, joined } from './state/enqueue-options.js';
+export { encodeCloneOrigin, type RecordOptions } from './state/enqueue-options.js';
 export {
   decodeCloneOrigin,
   decodeDedupe,

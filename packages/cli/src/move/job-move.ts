@@ -3,16 +3,13 @@ import {
   actBytes,
   type EnqueueFields,
   encodeCloneOrigin,
-  encodeDedupe,
   encodeEnqueue,
-  encodeExpiry,
-  encodeExtras,
   enqueueBodyBytes,
   type JobTable,
-  joined,
   type MoveContents,
   type MoveFields,
   payloadLength,
+  type RecordOptions,
   stateNumber,
 } from '@holdfast/core/records';
 import { jobHistory } from './job-history.js';
@@ -52,7 +49,7 @@ function enqueueBody(job: WholeJob, shapes: JobTable['shapes']): Uint8Array {
     payloadBytes: payloadLength(payload),
     expiresAtMs: job.expiresAtMs ?? 0,
   };
-  const options = joined(optionsOf(job));
+  const options = optionsOf(job);
   const body = new Uint8Array(enqueueBodyBytes(template, fields.payloadBytes, options));
   encodeEnqueue(bodyOf(body), fields, template, payload, options);
   return body;
@@ -66,17 +63,14 @@ function optionsOf({
   expiresAtMs,
   clonedFrom,
   acts,
-}: WholeJob): Uint8Array[] {
+}: WholeJob): RecordOptions {
   const extras = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
-  const options = [encodeExtras(extras)];
-  if (dedupe !== undefined) {
-    const { key, takenUntilMs = 0 } = dedupe;
-    options.push(encodeDedupe({ key, forMs: Math.max(0, takenUntilMs - enqueuedAtMs) }));
-  }
-  if (expiresAtMs !== undefined) options.push(encodeExpiry(expiresAtMs));
-  if (clonedFrom !== undefined) {
-    const clone = acts.find(({ act }) => act === 'clone');
-    options.push(encodeCloneOrigin(clonedFrom, actBytes(clone?.actor ?? '', clone?.reason)));
-  }
-  return options;
+  const clone = acts.find(({ act }) => act === 'clone');
+  const clonedBy = actBytes(clone?.actor ?? '', clone?.reason);
+  return {
+    expiresAtMs,
+    extras,
+    dedupe: dedupe && { key: dedupe.key, forMs: Math.max(0, (dedupe.takenUntilMs ?? 0) - enqueuedAtMs) },
+    cloneOrigin: clonedFrom === undefined ? undefined : encodeCloneOrigin(clonedFrom, clonedBy),
+  };
 }

@@ -135,7 +135,7 @@ export class HistoryWriter {
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
       if (!move.mayExpire) fields.expiresAtMs = 0;
-      const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+      const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
       this.#write.move(record, fields, shape, move);
       this.#lastToken = Math.max(this.#lastToken, move.token);
     } else if (!isSameState(this.#stateOf(slot), move.state)) {
@@ -150,7 +150,7 @@ export class HistoryWriter {
     const shapeAt = record.offset + SHAPE_AT;
     const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
     decodeEnqueue(record, optionsAt, fields);
-    const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     if (fields.id < table.nextId) throw new RecordError(`enqueues the id ${fields.id} again`);
     this.#write.enqueue(record, fields, shape);
     this.#lastAtMs = fields.enqueuedAtMs;
@@ -164,7 +164,7 @@ export class HistoryWriter {
     const fields = { id: 0, enqueuedAtMs: 0, runAtMs: 0, priority: 0, payloadBytes: 0, expiresAtMs: 0 };
     decodeEnqueue(record, optionsAt, fields);
     this.#lastAtMs = fields.enqueuedAtMs;
-    const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
       this.#write.recreateReplaced(record, fields, shape);

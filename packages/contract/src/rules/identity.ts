@@ -49,7 +49,7 @@ export function makeToken(epoch: number, counter: number): number {
 
 export function formatToken(token: number): string {
   const epoch = Math.floor(token / COUNTERS);
-  return `${hexOfByte(epoch >>> 16)}${hexOfByte(epoch >>> 8)}${hexOfByte(epoch)}.${hexOf32Bits(token % COUNTERS)}`;
+  return `${hexOfByte(epoch >>> 16)}${hexOfByte(epoch >>> 8)}${hexOfByte(epoch)}.${hexOf32Bits(token >>> 0)}`;
 }
 
 /** The number of a token; 0, which no lease ever has, for any other text. */

@@ -9,9 +9,14 @@ export function decodingAt<Value>(location: number, decode: () => Value): Value 
   try {
     return decode();
   } catch (error) {
-    if (!(error instanceof RecordError)) throw error;
-    throw new LogCorruptError(fileAt(location), location % WORD, `the record there ${error.message}`);
+    throw errorAt(location, error);
   }
+}
+
+/** What to throw for an error that came while the record at a location was decoded. */
+export function errorAt(location: number, error: unknown): unknown {
+  if (!(error instanceof RecordError)) return error;
+  return new LogCorruptError(fileAt(location), location % WORD, `the record there ${error.message}`);
 }
 
 /** The name of the file that a location speaks of: docs/log-format.md. */

@@ -1,4 +1,4 @@
-import { encodeDedupe, encodeExpiry, encodeExtras, joined, NO_OPTIONS } from '../state/enqueue-options.js';
+import type { RecordOptions } from '../state/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../state/enqueue-record.js';
 import type { EngineJob, EngineJobs, JobShape, PayloadColumn } from './engine-calls.js';
 
@@ -52,18 +52,13 @@ export function hasNoOptions({ expiresInMs, extras, dedupes, cloneOrigins }: Eng
 }
 
 /** What the record of a job holds between its names and its payload. */
-export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): Uint8Array {
-  const expiresAtMs = expiresAtMsOf(jobs, index, nowMs);
-  const extras = jobs.extras?.[index];
-  const dedupe = jobs.dedupes?.[index];
-  const cloneOrigin = jobs.cloneOrigins?.[index];
-  const options = [
-    ...(expiresAtMs === 0 ? [] : [encodeExpiry(expiresAtMs)]),
-    ...(extras === undefined ? [] : [encodeExtras(extras)]),
-    ...(dedupe === undefined ? [] : [encodeDedupe(dedupe)]),
-    ...(cloneOrigin === undefined ? [] : [cloneOrigin]),
-  ];
-  return options.length === 0 ? NO_OPTIONS : joined(options);
+export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): RecordOptions {
+  return {
+    expiresAtMs: expiresAtMsOf(jobs, index, nowMs),
+    extras: jobs.extras?.[index],
+    dedupe: jobs.dedupes?.[index],
+    cloneOrigin: jobs.cloneOrigins?.[index],
+  };
 }
 
 function numberAt(column: Float64Array | undefined, index: number): number | undefined {

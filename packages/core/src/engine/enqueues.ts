@@ -2,7 +2,7 @@ import { type Clock, RequestMismatchError } from '@holdfast/contract';
 import type { LogRecord } from '../log/log-record.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { type EachAnswer, OUTCOME } from '../state/enqueue-answer.js';
-import { NO_OPTIONS } from '../state/enqueue-options.js';
+import type { RecordOptions } from '../state/enqueue-options.js';
 import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../state/enqueue-record.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
@@ -47,7 +47,7 @@ export class Enqueues {
   /** Of the jobs of the call that is taken in. */
   readonly #encoded = new EncodedPayloads();
   /** `undefined` where none of them has any. */
-  #options: readonly Uint8Array[] | undefined;
+  #options: readonly RecordOptions[] | undefined;
   readonly #fields: EnqueueFields = {
     id: 0,
     enqueuedAtMs: 0,
@@ -198,10 +198,10 @@ export class Enqueues {
     const request: Request = { id, fingerprint, atMs, order: 0, answer };
     const record = commits.reserve(RECORD.remembered, requestsBodyBytes([request]));
     encodeRequests(record, [request]);
-    table.requests.remember({ ...request, order: record.location }, record.location);
+    table.requests.remember({ id, fingerprint, atMs, order: record.location, answer }, record.location);
   }
 
-  /** Encodes payloads and options. @returns bytes of all records */
+  /** Encodes the payloads and gathers the options. @returns bytes of all records */
   #measure(jobs: EngineJobs, nowMs: number): number {
     const { shapes } = this.#parts;
     const count = countOf(jobs);
@@ -251,7 +251,7 @@ export class Enqueues {
   }
 
   #write(kind: number, fields: EnqueueFields, { template }: Shape, jobs: EngineJobs, index: number): LogRecord {
-    const options = this.#options?.[index] ?? NO_OPTIONS;
+    const options = this.#options?.[index];
     const record = this.#parts.commits.reserve(kind, enqueueBodyBytes(template, fields.payloadBytes, options));
     const payloadAt = encodeEnqueueHead(record, fields, template, options, encodingOf(jobs, index));
     this.#encoded.copy(index, record, payloadAt);

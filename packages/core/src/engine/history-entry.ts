@@ -5,7 +5,7 @@ import {
   type ActParts,
   actBodyBytes,
   actBytes,
-  decodeAct,
+  decodeActHead,
   encodeActHead,
   encodeActItem,
   queueBytes,
@@ -146,11 +146,11 @@ function ackFor(record: HistoryRecord, id: number): Uint8Array {
 }
 
 function actFor(record: HistoryRecord, parts: ActParts, id: number): Uint8Array {
-  const { actor, reason, from, to, ...fields } = decodeAct(record, parts);
+  const { actor, reason, from, to, atMs, priority } = decodeActHead(new BodyReader(record), parts);
   const act = actBytes(actor, reason);
   const queues = queueBytes(from, to);
   const buffer = new Uint8Array(actBodyBytes(parts, act, 1, queues));
-  encodeActItem(encodeActHead(bodyIn(buffer), parts, { ...fields, count: 1 }, act, queues), parts, id, 0);
+  encodeActItem(encodeActHead(bodyIn(buffer), parts, { atMs, priority, count: 1 }, act, queues), parts, id, 0);
   return buffer;
 }
 

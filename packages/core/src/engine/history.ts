@@ -1,7 +1,7 @@
 import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAct, Payload } from '@holdfast/contract';
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { RecordSource } from '../log/log-record.js';
-import { ACT_PARTS, type ActParts, decodeAct } from '../state/act-records.js';
+import { ACT_PARTS, type ActParts, decodeActOf } from '../state/act-records.js';
 import {
   type AckItem,
   ATTEMPT_ITEM_BYTES,
@@ -159,10 +159,7 @@ export class HistoryWalk {
   }
 
   #item(record: HistoryRecord, parts: ActParts) {
-    const { items, ...head } = decodeAct(record, parts);
-    const item = items.find(({ id }) => id === this.#id);
-    if (item === undefined) throw new RecordError(`does not speak of job ${this.#id}`);
-    return { ...head, ...item };
+    return decodeActOf(record, parts, this.#id);
   }
 
   /** What was before a MOVE is in it. */

@@ -14,7 +14,7 @@ import { RecentRecords } from './recent-records.js';
 
 /** Kinds of records that hold a job whole. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
-const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
+const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
 
 /** Writes jobs again, whole, so that their old records are not needed any more. */
 export class JobMover {
@@ -43,7 +43,7 @@ export class JobMover {
       const { buffer, view, offset, bodyBytes } = record.kind === RECORD.move ? decodeMove(record).enqueue : record;
       const isKnown = HOMES.has(record.kind);
       if (!isKnown || readU64(view, offset) !== id) throw new RecordError('belongs to another job');
-      return bodyWithShape(buffer.slice(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);
+      return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);
     });
     const history = collectHistory(this.#recent, id, columns.history[slot]!);
     const fields = this.#fields(slot, history);
@@ -71,6 +71,7 @@ export class JobMover {
     const atFirst = { waits: columns.runAtMs[slot]! > enqueuedAtMs, atMs: enqueuedAtMs };
     const present = { waits: false, atMs: columns.updatedAtMsOf(slot) };
     const { waits, atMs } = recorded ?? (cut ? present : atFirst);
+    const { leasedAtMs, leaseMs, worker } = state === STATE.leased ? this.#lease(columns.position[slot]!) : NO_LEASE;
     return {
       state: isReady && waits ? STATE.scheduled : state,
       attempts: columns.attemptsOf(slot),
@@ -78,8 +79,10 @@ export class JobMover {
       rankAtMs: columns.rankAtMs[slot]!,
       updatedAtMs: isReady ? atMs : columns.updatedAtMsOf(slot),
       priority: columns.priority[slot]!,
-      ...(state === STATE.leased ? this.#lease(columns.position[slot]!) : NO_LEASE),
-      ...(state === STATE.completed ? { token: table.tokenOf(slot) } : {}),
+      token: table.tokenOf(slot),
+      leasedAtMs,
+      leaseMs,
+      worker,
       endedOrder: table.endedOrderOf(slot),
       mayExpire: table.expiries.has(slot),
       takesKey: table.keys.takes(slot),
@@ -88,9 +91,8 @@ export class JobMover {
   }
 
   #lease(lease: number) {
-    const { token, leasedAtMs, leaseMs, worker } = this.#table.leases;
+    const { leasedAtMs, leaseMs, worker } = this.#table.leases;
     return {
-      token: token[lease]!,
       leasedAtMs: leasedAtMs[lease]!,
       leaseMs: leaseMs[lease]!,
       worker: worker[lease]!,

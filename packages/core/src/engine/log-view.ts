@@ -228,7 +228,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     const { leases } = this.#table;
     const { clock } = this.#options;
     const fromWallMs = clock.monotonicMs() - clock.now();
-    const live = Array.from({ length: leases.size }, (_, position) => leases.at(position));
+    const live = [...leases.all()];
     for (const lease of live) leases.endAt(lease, fromWallMs + leases.leasedAtMs[lease]! + leases.leaseMs[lease]!);
   }
 }

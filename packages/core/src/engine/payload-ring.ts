@@ -52,7 +52,7 @@ export class PayloadRing {
   /** Says whose the payload at a place is. @param encoding of its record @param isAscii each byte of the text is a letter */
   note(id: number, place: number, encoding: number, isAscii: boolean, extras: JobExtras | undefined): void {
     while (this.#isTaken(id) && this.#ids.length < IDS_MAX) this.#widen();
-    const at = id % this.#ids.length;
+    const at = this.#indexOf(id);
     this.#ids[at] = id;
     this.#places[at] = place * KINDS + (isAscii && encoding === PAYLOAD_TEXT ? ASCII : encoding);
     if (extras !== undefined) this.#extras ??= new Array<JobExtras | undefined>(this.#ids.length).fill(undefined);
@@ -60,32 +60,37 @@ export class PayloadRing {
   }
 
   forget(id: number): void {
-    const at = id % this.#ids.length;
+    const at = this.#indexOf(id);
     if (this.#ids[at] === id) this.#ids[at] = 0;
   }
 
   /** `undefined` where it was written over. */
   payload(id: number, payloadBytes: number): string | Uint8Array | undefined {
-    const at = id % this.#ids.length;
+    const at = this.#indexOf(id);
     if (this.#ids[at] !== id) return undefined;
     const place = Math.floor(this.#places[at]! / KINDS);
     if (this.#end - place > this.#bytes.length) return undefined;
-    const start = place % this.#bytes.length;
+    const start = place - Math.floor(place / this.#bytes.length) * this.#bytes.length;
     const end = start + payloadBytes;
     invariant(end <= this.#bytes.length, 'a payload lies in one piece');
-    const kind = this.#places[at]! % KINDS;
+    const kind = this.#places[at]! - place * KINDS;
     if (kind === PAYLOAD_BYTES) return new Uint8Array(this.#bytes.subarray(start, end));
     return this.#bytes.toString(kind === ASCII ? 'latin1' : 'utf8', start, end);
   }
 
   /** Only of a job whose payload is there. */
   extras(id: number): JobExtras | undefined {
-    return this.#extras?.[id % this.#ids.length];
+    return this.#extras?.[this.#indexOf(id)];
+  }
+
+  /** The length is a power of two. */
+  #indexOf(id: number): number {
+    return id & (this.#ids.length - 1);
   }
 
   /** Its place is that of another job. */
   #isTaken(id: number): boolean {
-    const there = this.#ids[id % this.#ids.length]!;
+    const there = this.#ids[this.#indexOf(id)]!;
     return there !== 0 && there !== id;
   }
 
@@ -96,7 +101,7 @@ export class PayloadRing {
     this.#places = new Float64Array(length);
     this.#extras = old.extras && new Array<JobExtras | undefined>(length).fill(undefined);
     for (let before = 0; before < old.ids.length; before++) {
-      const at = old.ids[before]! % length;
+      const at = this.#indexOf(old.ids[before]!);
       this.#ids[at] = old.ids[before]!;
       this.#places[at] = old.places[before]!;
       if (this.#extras !== undefined) this.#extras[at] = old.extras?.[before];

@@ -119,8 +119,7 @@ export class Reads {
 
   leases(limit: number): LeaseRow[] {
     const { leases } = this.#parts.table;
-    const live: number[] = [];
-    for (let position = 0; position < leases.size; position++) live.push(leases.at(position));
+    const live = [...leases.all()];
     live.sort((one, other) => leases.deadlineMs[one]! - leases.deadlineMs[other]!);
     return live.slice(0, limit).map((lease) => this.#leaseRow(lease));
   }

@@ -22,7 +22,7 @@ import { BodyReader, RecordError } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
 import { decodeRemembered } from '../state/remembered-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../state/settle-records.js';
-import { decodingAt, fileAt } from './corrupt-record.js';
+import { errorAt, fileAt } from './corrupt-record.js';
 
 /** Leads the records of a log through the same calls that the live path makes. */
 export class Replay implements LogReplay {
@@ -66,7 +66,11 @@ export class Replay implements LogReplay {
 
   /** @throws LogCorruptError for a record that makes no sense, LogVersionError for one of a kind to come. */
   record(record: LogRecord): void {
-    decodingAt(record.location, () => this.#apply(record));
+    try {
+      this.#apply(record);
+    } catch (error) {
+      throw errorAt(record.location, error);
+    }
   }
 
   #apply(record: LogRecord): void {
@@ -244,7 +248,7 @@ export class Replay implements LogReplay {
     const table = this.#table;
     const optionsAt = namesEnd(record);
     const shapeAt = record.offset + SHAPE_AT;
-    const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     decodeEnqueue(record, optionsAt, this.#enqueue);
     table.publish(table.enqueue(this.#enqueue, shape, record.location, record.recordBytes));
   }
@@ -253,7 +257,7 @@ export class Replay implements LogReplay {
     const table = this.#table;
     const optionsAt = namesEnd(record);
     const shapeAt = record.offset + SHAPE_AT;
-    const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     decodeEnqueue(record, optionsAt, this.#enqueue);
     const slot = this.#slot(this.#enqueue.id);
     if (slot === NONE) table.recreateReplaced(this.#enqueue, shape, record.location, record.recordBytes);
@@ -303,7 +307,7 @@ export class Replay implements LogReplay {
     if (!mayBeForgotten || id >= Math.max(table.nextId, this.#idFloor)) this.#slot(id);
     if (!move.mayExpire) this.#enqueue.expiresAtMs = 0;
     const shapeAt = move.enqueue.offset + SHAPE_AT;
-    const shape = table.shapes.internBytes(record.buffer, shapeAt, optionsAt - shapeAt);
+    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, this.#end(record, move));
   }
 

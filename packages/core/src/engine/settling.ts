@@ -122,7 +122,8 @@ export class Settling {
     const attempt = columns.attemptsOf(slot);
     const texts = errorBytes(error);
     const atMs = clock.now();
-    const reference = { atMs, id: columns.id[slot]!, token, previous: columns.history[slot]! };
+    const id = columns.id[slot]!;
+    const previous = columns.history[slot]!;
     metrics.totals.failed++;
     const isDead = then === 'dead' || (maxAttempts !== null && attempt >= maxAttempts);
     if (events.isOn) events.attemptEnded(isDead ? 'dead' : 'retried', slot, error);
@@ -130,7 +131,7 @@ export class Settling {
       const bodyBytes = deadBodyBytes(texts);
       commits.room(bodyBytes);
       const record = commits.reserve(RECORD.dead, bodyBytes);
-      encodeDead(record, { ...reference, cause }, texts);
+      encodeDead(record, { atMs, id, token, previous, cause }, texts);
       table.dead(slot, token, atMs, record.location, error);
       metrics.totals.dead++;
       return 'dead';
@@ -140,7 +141,7 @@ export class Settling {
     const bodyBytes = retryBodyBytes(texts);
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.retry, bodyBytes);
-    encodeRetry(record, { ...reference, runAtMs, cause }, texts);
+    encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
     table.retry(slot, token, runAtMs, atMs, record.location);
     return 'scheduled';
   }

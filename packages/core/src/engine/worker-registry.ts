@@ -68,8 +68,8 @@ export class WorkerRegistry {
 
   #busy(): Map<WorkerName, number> {
     const busy = new Map<WorkerName, number>();
-    for (let position = 0; position < this.#leases.size; position++) {
-      const worker = this.#leases.worker[this.#leases.at(position)]!;
+    for (const lease of this.#leases.all()) {
+      const worker = this.#leases.worker[lease]!;
       busy.set(worker, (busy.get(worker) ?? 0) + 1);
     }
     return busy;

@@ -46,7 +46,7 @@ export class FrameBuffer {
   }
 
   /** The whole frame with its header and padding, valid until the next call. */
-  finish(place: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>): Uint8Array {
+  finish({ salt, seq, durableUpTo, offset }: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>): Uint8Array {
     this.#finishLast();
     const { buffer, view } = this.#cursor;
     const recordsBytes = this.#length - FRAME_HEADER_BYTES;
@@ -55,7 +55,8 @@ export class FrameBuffer {
     buffer.fill(0, this.#length, bytes);
     const recordsCrc = crc32c(buffer, FRAME_HEADER_BYTES, this.#length);
     const recordCount = this.#records;
-    encodeFrameHeader(buffer, view, 0, { ...place, type: FRAME_TYPE.records, recordsBytes, recordCount, recordsCrc });
+    const type = FRAME_TYPE.records;
+    encodeFrameHeader(buffer, view, 0, { type, recordsBytes, recordCount, salt, seq, durableUpTo, offset, recordsCrc });
     return buffer.subarray(0, bytes);
   }
 

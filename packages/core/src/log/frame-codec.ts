@@ -56,7 +56,8 @@ export function decodeFrameHeader(bytes: Uint8Array, view: DataView, at: number)
   if (!startsFrame(view, at)) return undefined;
   if (frameHeaderCrc(view, at) !== crc32c(bytes, at, at + HEADER_CRC_AT, 0, view)) return undefined;
   const type = frameType(view.getUint8(at + 4));
-  if (type === undefined || ![24, 32, 40].every((field) => isExactU64(view, at + field))) return undefined;
+  const isExact = isExactU64(view, at + 24) && isExactU64(view, at + 32) && isExactU64(view, at + 40);
+  if (type === undefined || !isExact) return undefined;
   const header: FrameHeader = {
     type,
     recordsBytes: view.getUint32(at + 8, true),

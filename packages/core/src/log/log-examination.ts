@@ -48,6 +48,8 @@ class Examiner {
   readonly #visitor: LogVisitor;
   readonly #window = new ReadWindow();
   readonly #cursor = new RecordCursor();
+  /** One function for all segments: compiled code that meets another one is thrown away. */
+  readonly #visit = (record: LogRecord) => this.#visitor.record?.(record);
   #records = 0;
 
   constructor(fileSystem: FileSystem, directory: string, visitor: LogVisitor) {
@@ -131,7 +133,6 @@ class Examiner {
   }
 
   #visitFrames(found: FoundSegment, reader: FrameReader): void {
-    const visit = (record: LogRecord) => this.#visitor.record?.(record);
     for (let frame = reader.next(); frame !== undefined; frame = reader.next()) {
       const { header, at } = frame;
       this.#visitor.frame?.(found.file, header);
@@ -141,7 +142,7 @@ class Examiner {
       const start = at + FRAME_HEADER_BYTES;
       const location = makeLocation(found.header.segmentNumber, header.offset + FRAME_HEADER_BYTES);
       const range = { start, end: start + header.recordsBytes, count: header.recordCount, location };
-      const wrong = walkRecords(this.#cursor, range, visit);
+      const wrong = walkRecords(this.#cursor, range, this.#visit);
       if (wrong !== undefined) throw new LogCorruptError(found.file, header.offset + wrong.at - at, wrong.problem);
       this.#records += header.recordCount;
     }

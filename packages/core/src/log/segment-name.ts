@@ -32,5 +32,5 @@ export function locationSegment(location: number): number {
 }
 
 export function locationOffset(location: number): number {
-  return location % OFFSETS_END;
+  return location >>> 0;
 }

@@ -11,6 +11,6 @@ export function isExactU64(view: DataView, at: number): boolean {
 }
 
 export function writeU64(view: DataView, at: number, value: number): void {
-  view.setUint32(at, value % HIGH, true);
+  view.setUint32(at, value >>> 0, true);
   view.setUint32(at + 4, Math.floor(value / HIGH), true);
 }

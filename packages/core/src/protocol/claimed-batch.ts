@@ -27,7 +27,13 @@ export function writeClaimed(jobs: readonly ClaimedJob[], answeredAtMs: number):
     index++;
   }
   return {
-    ...{ answeredAtMs, ids, tokens, enqueuedAtsMs, attempts, shapes: shapes.take(), payloads: payloads.take() },
+    answeredAtMs,
+    ids,
+    tokens,
+    enqueuedAtsMs,
+    attempts,
+    shapes: shapes.take(),
+    payloads: payloads.take(),
     ...(extras.length === 0 ? {} : { extras: Array.from(extras) }),
   };
 }

@@ -59,7 +59,7 @@ export class PayloadColumnWriter {
     const column: PayloadColumn = {
       text: this.#texts.join(''),
       lengths: this.#lengths.take(),
-      ...(this.#textOnly ? {} : { kinds: Uint8Array.from(kinds) }),
+      ...(this.#textOnly ? {} : { kinds: new Uint8Array(kinds) }),
       ...(this.#bytesUsed === 0 ? {} : { bytes: this.#bytes.slice(0, this.#bytesUsed) }),
     };
     this.#texts = [];

@@ -66,8 +66,9 @@ export class AckBatchWriter extends LeaseBatchWriter {
   }
 
   take(): AckBatch {
-    const results = this.#results.take();
-    const batch = this.#someResults ? { ...this.takeLeases(), results } : this.takeLeases();
+    const { ids, tokens } = this.takeLeases();
+    const batch = this.#someResults ? { ids, tokens, results: this.#results.take() } : { ids, tokens };
+    this.#results.cutTo(0);
     this.#someResults = false;
     return batch;
   }

@@ -111,8 +111,12 @@ class ClaimLoop {
     try {
       jobs = await store.claim({
         queues,
+        limit,
+        leaseMs,
+        waitMs,
+        worker: name,
+        signal: stopped,
         ...(names === undefined ? {} : { names }),
-        ...{ limit, leaseMs, waitMs, worker: name, signal: stopped },
       });
     } finally {
       this.#asked -= limit;

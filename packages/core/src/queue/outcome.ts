@@ -80,15 +80,13 @@ export function toJobError(thrown: unknown): JobError {
     const type = thrown === null ? 'null' : typeof thrown;
     return { class: type, message: cutText(describe(thrown), LIMITS.errorMessageBytesMax) };
   }
-  const error = {
-    class: cutText(
-      readOr('Error', () => className(thrown)),
-      LIMITS.errorClassBytesMax,
-    ),
-    message: messageWithCause(thrown),
-  };
-  const stack = stackWithCauses(thrown);
-  return stack === '' ? error : { ...error, stack: cutText(stack, LIMITS.errorStackBytesMax) };
+  const name = cutText(
+    readOr('Error', () => className(thrown)),
+    LIMITS.errorClassBytesMax,
+  );
+  const message = messageWithCause(thrown);
+  const stack = cutText(stackWithCauses(thrown), LIMITS.errorStackBytesMax);
+  return stack === '' ? { class: name, message } : { class: name, message, stack };
 }
 
 /** Most classes that extend Error do not set `name`. */

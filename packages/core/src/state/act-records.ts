@@ -1,5 +1,5 @@
 import { cutBytes } from '@holdfast/contract/rules';
-import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
+import { BodyReader, BodyWriter, type RecordBody, RecordError, readU64 } from './record-body.js';
 
 /*
  * CANCEL, RUN_NOW  atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
@@ -120,6 +120,18 @@ export function decodeActHead(reader: BodyReader, parts: ActParts): ActHead {
 
 export function decodeActItem(reader: BodyReader, parts: ActParts): ActItem {
   return { id: reader.u64(), previous: parts.previous ? reader.u64() : 0 };
+}
+
+/** What a record says of one of its jobs, without an object for each of the others. @throws RecordError */
+export function decodeActOf(body: RecordBody, parts: ActParts, id: number): ActHead & ActItem {
+  const reader = new BodyReader(body);
+  const head = decodeActHead(reader, parts);
+  const end = body.offset + body.bodyBytes;
+  for (let at = end - reader.left; at < end; at += parts.previous ? 2 * ID_BYTES : ID_BYTES) {
+    if (readU64(body.view, at) !== id) continue;
+    return { id, previous: parts.previous ? readU64(body.view, at + ID_BYTES) : 0, ...head };
+  }
+  throw new RecordError(`does not speak of job ${id}`);
 }
 
 /** A record as a whole. @throws RecordError */

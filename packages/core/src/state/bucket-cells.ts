@@ -13,10 +13,10 @@ const NO_CHUNK = 0xffff_ffff;
  * taken out in O(1) by its cell, whatever bucket that belongs to; the last one of the bucket moves into the gap.
  */
 export abstract class BucketCells {
-  #cells = new Uint32Array(0);
+  #cells: Uint32Array = new Uint32Array(0);
   /** By chunk: its bucket, and the full chunk before it in the bucket, or in the list of free ones. */
-  #bucketOf = new Uint16Array(0);
-  #before = new Uint32Array(0);
+  #bucketOf: Uint16Array = new Uint16Array(0);
+  #before: Uint32Array = new Uint32Array(0);
   #firstFree = NO_CHUNK;
   /** By bucket: the chunk that is being filled, and how many cells of it are in use. */
   readonly #last: Uint32Array;

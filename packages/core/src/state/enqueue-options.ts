@@ -18,8 +18,6 @@ const HEAD_BYTES = 3;
 /** Options with a tag below this must be known to the reader. */
 const SKIPPABLE_TAG = 128;
 
-export const NO_OPTIONS: Uint8Array = new Uint8Array(0);
-
 /** From which job another one was cloned, by whom and why. */
 export interface CloneOrigin {
   readonly id: number;
@@ -27,38 +25,43 @@ export interface CloneOrigin {
   readonly reason: string;
 }
 
-export function encodeDedupe({ key, forMs }: KeyFields): Uint8Array {
-  const bytes = Buffer.from(key);
-  return encoded(OPTION.dedupe, 8 + bytes.length, (writer) => writer.u64(forMs).bytes(bytes));
+/** What few jobs have between their names and their payload. */
+export interface RecordOptions {
+  /** 0 or absent: it may wait for ever. */
+  readonly expiresAtMs?: number | undefined;
+  readonly extras?: JobExtras | undefined;
+  readonly dedupe?: KeyFields | undefined;
+  /** Made by `encodeCloneOrigin`. */
+  readonly cloneOrigin?: Uint8Array | undefined;
 }
 
-export function encodeExpiry(expiresAtMs: number): Uint8Array {
-  return encoded(OPTION.expiresAt, 8, (writer) => writer.u64(expiresAtMs));
+/** How many bytes `writeOptions` writes. */
+export function optionsBytes({ expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions): number {
+  let bytes = cloneOrigin?.length ?? 0;
+  if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
+  if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
+  if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
+  if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
+  return bytes;
+}
+
+export function writeOptions(
+  writer: BodyWriter,
+  { expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions,
+): void {
+  if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
+  if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
+  if (extras?.headers !== undefined) writeHeaders(writer, extras.headers);
+  if (dedupe !== undefined) writeDedupe(writer, dedupe);
+  if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
 export function encodeCloneOrigin(id: number, act: ActBytes): Uint8Array {
-  return encoded(OPTION.clonedFrom, 8 + 1 + act.actor.length + 2 + act.reason.length, (writer) =>
-    writer.u64(id).str8(act.actor).str16(act.reason),
-  );
-}
-
-export function encodeExtras({ timeoutMs, headers }: JobExtras): Uint8Array {
-  return joined([
-    ...(timeoutMs === undefined ? [] : [encoded(OPTION.timeout, 4, (writer) => writer.u32(timeoutMs))]),
-    ...(headers === undefined ? [] : [encodeHeaders(headers)]),
-  ]);
-}
-
-/** Several encoded options as one list. */
-export function joined(options: readonly Uint8Array[]): Uint8Array {
-  if (options.length === 1) return options[0]!;
-  const bytes = new Uint8Array(options.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const option of options) {
-    bytes.set(option, at);
-    at += option.length;
-  }
-  return bytes;
+  const valueBytes = 8 + 1 + act.actor.length + 2 + act.reason.length;
+  const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
+  const body = { buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes: buffer.length };
+  new BodyWriter(body).u8(OPTION.clonedFrom).u16(valueBytes).u64(id).str8(act.actor).str16(act.reason);
+  return buffer;
 }
 
 /** Looks at all options between two offsets of the buffer. @returns the expiry, or 0 @throws RecordError */
@@ -80,7 +83,7 @@ export function readDedupe(body: RecordBody, from: number, to: number): KeyField
   let dedupe: KeyFields | undefined;
   walk(body.view, from, to, (tag, offset, bodyBytes) => {
     if (tag !== OPTION.dedupe) return;
-    const reader = new BodyReader({ ...body, offset, bodyBytes });
+    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
     dedupe = { forMs: reader.u64(), key: reader.text(reader.left) };
   });
   return dedupe;
@@ -92,13 +95,13 @@ export function readExtras(body: RecordBody, from: number, to: number): JobExtra
   let headers: JobHeaders | undefined;
   walk(body.view, from, to, (tag, offset, bodyBytes) => {
     if (tag !== OPTION.timeout && tag !== OPTION.headers) return;
-    const reader = new BodyReader({ ...body, offset, bodyBytes });
+    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
     if (tag === OPTION.timeout) timeoutMs = reader.u32();
     else headers = readHeaders(reader);
     reader.end();
   });
-  if (timeoutMs === undefined && headers === undefined) return undefined;
-  return { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
+  if (headers === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
+  return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
 }
 
 /** @throws RecordError */
@@ -106,19 +109,30 @@ export function readCloneOrigin(body: RecordBody, from: number, to: number): Clo
   let origin: CloneOrigin | undefined;
   walk(body.view, from, to, (tag, offset, bodyBytes) => {
     if (tag !== OPTION.clonedFrom) return;
-    const reader = new BodyReader({ ...body, offset, bodyBytes });
+    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
     origin = { id: reader.u64(), actor: reader.str8(), reason: reader.str16() };
     reader.end();
   });
   return origin;
 }
 
-function encodeHeaders(headers: JobHeaders): Uint8Array {
-  const pairs = Object.entries(headers).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);
-  const bytes = pairs.reduce((sum, [name, value]) => sum + 1 + name.length + 2 + value.length, 0);
-  return encoded(OPTION.headers, bytes, (writer) => {
-    for (const [name, value] of pairs) writer.str8(name).str16(value);
-  });
+function writeDedupe(writer: BodyWriter, { key, forMs }: KeyFields): void {
+  const valueBytes = 8 + Buffer.byteLength(key);
+  writer.u8(OPTION.dedupe).u16(valueBytes).u64(forMs).text(key);
+}
+
+function headersBytes(headers: JobHeaders): number {
+  let bytes = 0;
+  for (const name of Object.keys(headers)) bytes += 1 + Buffer.byteLength(name) + 2 + Buffer.byteLength(headers[name]!);
+  return bytes;
+}
+
+function writeHeaders(writer: BodyWriter, headers: JobHeaders): void {
+  writer.u8(OPTION.headers).u16(headersBytes(headers));
+  for (const name of Object.keys(headers)) {
+    const value = headers[name]!;
+    writer.u8(Buffer.byteLength(name)).text(name).u16(Buffer.byteLength(value)).text(value);
+  }
 }
 
 function readHeaders(reader: BodyReader): JobHeaders {
@@ -136,11 +150,4 @@ function walk(view: DataView, from: number, to: number, visit: (tag: number, at:
     visit(view.getUint8(at), at + HEAD_BYTES, bytes);
     at += HEAD_BYTES + bytes;
   }
-}
-
-function encoded(tag: number, valueBytes: number, write: (writer: BodyWriter) => void): Uint8Array {
-  const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
-  const body = { buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes: buffer.length };
-  write(new BodyWriter(body).u8(tag).u16(valueBytes));
-  return buffer;
 }

@@ -2,14 +2,16 @@ import type { Payload } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import {
   type CloneOrigin,
-  NO_OPTIONS,
+  optionsBytes,
+  type RecordOptions,
   readCloneOrigin,
   readDedupe,
   readExpiry,
   readExtras,
+  writeOptions,
 } from './enqueue-options.js';
 import type { KeyFields } from './key-table.js';
-import { asBuffer, type RecordBody, RecordError, readU64, writeU64 } from './record-body.js';
+import { asBuffer, BodyWriter, type RecordBody, RecordError, readU64, writeU64 } from './record-body.js';
 
 /*
  * ENQUEUE
@@ -43,20 +45,20 @@ export interface EnqueueFields {
   dedupe?: KeyFields | undefined;
 }
 
-export function enqueueBodyBytes(template: Uint8Array, payloadBytes: number, options = NO_OPTIONS): number {
-  return SHAPE_AT + template.length + options.length + payloadBytes;
+export function enqueueBodyBytes(template: Uint8Array, payloadBytes: number, options?: RecordOptions): number {
+  return SHAPE_AT + template.length + (options === undefined ? 0 : optionsBytes(options)) + payloadBytes;
 }
 
 export function payloadLength(payload: Payload): number {
   return typeof payload === 'string' ? Buffer.byteLength(payload, 'utf8') : payload.length;
 }
 
-/** All but the payload. `options` are the encoded ones: what `fields` says of them is not looked at. @returns where the payload goes */
+/** All but the payload. What `fields` says of options is not looked at. @returns where the payload goes */
 export function encodeEnqueueHead(
   body: RecordBody,
   fields: EnqueueFields,
   template: Uint8Array,
-  options: Uint8Array,
+  options: RecordOptions | undefined,
   encoding: number,
 ): number {
   const { view, buffer, offset } = body;
@@ -67,11 +69,11 @@ export function encodeEnqueueHead(
   view.setUint32(offset + PRIORITY_AT, fields.priority, true);
   view.setUint8(offset + ENCODING_AT, encoding);
   const optionsAt = offset + SHAPE_AT + template.length;
-  if (options.length > 0) {
-    view.setUint16(offset + OPTIONS_BYTES_AT, options.length, true);
-    buffer.set(options, optionsAt);
-  }
-  return optionsAt + options.length;
+  if (options === undefined) return optionsAt;
+  const writer = new BodyWriter(body, optionsAt);
+  writeOptions(writer, options);
+  view.setUint16(offset + OPTIONS_BYTES_AT, writer.at - optionsAt, true);
+  return writer.at;
 }
 
 export function encodeEnqueue(
@@ -79,7 +81,7 @@ export function encodeEnqueue(
   fields: EnqueueFields,
   template: Uint8Array,
   payload: Payload,
-  options = NO_OPTIONS,
+  options?: RecordOptions,
 ): void {
   const encoding = typeof payload === 'string' ? PAYLOAD_TEXT : PAYLOAD_BYTES;
   const payloadAt = encodeEnqueueHead(body, fields, template, options, encoding);

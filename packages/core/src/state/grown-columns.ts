@@ -1,4 +1,5 @@
-type Column = Uint8Array<ArrayBuffer> | Uint16Array<ArrayBuffer> | Uint32Array<ArrayBuffer> | Float64Array<ArrayBuffer>;
+type Column = Uint8Array | Uint16Array | Uint32Array | Float64Array;
+type ColumnClass<Kind extends Column> = new (buffer: ArrayBufferLike, byteOffset: number, length: number) => Kind;
 
 /** From this length on a column grows where it is. Shorter ones are many, and copied in no time. */
 const IN_PLACE_FROM = 65_536;
@@ -13,40 +14,45 @@ export function grownCapacity(capacity: number): number {
 }
 
 /**
- * The column with so many elements: the same one where it could grow in its place, else a copy. So nobody may keep one across a
- * growth. What is new is zero, and takes up memory only when it is written.
+ * The column with so many elements: a longer view of the same memory where that could grow in its place, else a copy. So nobody may keep one
+ * across a growth. What is new is zero, and takes up memory only when it is written.
  */
-export function grownBytes(old: Uint8Array<ArrayBuffer>, length: number): Uint8Array<ArrayBuffer> {
-  return grown(old, length, Uint8Array<ArrayBuffer>);
+export function grownBytes(old: Uint8Array, length: number): Uint8Array {
+  return grown<Uint8Array>(old, length, Uint8Array);
 }
 
-export function grownHalves(old: Uint16Array<ArrayBuffer>, length: number): Uint16Array<ArrayBuffer> {
-  return grown(old, length, Uint16Array<ArrayBuffer>);
+export function grownHalves(old: Uint16Array, length: number): Uint16Array {
+  return grown<Uint16Array>(old, length, Uint16Array);
 }
 
-export function grownWords(old: Uint32Array<ArrayBuffer>, length: number): Uint32Array<ArrayBuffer> {
-  return grown(old, length, Uint32Array<ArrayBuffer>);
+export function grownWords(old: Uint32Array, length: number): Uint32Array {
+  return grown<Uint32Array>(old, length, Uint32Array);
 }
 
-export function grownDoubles(old: Float64Array<ArrayBuffer>, length: number): Float64Array<ArrayBuffer> {
-  return grown(old, length, Float64Array<ArrayBuffer>);
+export function grownDoubles(old: Float64Array, length: number): Float64Array {
+  return grown<Float64Array>(old, length, Float64Array);
 }
 
-function grown<Kind extends Column>(old: Kind, length: number, kind: new (buffer: ArrayBuffer) => Kind): Kind {
-  const bytes = length * old.BYTES_PER_ELEMENT;
-  if (old.buffer.resizable && bytes <= old.buffer.maxByteLength) {
-    old.buffer.resize(bytes);
-    return old;
+function grown<Kind extends Column>(old: Kind, length: number, kind: ColumnClass<Kind>): Kind {
+  const { buffer, BYTES_PER_ELEMENT: elementBytes } = old;
+  const bytes = length * elementBytes;
+  if (buffer instanceof SharedArrayBuffer && bytes <= buffer.maxByteLength) {
+    buffer.grow(bytes);
+    return new kind(buffer, 0, length);
   }
-  const copy = new kind(newBuffer(bytes, length < IN_PLACE_FROM ? 0 : IN_PLACE_MAX * old.BYTES_PER_ELEMENT));
+  const copy = new kind(newBuffer(bytes, length < IN_PLACE_FROM ? 0 : IN_PLACE_MAX * elementBytes), 0, length);
   copy.set(old);
   return copy;
 }
 
-function newBuffer(bytes: number, bytesMax: number): ArrayBuffer {
+/**
+ * No other thread sees the buffer. It is a shared one because that cannot shrink, so V8 treats a view of a fixed length like any other typed array. Of a
+ * view of a resizable ArrayBuffer it works out the length again at each access.
+ */
+function newBuffer(bytes: number, bytesMax: number): ArrayBufferLike {
   if (bytes >= bytesMax) return new ArrayBuffer(bytes);
   try {
-    return new ArrayBuffer(bytes, { maxByteLength: bytesMax });
+    return new SharedArrayBuffer(bytes, { maxByteLength: bytesMax });
   } catch (error) {
     // Addresses are limited (ulimit -v): then columns are copied when they grow.
     if (error instanceof RangeError) return new ArrayBuffer(bytes);

@@ -15,15 +15,15 @@ export type LeavingListener = (id: number, slot: number, state: number) => void;
  * freed with its last job. Some four bytes a job.
  */
 export class IdIndex {
-  #slots = new Uint32Array(FIRST_CHUNKS * CHUNK_IDS);
-  #counts = new Uint16Array(FIRST_CHUNKS * STATE_STRIDE);
-  #live = new Uint16Array(FIRST_CHUNKS);
-  #numbers = new Float64Array(FIRST_CHUNKS);
+  #slots: Uint32Array = new Uint32Array(FIRST_CHUNKS * CHUNK_IDS);
+  #counts: Uint16Array = new Uint16Array(FIRST_CHUNKS * STATE_STRIDE);
+  #live: Uint16Array = new Uint16Array(FIRST_CHUNKS);
+  #numbers: Float64Array = new Float64Array(FIRST_CHUNKS);
   #free: number[] = [];
   #used = 0;
   readonly #chunkOf = new Map<number, number>();
   /** Chunks by rising number. */
-  #order = new Uint32Array(FIRST_CHUNKS);
+  #order: Uint32Array = new Uint32Array(FIRST_CHUNKS);
   #orderLength = 0;
   #lastNumber = -1;
   #lastChunk = NONE;
@@ -37,14 +37,14 @@ export class IdIndex {
   /** The slot of an id, or NONE. */
   find(id: number): number {
     const chunk = this.#chunk(Math.floor(id / CHUNK_IDS));
-    return chunk === NONE ? NONE : this.#slots[chunk * CHUNK_IDS + (id % CHUNK_IDS)]!;
+    return chunk === NONE ? NONE : this.#slots[placeOf(chunk, id)]!;
   }
 
   insert(id: number, slot: number, state: number): void {
     const number = Math.floor(id / CHUNK_IDS);
     let chunk = this.#chunk(number);
     if (chunk === NONE) chunk = this.#addChunk(number);
-    const place = chunk * CHUNK_IDS + (id % CHUNK_IDS);
+    const place = placeOf(chunk, id);
     invariant(this.#slots[place] === NONE, 'an id is inserted once');
     this.#slots[place] = slot;
     this.#live[chunk]!++;
@@ -56,7 +56,7 @@ export class IdIndex {
     const chunk = this.#chunk(number);
     invariant(chunk !== NONE, 'a removed id is known');
     if (this.#listeners.length > 0) this.#tell(id, state);
-    this.#slots[chunk * CHUNK_IDS + (id % CHUNK_IDS)] = NONE;
+    this.#slots[placeOf(chunk, id)] = NONE;
     this.#counts[chunk * STATE_STRIDE + state]!--;
     if (--this.#live[chunk]! === 0) this.#freeChunk(number, chunk);
   }
@@ -159,4 +159,9 @@ export class IdIndex {
     }
     return low;
   }
+}
+
+/** A mask is right for ids beyond 32 bits too, and `%` of a double is a call into the C library. */
+function placeOf(chunk: number, id: number): number {
+  return chunk * CHUNK_IDS + (id & (CHUNK_IDS - 1));
 }

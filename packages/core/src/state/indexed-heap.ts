@@ -5,7 +5,7 @@ const BRANCHES = 4;
 
 const FIRST_CAPACITY = 16;
 /** Of all heaps that never held anything: there are many. */
-const NO_ITEMS = new Uint32Array(0);
+const NO_ITEMS: Uint32Array = new Uint32Array(0);
 
 /**
  * A heap of small whole numbers (slots of a table) that knows where each of them stands, so that any can be taken out in

@@ -41,8 +41,8 @@ describe('JobColumns', () => {
     const { capacity } = columns;
     for (let row = 70_000; row < ROWS; row++) columns.allocate();
     expect(columns.capacity).toBeGreaterThan(capacity);
-    expect(columns.id).toBe(id);
-    expect(id.length).toBe(columns.capacity);
+    expect(columns.id.buffer).toBe(id.buffer);
+    expect(columns.id.length).toBe(columns.capacity);
   });
 
   it('keeps an expiry where attempts and the last change would be, and these follow', () => {

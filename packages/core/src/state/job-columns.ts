@@ -5,9 +5,10 @@ import { STATE } from './job-state.js';
 import type { MoveFields } from './move-record.js';
 import { SizeColumn } from './size-column.js';
 
-/** No slot, no position. */
-export const NONE = 0xffff_ffff;
+/** No slot, no position. The largest number that V8 passes around without making an object of it. */
+export const NONE = 0x7fff_ffff;
 
+const SLOTS_MAX = 2 ** 29;
 const FIRST_CAPACITY = 1024;
 
 /**
@@ -18,30 +19,30 @@ const FIRST_CAPACITY = 1024;
  * ready, so two columns hold other things as long as the expiry stands.
  */
 export class JobColumns {
-  id = new Float64Array(FIRST_CAPACITY);
-  state = new Uint8Array(FIRST_CAPACITY).fill(STATE.free);
+  id: Float64Array = new Float64Array(FIRST_CAPACITY);
+  state: Uint8Array = new Uint8Array(FIRST_CAPACITY).fill(STATE.free);
   /** Index in ShapeTable: queue, name and policy. */
-  shape = new Uint32Array(FIRST_CAPACITY);
-  priority = new Uint32Array(FIRST_CAPACITY);
+  shape: Uint32Array = new Uint32Array(FIRST_CAPACITY);
+  priority: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   /** With an expiry: where the job stands in the heap of expiries. */
-  #attempts = new Uint32Array(FIRST_CAPACITY);
-  enqueuedAtMs = new Float64Array(FIRST_CAPACITY);
-  runAtMs = new Float64Array(FIRST_CAPACITY);
+  #attempts: Uint32Array = new Uint32Array(FIRST_CAPACITY);
+  enqueuedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
+  runAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** The second part of a ready job's rank: never changed by a retry or a release. */
-  rankAtMs = new Float64Array(FIRST_CAPACITY);
+  rankAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** With an expiry: that time, below zero. `updatedAtMsOf` answers for all jobs, the column for those that were started or are over. */
-  updatedAtMs = new Float64Array(FIRST_CAPACITY);
+  updatedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** Where the ENQUEUE record is, and how long. */
-  enqueueLocation = new Float64Array(FIRST_CAPACITY);
+  enqueueLocation: Float64Array = new Float64Array(FIRST_CAPACITY);
   readonly enqueueBytes = new SizeColumn(FIRST_CAPACITY);
   readonly payloadBytes = new SizeColumn(FIRST_CAPACITY);
   /** Location of the last history record; 0 before the first. */
-  history = new Float64Array(FIRST_CAPACITY);
+  history: Float64Array = new Float64Array(FIRST_CAPACITY);
   /**
    * Where the job stands in the structure of its state: see ReadyJobs (ready), place in the wheel (scheduled), lease
    * slot (leased), place in the queue's ring (completed), next free slot (free).
    */
-  position = new Uint32Array(FIRST_CAPACITY);
+  position: Uint32Array = new Uint32Array(FIRST_CAPACITY);
 
   #capacity = FIRST_CAPACITY;
   #used = 0;
@@ -170,7 +171,7 @@ export class JobColumns {
   #grow(): void {
     const before = this.#capacity;
     const capacity = grownCapacity(before);
-    invariant(capacity < NONE, 'slots fit into 32 bits');
+    invariant(capacity <= SLOTS_MAX, 'slots leave room for the marks in a position');
     this.#capacity = capacity;
     this.state = grownBytes(this.state, capacity).fill(STATE.free, before);
     this.id = grownDoubles(this.id, capacity);

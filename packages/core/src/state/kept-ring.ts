@@ -1,8 +1,8 @@
 import type { RetentionBounds } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
-import { grownDoubles, grownWords } from './grown-columns.js';
 import { NONE } from './job-columns.js';
 
+/** A power of two, as every later capacity is. */
 const FIRST_CAPACITY = 16;
 /** Of all rings that never held anything: there are many. */
 const NO_SLOTS = new Uint32Array(0);
@@ -109,7 +109,7 @@ export class KeptRing {
     while (rank > 0 && this.#orders[this.#at(rank - 1)]! > order) {
       const to = this.#at(rank--);
       const from = this.#at(rank);
-      this.#put(to, this.#slots[from]!, this.#tokens[from]!, this.#orders[from]!, this.#sizes[from]!);
+      this.#put(to, this.#slots[from]!, this.#tokens[from]!, this.#orders[from]!, this.#sizeAt(from));
       if (this.#slots[to] !== NONE) place(this.#slots[to]!, to);
     }
     this.#put(this.#at(rank), slot, token, order, bytes);
@@ -122,7 +122,7 @@ export class KeptRing {
   removeAt(position: number): void {
     this.#slots[position] = NONE;
     this.#size--;
-    if (this.#sizes.length > 0) this.#bytes -= this.#sizes[position]!;
+    this.#bytes -= this.#sizeAt(position);
   }
 
   /** The wall-clock time until which a job that ended then is kept for its age; `undefined` where that has no bound. */
@@ -158,7 +158,7 @@ export class KeptRing {
       const mustGo = isOver || !inFuture;
       if (seen >= limit && (below > 0 || mustGo)) return { below: below > 0 ? below : belowLimit, nextMs: 0 };
       if (seen++ < limit) belowLimit = this.#orders[position]! + 1;
-      bytes -= this.#sizes[position] ?? 0;
+      bytes -= this.#sizeAt(position);
       if (mustGo) below = belowLimit;
     }
     return {
@@ -185,7 +185,11 @@ export class KeptRing {
   }
 
   #at(rank: number): number {
-    return (this.#oldest + rank) % this.#slots.length;
+    return (this.#oldest + rank) & (this.#slots.length - 1);
+  }
+
+  #sizeAt(position: number): number {
+    return this.#sizes.length > 0 ? this.#sizes[position]! : 0;
   }
 
   #put(position: number, slot: number, token: number, order: number, bytes: number): void {
@@ -202,14 +206,14 @@ export class KeptRing {
 
   #takeOldest(): number {
     const slot = this.#slots[this.#oldest]!;
-    this.#bytes -= this.#sizes[this.#oldest] ?? 0;
+    this.#bytes -= this.#sizeAt(this.#oldest);
     this.#shrink();
     this.#size--;
     return slot;
   }
 
   #shrink(): void {
-    this.#oldest = (this.#oldest + 1) % this.#slots.length;
+    this.#oldest = this.#at(1);
     this.#span--;
   }
 
@@ -217,13 +221,13 @@ export class KeptRing {
   #makeRoom(place: (slot: number, position: number) => void): void {
     const before = this.#slots.length;
     const capacity = Math.max(FIRST_CAPACITY, this.#size > before / 2 ? before * 2 : before);
-    const slots = grownWords(new Uint32Array(0), capacity);
-    const tokens = grownDoubles(new Float64Array(0), capacity);
-    const orders = grownDoubles(new Float64Array(0), capacity);
+    const slots = new Uint32Array(capacity);
+    const tokens = new Float64Array(capacity);
+    const orders = new Float64Array(capacity);
     const sizes = new Float64Array(this.#sizes.length > 0 ? capacity : 0);
     let position = 0;
     for (let index = 0; index < this.#span; index++) {
-      const from = (this.#oldest + index) % before;
+      const from = this.#at(index);
       const slot = this.#slots[from]!;
       if (slot === NONE) continue;
       slots[position] = slot;

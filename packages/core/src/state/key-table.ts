@@ -123,7 +123,8 @@ export class KeyTable {
     const { key, id, untilMs } = windowOf(fields, queue);
     const entry = this.#entry(queue, key);
     const holder = { slot, id, entry, untilMs };
-    entry.live = [...entry.live, holder].sort((one, other) => one.id - other.id);
+    // A list of just its length: one that is spread into has room for seventeen more, for each key.
+    entry.live = entry.live.toSpliced(entry.live.findLastIndex((other) => other.id < id) + 1, 0, holder);
     this.#holders.set(slot, holder);
     this.#mark(slot);
   }

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LeaseTable } from './lease-table.js';
 
@@ -23,6 +24,26 @@ describe('LeaseTable', () => {
     const second = table.open(2, 2, 'v', 0, 50, 150);
     expect(second).toBe(first);
     expect([table.extensions[second], table.worker[second], table.mark(second)]).toEqual([0, 'v', true]);
+  });
+
+  it('orders its leases as a sorted list does, in whatever order their deadlines come', () => {
+    const step = fc.tuple(fc.constantFrom('open', 'open', 'extend', 'close'), fc.nat(), fc.nat(20));
+    fc.assert(
+      fc.property(fc.array(step, { size: 'medium' }), (steps) => {
+        const table = new LeaseTable();
+        const live: number[] = [];
+        for (const [index, [what, pick, leaseMs]] of steps.entries()) {
+          if (what === 'open' || live.length === 0)
+            live.push(table.open(0, index + 1, 'w', 0, leaseMs, index + leaseMs));
+          else if (what === 'extend') table.extend(live[pick % live.length]!, leaseMs, index + leaseMs);
+          else table.close(live.splice(pick % live.length, 1)[0]!);
+          const { deadlineMs, token } = table;
+          live.sort((one, other) => deadlineMs[one]! - deadlineMs[other]! || token[one]! - token[other]!);
+          expect([...table.all()].sort()).toEqual(live.toSorted());
+          expect(table.size === 0 ? undefined : table.top).toBe(live[0]);
+        }
+      }),
+    );
   });
 
   it('grows', () => {

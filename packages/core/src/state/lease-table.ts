@@ -1,7 +1,7 @@
 import { invariant } from '../invariant.js';
-import { grownDoubles, grownWords } from './grown-columns.js';
-import { IndexedHeap } from './indexed-heap.js';
+import { grownBytes, grownDoubles, grownWords } from './grown-columns.js';
 import { NONE } from './job-columns.js';
+import { LeaseOrder } from './lease-order.js';
 import type { NoteFields } from './note-record.js';
 
 const FIRST_CAPACITY = 256;
@@ -30,22 +30,38 @@ export interface LeaseNotes {
  * The live leases, those that end first at the head. `deadlineMs` is monotonic time; `leasedAtMs` is wall-clock time and only for
  * showing. A lease that a replay found has no deadline (Infinity): its process has ended.
  */
-export class LeaseTable extends IndexedHeap {
-  /** Slot of the job. */
-  job = new Uint32Array(FIRST_CAPACITY);
-  token = new Float64Array(FIRST_CAPACITY);
-  deadlineMs = new Float64Array(FIRST_CAPACITY);
-  leasedAtMs = new Float64Array(FIRST_CAPACITY);
-  leaseMs = new Uint32Array(FIRST_CAPACITY);
-  extensions = new Uint32Array(FIRST_CAPACITY);
+export class LeaseTable {
+  /** Slot of the job; in a free row, the next free one. */
+  job: Uint32Array = new Uint32Array(FIRST_CAPACITY);
+  /** 0 in a free row. */
+  token: Float64Array = new Float64Array(FIRST_CAPACITY);
+  deadlineMs: Float64Array = new Float64Array(FIRST_CAPACITY);
+  leasedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
+  leaseMs: Uint32Array = new Uint32Array(FIRST_CAPACITY);
+  extensions: Uint32Array = new Uint32Array(FIRST_CAPACITY);
   /** 1 where an ack of the lease is being written: see `mark`. */
-  #marked = new Uint8Array(FIRST_CAPACITY);
+  #marked: Uint8Array = new Uint8Array(FIRST_CAPACITY);
   readonly worker: string[] = [];
   /** Of the few leases that have any. */
   readonly #notes = new Map<number, LeaseNotes>();
-  #position = new Uint32Array(FIRST_CAPACITY);
+  readonly #order = new LeaseOrder(this, FIRST_CAPACITY);
+  #size = 0;
   #used = 0;
   #firstFree = NONE;
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** The lease that ends first. Only with `size > 0`. */
+  get top(): number {
+    return this.#order.first;
+  }
+
+  /** In no order; none may begin, change or end meanwhile. */
+  all(): Iterable<number> {
+    return this.#order.all();
+  }
 
   /** Monotonic time at which the next lease ends; Infinity without any. */
   get nextDeadlineMs(): number {
@@ -62,7 +78,8 @@ export class LeaseTable extends IndexedHeap {
     this.deadlineMs[lease] = deadlineMs;
     this.extensions[lease] = 0;
     this.#marked[lease] = 0;
-    this.push(lease);
+    this.#order.add(lease);
+    this.#size++;
     return lease;
   }
 
@@ -74,8 +91,9 @@ export class LeaseTable extends IndexedHeap {
 
   /** The lease, as it is, ends then. */
   endAt(lease: number, deadlineMs: number): void {
+    this.#order.remove(lease);
     this.deadlineMs[lease] = deadlineMs;
-    this.reorder(this.#position[lease]!);
+    this.#order.add(lease);
   }
 
   notes(lease: number): LeaseNotes | undefined {
@@ -100,28 +118,20 @@ export class LeaseTable extends IndexedHeap {
   }
 
   close(lease: number): void {
-    invariant(this.at(this.#position[lease]!) === lease, 'a closed lease is live');
-    this.removeAt(this.#position[lease]!);
+    invariant(this.token[lease] !== 0, 'a closed lease is live');
+    this.#order.remove(lease);
+    this.#size--;
+    this.token[lease] = 0;
     this.worker[lease] = '';
     if (this.#notes.size > 0) this.#notes.delete(lease);
-    this.#position[lease] = this.#firstFree;
+    this.job[lease] = this.#firstFree;
     this.#firstFree = lease;
-  }
-
-  protected override before(first: number, second: number): boolean {
-    const one = this.deadlineMs[first]!;
-    const other = this.deadlineMs[second]!;
-    return one === other ? this.token[first]! < this.token[second]! : one < other;
-  }
-
-  protected override place(lease: number, position: number): void {
-    this.#position[lease] = position;
   }
 
   #allocate(): number {
     if (this.#firstFree !== NONE) {
       const lease = this.#firstFree;
-      this.#firstFree = this.#position[lease]!;
+      this.#firstFree = this.job[lease]!;
       return lease;
     }
     if (this.#used === this.job.length) this.#growColumns();
@@ -136,9 +146,7 @@ export class LeaseTable extends IndexedHeap {
     this.leasedAtMs = grownDoubles(this.leasedAtMs, capacity);
     this.leaseMs = grownWords(this.leaseMs, capacity);
     this.extensions = grownWords(this.extensions, capacity);
-    this.#position = grownWords(this.#position, capacity);
-    const marked = new Uint8Array(capacity);
-    marked.set(this.#marked);
-    this.#marked = marked;
+    this.#order.grow(capacity);
+    this.#marked = grownBytes(this.#marked, capacity);
   }
 }

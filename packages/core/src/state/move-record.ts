@@ -104,7 +104,9 @@ export function decodeMove(body: RecordBody): DecodedMove {
   const priority = reader.u32();
   const enqueueBytes = reader.u32();
   const historyCount = reader.u32();
-  const lease = { leaseMs: reader.u32(), token: reader.u64(), leasedAtMs: reader.u64() };
+  const leaseMs = reader.u32();
+  const token = reader.u64();
+  const leasedAtMs = reader.u64();
   const endedOrder = reader.u64();
   const worker = reader.str8();
   // What a later version may have added to the head.
@@ -113,20 +115,20 @@ export function decodeMove(body: RecordBody): DecodedMove {
   const enqueueAt = body.offset + headBytes;
   const { buffer, view } = body;
   return {
-    ...{
-      state,
-      historyCut,
-      mayExpire,
-      takesKey,
-      attempts,
-      runAtMs,
-      rankAtMs,
-      updatedAtMs,
-      priority,
-      endedOrder,
-      worker,
-    },
-    ...lease,
+    state,
+    historyCut,
+    mayExpire,
+    takesKey,
+    attempts,
+    runAtMs,
+    rankAtMs,
+    updatedAtMs,
+    priority,
+    endedOrder,
+    worker,
+    leaseMs,
+    token,
+    leasedAtMs,
     enqueue: { buffer, view, offset: enqueueAt, bodyBytes: enqueueBytes },
     historyCount,
     historyAt: enqueueAt + enqueueBytes,
@@ -136,7 +138,7 @@ export function decodeMove(body: RecordBody): DecodedMove {
 /** The history inside a MOVE, newest first, each where it lies in the record. @throws RecordError */
 export function moveHistory(body: RecordBody, move: DecodedMove): (RecordBody & { readonly kind: number })[] {
   const { buffer, view } = body;
-  const reader = new BodyReader({ ...body, offset: move.historyAt, bodyBytes: endOf(body) - move.historyAt });
+  const reader = new BodyReader({ buffer, view, offset: move.historyAt, bodyBytes: endOf(body) - move.historyAt });
   const entries: (RecordBody & { readonly kind: number })[] = [];
   for (let index = 0; index < move.historyCount; index++) {
     const kind = reader.u8();

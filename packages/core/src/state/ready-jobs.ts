@@ -3,7 +3,7 @@ import { ReadyHeap, ranksBefore } from './job-heaps.js';
 import { SlotFifo } from './slot-fifo.js';
 
 /** In a job's `position`: it stands in the line, at the place that the other bits say. */
-const IN_LINE = 2 ** 31;
+const IN_LINE = 2 ** 30;
 
 /**
  * The ready jobs of one lane, in the order in which they are claimed. Most come in that order: they stand in a line, where coming and going

@@ -15,6 +15,8 @@ export class RecordError extends Error {
 }
 
 const WORD = 2 ** 32;
+/** The high half of 2^53: from here on a number is not exact. */
+const HIGH_END = 2 ** 21;
 
 export function writeU64(view: DataView, at: number, value: number): void {
   const low = value >>> 0;
@@ -23,9 +25,9 @@ export function writeU64(view: DataView, at: number, value: number): void {
 }
 
 export function readU64(view: DataView, at: number): number {
-  const value = view.getUint32(at + 4, true) * WORD + view.getUint32(at, true);
-  if (value > Number.MAX_SAFE_INTEGER) throw new RecordError(`holds the number ${value}, beyond 2^53`);
-  return value;
+  const high = view.getUint32(at + 4, true);
+  if (high >= HIGH_END) throw new RecordError('holds a number beyond 2^53');
+  return high * WORD + view.getUint32(at, true);
 }
 
 let lastBytes: Uint8Array = new Uint8Array(0);
@@ -45,9 +47,14 @@ export class BodyWriter {
   readonly #body: RecordBody;
   #at: number;
 
-  constructor(body: RecordBody) {
+  constructor(body: RecordBody, at = body.offset) {
     this.#body = body;
-    this.#at = body.offset;
+    this.#at = at;
+  }
+
+  /** Where the next field goes in the buffer. */
+  get at(): number {
+    return this.#at;
   }
 
   u8(value: number): this {
@@ -82,6 +89,12 @@ export class BodyWriter {
   str16(text: Uint8Array): this {
     this.u16(text.length);
     return this.bytes(text);
+  }
+
+  /** In UTF-8, without its length. */
+  text(text: string): this {
+    this.#at += asBuffer(this.#body.buffer).write(text, this.#at);
+    return this;
   }
 
   bytes(bytes: Uint8Array): this {
@@ -128,6 +141,7 @@ export class BodyReader {
   }
 
   text(bytes: number): string {
+    if (bytes === 0) return '';
     const at = this.#take(bytes);
     return asBuffer(this.#body.buffer).toString('utf8', at, at + bytes);
   }

@@ -13,7 +13,7 @@ import {
   NO_ACTOR,
   queueBytes,
 } from './act-records.js';
-import { encodeCloneOrigin, encodeDedupe, encodeExpiry, encodeExtras, joined } from './enqueue-options.js';
+import { encodeCloneOrigin } from './enqueue-options.js';
 import {
   decodeCloneOrigin,
   decodeEnqueue,
@@ -112,8 +112,8 @@ describe('ENQUEUE', () => {
         expect(decodePayload(body)).toEqual(given);
         const again = new ShapeTable(new JobColumns(), keeping(10));
         const shapeAt = body.offset + SHAPE_AT;
-        expect(again.internBytes(body.buffer, shapeAt, optionsAt - shapeAt)).toMatchObject(fields);
-        expect(shapes.internBytes(body.buffer, shapeAt, optionsAt - shapeAt).index).toBe(0);
+        expect(again.internBytes(body.view, shapeAt, optionsAt - shapeAt)).toMatchObject(fields);
+        expect(shapes.internBytes(body.view, shapeAt, optionsAt - shapeAt).index).toBe(0);
       }),
     );
   });
@@ -361,7 +361,7 @@ describe('the records of one job', () => {
           const origin = encodeCloneOrigin(number, actBytes(actor, reason));
           const extras = { timeoutMs: number % 2 ** 32, headers };
           const dedupe = { key: actor, forMs: number };
-          const options = joined([encodeExpiry(number + 1), encodeDedupe(dedupe), encodeExtras(extras), origin]);
+          const options = { expiresAtMs: number + 1, dedupe, extras, cloneOrigin: origin };
           const body = bodyOf(enqueueBodyBytes(template, written.payloadBytes, options));
           encodeEnqueue(body, written, template, given, options);
           expectWithin(body);

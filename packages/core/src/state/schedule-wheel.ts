@@ -12,7 +12,7 @@ const SHIFTS = [0, 8, 16, 24] as const;
 /** Buckets of a level. Twice as many as fit into one bucket of the next level, which can therefore be taken apart before its time. */
 const RING = 512;
 /** Added to the cell of a job in a bucket; others are positions in the heap. */
-const IN_BUCKET = 2 ** 31;
+const IN_BUCKET = 2 ** 30;
 
 /**
  * Scheduled jobs of all queues, by the time they become due, then by id. Only those that are due soon stand in a heap. The others lie in

@@ -5,7 +5,7 @@ const FIRST_SEGMENTS = 64;
 
 /** Bytes by the segment in which they lie. */
 export class SegmentBytes {
-  #bytes = new Float64Array(FIRST_SEGMENTS);
+  #bytes: Float64Array = new Float64Array(FIRST_SEGMENTS);
   #total = 0;
 
   get total(): number {

@@ -90,24 +90,25 @@ export function encodeRedrive(body: RecordBody, fields: RedriveFields, act: ActB
 /** With `withTexts` false the error is checked for its length only: a replay needs none. @throws RecordError */
 export function decodeRetry(body: RecordBody, withTexts: boolean): RetryFields & { readonly error: JobError } {
   const reader = new BodyReader(body);
-  const reference = readReference(reader);
+  const { atMs, id, token, previous } = readReference(reader);
   const runAtMs = reader.u64();
   const cause = readCause(reader);
-  return { ...reference, runAtMs, cause, error: readError(reader, withTexts) };
+  return { atMs, id, token, previous, runAtMs, cause, error: readError(reader, withTexts) };
 }
 
 /** @throws RecordError */
 export function decodeDead(body: RecordBody, withTexts: boolean): DeadFields & { readonly error: JobError } {
   const reader = new BodyReader(body);
-  const reference = readReference(reader);
+  const { atMs, id, token, previous } = readReference(reader);
   const cause = readCause(reader);
-  return { ...reference, cause, error: readError(reader, withTexts) };
+  return { atMs, id, token, previous, cause, error: readError(reader, withTexts) };
 }
 
 /** @throws RecordError */
 export function decodeRelease(body: RecordBody): ReleaseFields {
   const reader = new BodyReader(body);
-  const fields = { ...readReference(reader), runAtMs: reader.u64() };
+  const { atMs, id, token, previous } = readReference(reader);
+  const fields = { atMs, id, token, previous, runAtMs: reader.u64() };
   reader.end();
   return fields;
 }
@@ -158,8 +159,9 @@ function readError(reader: BodyReader, withTexts: boolean): JobError {
     reader.end();
     return NO_ERROR;
   }
-  const error = { class: reader.str8(), message: reader.str16() };
+  const name = reader.str8();
+  const message = reader.str16();
   const stack = reader.str16();
   reader.end();
-  return stack === '' ? error : { ...error, stack };
+  return stack === '' ? { class: name, message } : { class: name, message, stack };
 }

@@ -34,6 +34,25 @@ class Table extends JobTable {
 }
 
 describe('ShapeTable', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('tells names of %i letters apart that differ in any one of them', (length) => {
+    const table = new Table(keeping(0));
+    const plain = 'a'.repeat(length);
+    for (let at = 0; at < length; at++) {
+      const other = `${plain.slice(0, at)}b${plain.slice(at + 1)}`;
+      expect([table.shape(plain).name, table.shape(other).name]).toEqual([plain, other]);
+    }
+    expect(table.shapes.size).toBe(1 + length);
+  });
+
+  it.each([{ kind: 'exponential' }, { jitter: 'full' }, { baseMs: 2 ** 24 + 1 }, { maxMs: 2 ** 24 + 1 }] as const)(
+    'tells policies apart that differ in %o alone',
+    (differing) => {
+      const table = new Table(keeping(0));
+      const backoff = { ...BACKOFF, ...differing };
+      expect(table.shapes.intern({ ...table.shape('a'), backoff }).backoff).toEqual(backoff);
+    },
+  );
+
   it('forgets shapes and lanes with their last jobs, and gives their numbers again', () => {
     const table = new Table(keeping(0));
     const numbers = new Set<number>();

@@ -23,6 +23,8 @@ export interface Shape extends ShapeFields {
   readonly lane: Lane;
   /** Bytes of the ENQUEUE record from the priority to the end of the names; priority, encoding and optionsBytes are zero. */
   readonly template: Uint8Array;
+  /** What tells it from other shapes: see `wordOf`. */
+  readonly words: readonly number[];
 }
 
 const POLICY_AT = 28 - SHAPE_AT;
@@ -35,8 +37,9 @@ const JITTER = BACKOFF_KIND + 1;
 /** By their numbers in the record. */
 const BACKOFF_KINDS: readonly Backoff['kind'][] = ['fixed', 'exponential', 'named'];
 const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
-const FNV_START = 0x811c9dc5;
-const FNV_PRIME = 0x01000193;
+const POLICY_WORDS = (OPTIONS_BYTES - POLICY_AT) / 4;
+/** 2^32 divided by the golden ratio. */
+const HASH_FACTOR = 0x9e3779b1;
 
 /** Shapes without jobs that are remembered, since the next job of their kind may be about to come. */
 const IDLE_SHAPES_MAX = 1000;
@@ -120,18 +123,21 @@ export class ShapeTable {
 
   intern(fields: ShapeFields): Shape {
     const template = encodeTemplate(fields);
-    return this.internBytes(template, 0, template.length);
+    return this.internBytes(new DataView(template.buffer), 0, template.length);
   }
 
   /** The shape whose template lies at `from` (its priority, encoding and optionsBytes may be anything). @throws RecordError */
-  internBytes(bytes: Uint8Array, from: number, length: number): Shape {
+  internBytes(view: DataView, from: number, length: number): Shape {
     const last = this.#last;
-    if (last !== undefined && sameShape(last.template, bytes, from, length)) return last;
-    const hash = hashOf(bytes, from, length);
+    return last !== undefined && sameShape(last, view, from, length) ? last : this.#find(view, from, length);
+  }
+
+  #find(view: DataView, from: number, length: number): Shape {
+    const hash = hashOf(view, from, length);
     const candidates = this.#byHash.get(hash);
-    let found = candidates?.find((shape) => sameShape(shape.template, bytes, from, length));
+    let found = candidates?.find((shape) => sameShape(shape, view, from, length));
     if (found === undefined) {
-      found = this.#add(bytes.slice(from, from + length), hash);
+      found = this.#add(new Uint8Array(view.buffer, view.byteOffset + from, length).slice(), hash);
       this.#byHash.set(hash, [...(candidates ?? []), found]);
       this.#rest(found);
     }
@@ -166,9 +172,22 @@ export class ShapeTable {
     const lane = this.queueFor(fields.queue).laneFor(fields.name);
     lane.shapes++;
     const index = this.#freeIndexes.pop() ?? this.#shapes.length;
-    // One string for all shapes with it.
-    const names = { queue: lane.queue.name, name: lane.name };
-    const shape = { ...fields, ...names, index, hash, jobs: 0, lane, template };
+    const { maxAttempts, backoff } = fields;
+    const view = new DataView(template.buffer);
+    const words = Array.from({ length: wordCount(template.length) }, (_, at) => wordOf(view, 0, template.length, at));
+    // The names are the lane's: one string for all shapes with it.
+    const shape = {
+      queue: lane.queue.name,
+      name: lane.name,
+      maxAttempts,
+      backoff,
+      index,
+      hash,
+      jobs: 0,
+      lane,
+      template,
+      words,
+    };
     this.#shapes[index] = shape;
     return shape;
   }
@@ -186,24 +205,37 @@ function firstAfter(byName: readonly QueueLanes[], name: string): number {
   return from;
 }
 
-function sameShape(template: Uint8Array, bytes: Uint8Array, from: number, length: number): boolean {
+/** A word at a time: a replay does it for each job. */
+function sameShape({ template, words }: Shape, view: DataView, from: number, length: number): boolean {
   if (template.length !== length) return false;
-  // The names differ most often, so the comparison starts there.
-  for (let at = length - 1; at >= NAMES; at--) if (template[at] !== bytes[from + at]) return false;
-  for (let at = POLICY_AT; at < OPTIONS_BYTES; at++) {
-    if (template[at] !== bytes[from + at] && at !== ENCODING && at !== ENCODING + 1) return false;
+  for (let index = 0; index < words.length; index++) {
+    if (words[index] !== wordOf(view, from, length, index)) return false;
   }
   return true;
 }
 
-function hashOf(bytes: Uint8Array, from: number, length: number): number {
-  let hash = FNV_START;
-  for (let at = POLICY_AT; at < length; at++) {
-    if (at === ENCODING) at = ENCODING + 2;
-    if (at === OPTIONS_BYTES) at = NAMES;
-    hash = Math.imul(hash ^ bytes[from + at]!, FNV_PRIME);
+function hashOf(view: DataView, from: number, length: number): number {
+  let hash = 0;
+  for (let index = wordCount(length) - 1; index >= 0; index--) {
+    hash = Math.imul(hash ^ wordOf(view, from, length, index), HASH_FACTOR);
+    hash ^= hash >>> 15;
   }
   return hash;
+}
+
+function wordCount(length: number): number {
+  return POLICY_WORDS + ((length - NAMES + 3) >> 2);
+}
+
+/** Four bytes of what tells a template from others: of its policy, then of its names. */
+function wordOf(view: DataView, from: number, length: number, index: number): number {
+  if (index < POLICY_WORDS) {
+    const at = POLICY_AT + 4 * index;
+    return at === BACKOFF_KIND ? view.getUint16(from + at, true) : view.getInt32(from + at, true);
+  }
+  const at = NAMES + 4 * (index - POLICY_WORDS);
+  const beyond = at + 4 - length;
+  return beyond <= 0 ? view.getInt32(from + at, true) : view.getInt32(from + length - 4, true) >> (8 * beyond);
 }
 
 function encodeTemplate(fields: ShapeFields): Uint8Array {

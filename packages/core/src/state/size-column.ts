@@ -5,7 +5,7 @@ const WIDE = 0xffff;
 
 /** A size in bytes for each row, in two bytes; those of 64 KiB and more, which are few beside what they measure, lie in a map. */
 export class SizeColumn {
-  #sizes: Uint16Array<ArrayBuffer>;
+  #sizes: Uint16Array;
   readonly #wide = new Map<number, number>();
 
   constructor(capacity: number) {

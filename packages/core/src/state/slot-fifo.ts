@@ -1,11 +1,12 @@
+const BLOCK_BITS = 13;
 /** Slots of one block, 32 KiB: what the runtime keeps beside the memory of a block is little for each of them. */
-export const BLOCK_SLOTS = 8192;
+export const BLOCK_SLOTS = 1 << BLOCK_BITS;
 /** The first block of a lane begins smaller: there are many lanes with few jobs. */
 const FIRST_SLOTS = 16;
 /** A hole. */
-const HOLE = 0xffff_ffff;
+const HOLE = 0x7fff_ffff;
 /** Places count on, modulo this. */
-const PLACES = 2 ** 30;
+const PLACES = 2 ** 29;
 /** So many blocks that are done with may stand in front of the others. */
 const PASSED_MAX = 64;
 
@@ -61,7 +62,7 @@ export class SlotFifo {
     return this.#at(this.#tail - 1);
   }
 
-  /** Puts a slot behind all others. Only while it is not full. @returns its place, below 2^30 */
+  /** Puts a slot behind all others. Only while it is not full. @returns its place, below 2^29 */
   push(slot: number): number {
     const block = this.#blockForNext();
     const at = this.#tail % BLOCK_SLOTS;
@@ -98,7 +99,7 @@ export class SlotFifo {
   }
 
   #index(offset: number): number {
-    return this.#passed + Math.floor(offset / BLOCK_SLOTS);
+    return this.#passed + (offset >> BLOCK_BITS);
   }
 
   #at(offset: number): number {

@@ -28,8 +28,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     name: 'settling-after-questions',
     mistake: 'A question overtakes the calls that were made before it.',
     file: `${CLIENT}/port-client.ts`,
-    text: 'this.#waiting.push(...this.#single);',
-    replacement: 'this.#waiting.unshift(...this.#single);',
+    text: 'this.#waiting.push(single);',
+    replacement: 'this.#waiting.unshift(single);',
     caughtBy: client('are one call to the engine for each kind, settling first, and each gets its own answer'),
   },
   {

@@ -239,8 +239,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'extension-not-sorted',
     mistake: 'A lease that was extended still ends at its old place among the others.',
     file: `${STATE}/lease-table.ts`,
-    text: 'this.reorder(this.#position[lease]!);',
-    replacement: '',
+    text: 'this.#order.remove(lease);\n    this.deadlineMs[lease] = deadlineMs;\n    this.#order.add(lease);',
+    replacement: 'this.deadlineMs[lease] = deadlineMs;',
     caughtBy: {
       file: `${STATE}/lease-table.test.ts`,
       title: 'knows which lease ends next while leases are opened, extended and closed',

@@ -58,7 +58,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'move-drops-queue',
     mistake: 'A job that went to another queue is written again as one of the queue that it left.',
     file: `${ENGINE}/job-mover.ts`,
-    text: 'return bodyWithShape(buffer.slice(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);',
+    text: 'return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);',
     replacement: 'return buffer.slice(offset, offset + bodyBytes);',
     caughtBy: unseen,
   },

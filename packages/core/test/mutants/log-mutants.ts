@@ -192,8 +192,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     name: 'room-remembered',
     mistake: 'Zeros that were read behind the end of the log are handed out where records were written since.',
     file: `${LOG}/read-ahead.ts`,
-    text: 'Math.min(PIECE_BYTES, writtenEnd - offset)',
-    replacement: 'PIECE_BYTES',
+    text: 'Math.min(wanted, writtenEnd - offset)',
+    replacement: 'wanted',
     caughtBy: {
       file: `${LOG}/read-ahead.test.ts`,
       title: 'remembers nothing behind the end of what was written, where zeros may stand for what is to come',
