@@ -91,6 +91,8 @@ const SILENCE_S_MIN = 3;
 function ownPool(config: mysql.PoolOptions, connectionLimit: number, callTimeoutMs: number) {
   const waitS = Math.max(SILENCE_S_MIN, Math.ceil(callTimeoutMs / 1000));
   const pool = mysql.createPool({ ...config, connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true });
+  // The pool listens only for the first error of a connection. A second one without a listener would end the process.
+  pool.pool.on('connection', (connection) => connection.on('error', () => {}));
   // Sent before whatever the connection was made for. One that fails is told by that.
   pool.pool.on('connection', (connection) => {
     for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});

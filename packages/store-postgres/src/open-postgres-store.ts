@@ -83,7 +83,6 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   const ends = async () => {
     await Promise.all([own.end(), ofSession?.end()]);
   };
-  for (const { pool } of [own, ...(ofSession === undefined ? [] : [ofSession])]) ignoreIdleErrors(pool);
   const database = new Database({ ...options, pool: own.pool, reached: condition.reached });
   try {
     return await openingOn(database, options, async () => {
@@ -125,11 +124,6 @@ async function begin(
     transactions: new PostgresTransactions(database, calls),
     ends,
   });
-}
-
-/** A connection of the pool that nobody uses was closed by the server: the pool has forgotten it already. */
-function ignoreIdleErrors(pool: PostgresPool): void {
-  pool.on('error', () => {});
 }
 
 /** @throws StoreOpenError where something is missing that this process may not add */

@@ -8,6 +8,7 @@ import {
   URL_HINT,
 } from '@holdfast/sql-store';
 import pg from 'pg';
+import { ignoreErrorEvents } from './error-events.js';
 import type { PostgresPool } from './pool.js';
 
 /** Where the database is: a URL, options of `pg`, or a pool of the caller's. */
@@ -54,7 +55,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     pool: (connectionsMax, isSession) =>
       pool === undefined
         ? ownPool({ query_timeout: callTimeoutMs, ...config }, connectionsMax, connectTimeoutMs, isSession)
-        : { pool, end: async () => {} },
+        : givenPool(pool),
   };
 }
 
@@ -68,9 +69,15 @@ export const PLANNER =
 
 function ownPool(config: pg.PoolConfig, max: number, connectionTimeoutMillis: number, isSession: boolean) {
   const pool = new pg.Pool({ keepAlive: true, application_name: 'holdfast', ...config, max, connectionTimeoutMillis });
+  ignoreErrorEvents(pool);
   // Behind a pooler a setting would stay with a connection that others use too.
   if (isSession) pool.on('connect', (client) => void client.query(PLANNER).catch(() => {}));
   return { pool, end: () => pool.end() };
+}
+
+function givenPool(pool: PostgresPool) {
+  ignoreErrorEvents(pool);
+  return { pool, end: async () => {} };
 }
 
 /** Host, port and database, as the driver understands them. @throws InvalidArgumentError */

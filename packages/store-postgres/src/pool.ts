@@ -3,6 +3,7 @@ export interface PostgresPool {
   readonly options?: { readonly max?: number };
   connect(): Promise<PostgresPoolClient>;
   on(event: 'error', listener: (error: Error) => void): unknown;
+  on(event: 'acquire', listener: (client: PostgresPoolClient) => void): unknown;
 }
 
 export interface PostgresPoolClient {

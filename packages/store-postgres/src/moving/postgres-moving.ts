@@ -32,7 +32,6 @@ export class PostgresMoving implements MovingDatabase {
     this.#connection = connection;
     this.#failures = failures;
     const { pool, end } = connection.pool(2, false);
-    pool.on('error', () => {});
     this.location = location;
     this.end = end;
     this.#database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
