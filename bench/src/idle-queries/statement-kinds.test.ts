@@ -7,7 +7,7 @@ it.each([
     'looks for jobs',
   ],
   [
-    'with gone as (delete from s.ready where …), leased as (insert into s.lease (number) select 1) select 1',
+    'with gone as (delete from s.ready where …), leased as (insert into "s".lease (number) select 1) select 1',
     'looks for jobs',
   ],
   ['select m.at_ms, (select min(run_at_ms) from s.scheduled) - m.at_ms as due_in_ms', 'looks what is due'],

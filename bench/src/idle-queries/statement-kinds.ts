@@ -1,6 +1,6 @@
 /** What a store asks while nothing happens, by what it is for. The first that fits a text is its kind. */
 const KINDS = [
-  ['looks for jobs', /insert into \w+\.lease|exists \(select 1 from \w+\.ready/],
+  ['looks for jobs', /insert into \S+\.lease|exists \(select 1 from \S+\.ready/],
   ['looks what is due', /due_in_ms|due_at_ms/],
   ['asks for the lead', /\bas leads$/],
   ['shows that it is alive', /^select 1$/],

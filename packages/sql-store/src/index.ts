@@ -20,7 +20,6 @@ export { MoveFailures } from './moving/move-failures.js';
 export type { HeldStore, HeldTarget, MovingDatabase, Reach, StoreLooks, Teller } from './moving/moving-database.js';
 export type { PauseRow, QueueRow } from './queue-rows.js';
 export { repeated } from './repeated.js';
-export { inSchema } from './schema-name.js';
 export type { SessionConnection, SessionLink, SessionListener } from './session-link.js';
 export { silenceMsOf } from './session-link.js';
 export { SqlStore } from './sql-store.js';

@@ -3,7 +3,6 @@ import {
   answeredIn,
   callFailure,
   IdleConnections,
-  inSchema,
   type Phase,
   type Queries,
   repeated,
@@ -13,6 +12,7 @@ import {
 } from '@holdfast/sql-store';
 import { mysqlErrors } from './database-errors.js';
 import type { MysqlPool, MysqlPoolConnection } from './pool.js';
+import { inSchema } from './quoted-schema.js';
 import { boundValues, castNumbers } from './rows.js';
 import { type SqlText, sql } from './sql-text.js';
 import { STEPS } from './statements.js';

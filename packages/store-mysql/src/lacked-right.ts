@@ -1,5 +1,6 @@
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
+import { quoted } from './quoted-schema.js';
 import { sql } from './sql-text.js';
 
 const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE'];
@@ -21,7 +22,7 @@ export async function lackedRight(database: Database, schema: string, cause: unk
 }
 
 function adviceOn(user: string, schema: string, rights: readonly string[]): string {
-  const advice = `Let an administrator run: GRANT ${rights.join(', ')} ON ${schema}.* TO ${user}.`;
+  const advice = `Let an administrator run: GRANT ${rights.join(', ')} ON ${quoted(schema)}.* TO ${user}.`;
   if (!rights.includes('CREATE')) return advice;
   return `${advice} CREATE is needed only to migrate: it can be left out where somebody who has it runs migrateMysqlStore first.`;
 }

@@ -1,7 +1,8 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { foreignTables, inSchema } from '@holdfast/sql-store';
+import { foreignTables } from '@holdfast/sql-store';
 import type { Database } from './database.js';
 import { MADE_NAMES, MIGRATIONS, type Migration } from './migrations/index.js';
+import { inSchema, quoted } from './quoted-schema.js';
 import type { Server } from './server.js';
 import { SqlText, sql } from './sql-text.js';
 import type { Surroundings, Work } from './work.js';
@@ -59,7 +60,7 @@ function textsOf(migrations: readonly Migration[], plan: MigrationPlan): string[
 
 function createTexts(plan: MigrationPlan): string[] {
   return [
-    `create database if not exists ${plan.schema} default character set utf8mb4 collate ${plan.server.collation}`,
+    `create database if not exists ${quoted(plan.schema)} default character set utf8mb4 collate ${plan.server.collation}`,
     filledIn(
       `create table if not exists hf.migration (version int primary key, what varchar(255) not null, ran_at_ms bigint not null)
 engine = InnoDB default character set utf8mb4 collate %collation`,

@@ -4,7 +4,6 @@ import { StoreFailedError } from '@holdfast/contract';
 import {
   answeredIn,
   callFailure,
-  inSchema,
   type SessionConnection,
   type SessionLink,
   type SessionListener,
@@ -12,6 +11,7 @@ import {
 } from '@holdfast/sql-store';
 import { mysqlErrors } from './database-errors.js';
 import type { MysqlPool, MysqlPoolConnection } from './pool.js';
+import { inSchema } from './quoted-schema.js';
 import { boundValues, castNumbers } from './rows.js';
 import { type SqlText, sql } from './sql-text.js';
 import { STEPS } from './statements.js';

@@ -1,13 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import {
-  type CallerTransactions,
-  type CommitLook,
-  inSchema,
-  type Queries,
-  type StatementName,
-  type Statements,
-} from '@holdfast/sql-store';
+import type { CallerTransactions, CommitLook, Queries, StatementName, Statements } from '@holdfast/sql-store';
 import type { Database } from './database.js';
+import { inSchema } from './quoted-schema.js';
 import { boundValues, plainRow } from './rows.js';
 import type { MysqlLink } from './session-link.js';
 import { type SqlText, sql } from './sql-text.js';

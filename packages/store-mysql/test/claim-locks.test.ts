@@ -1,7 +1,7 @@
-import { inSchema } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
 import { expect, it } from 'vitest';
 import { SERVER_NOW } from '../src/database.js';
+import { inSchema } from '../src/quoted-schema.js';
 import { boundValues } from '../src/rows.js';
 import type { SqlText } from '../src/sql-text.js';
 import { claim } from '../src/steps/claim-jobs.js';

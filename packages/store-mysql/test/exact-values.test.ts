@@ -1,7 +1,7 @@
 import { formatToken } from '@holdfast/contract/rules';
-import { inSchema } from '@holdfast/sql-store';
 import { expect } from 'vitest';
 import { insertNumbered } from '../src/insert-rows.js';
+import { inSchema } from '../src/quoted-schema.js';
 import { sql } from '../src/sql-text.js';
 import { rigTests } from './test-database.js';
 

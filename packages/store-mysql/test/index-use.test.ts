@@ -1,7 +1,7 @@
-import { inSchema } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
 import { expect } from 'vitest';
 import { REAL } from '../src/open-mysql-store.js';
+import { inSchema } from '../src/quoted-schema.js';
 import { boundValues } from '../src/rows.js';
 import type { SqlText } from '../src/sql-text.js';
 import { STEPS } from '../src/statements.js';

@@ -22,7 +22,7 @@ function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
 overRig('a dry run tells what would run and changes nothing; a second run finds nothing to do', async (rig) => {
   const where = { connectionString: rig.url, schema: rig.schema };
   const planned = await migrateMysqlStore({ ...where, dryRun: true });
-  expect(planned).toContain(`create table if not exists ${rig.schema}.job`);
+  expect(planned).toContain(`create table if not exists \`${rig.schema}\`.job`);
   expect(planned).not.toMatch(/hf\.|%/);
   expect(await rig.query(`show databases like '${rig.schema}'`)).toEqual([]);
   await expect(rig.open({ migrate: false })).rejects.toThrow(

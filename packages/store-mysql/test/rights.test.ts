@@ -54,7 +54,7 @@ overRig('a user who may make nothing opens a store that somebody else has made',
 overRig('a user is told which rights are needed, and how they are given', async (rig) => {
   await asUser(rig, async (user, url) => {
     const { schema } = rig;
-    const grant = (rights: string) => `GRANT ${rights} ON ${schema}.* TO ${user}`;
+    const grant = (rights: string) => `GRANT ${rights} ON \`${schema}\`.* TO ${user}`;
     const all = grant('SELECT, INSERT, UPDATE, DELETE, CREATE');
     await expect(rig.open({ connectionString: url })).rejects.toThrow(all);
     await rig.query(`create database ${schema}`);

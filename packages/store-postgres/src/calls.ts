@@ -1,5 +1,6 @@
-import { inSchema, type NameKind, type StatementName, type Statements } from '@holdfast/sql-store';
+import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import { alikePlaced, alikeValues, numbersOf } from './alike-jobs.js';
+import { inSchema } from './quoted-schema.js';
 import { ENQUEUE_COLUMNS } from './sql/enqueue-jobs.js';
 import { countByQueueText, countText, numbersText, pageText } from './sql/read-jobs.js';
 import type { Statement } from './statement.js';

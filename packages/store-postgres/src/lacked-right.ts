@@ -1,6 +1,7 @@
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
 import { MADE_NAMES } from './migrations/index.js';
+import { quoted } from './quoted-schema.js';
 
 interface Rights {
   readonly role: string;
@@ -30,7 +31,7 @@ export async function lackedRight(database: Database, schema: string, cause: unk
   if (!isDenied(cause)) return undefined;
   try {
     const [rights] = await database.run<Rights>({ text: RIGHTS }, [schema, MADE_NAMES]);
-    return rights && adviceOn(rights, schema);
+    return rights && adviceOn(rights, quoted(schema));
   } catch {
     // What the database refused is told in any case.
     return undefined;

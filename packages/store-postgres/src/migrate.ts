@@ -1,7 +1,8 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { foreignTables, inSchema } from '@holdfast/sql-store';
+import { foreignTables } from '@holdfast/sql-store';
 import type { Queries } from './database.js';
 import { MADE_NAMES, MIGRATIONS, type Migration } from './migrations/index.js';
+import { inSchema, quoted } from './quoted-schema.js';
 
 /** What a schema needs to be that of the store. */
 export interface Upgrade {
@@ -33,7 +34,7 @@ export function upgradeText({ hasSchema, missing }: Upgrade, schema: string): st
     ({ version, what, sql }) =>
       `-- ${version}: ${what}\n${sql.trim()}\ninsert into hf.migration (version, what) values (${version}, '${what}');`,
   );
-  const made = hasSchema ? CREATE_MIGRATION : `${CREATE_SCHEMA.replace('%s', schema)}\n${CREATE_MIGRATION}`;
+  const made = hasSchema ? CREATE_MIGRATION : `${CREATE_SCHEMA.replace('%s', quoted(schema))}\n${CREATE_MIGRATION}`;
   return inSchema([made, ...steps].join('\n\n'), schema).trim();
 }
 
@@ -52,7 +53,7 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
 }
 
 async function notRun(queries: Queries, schema: string, location: string): Promise<Migration[]> {
-  const rows = await queries.run<{ version: number }>({ text: `select version from ${schema}.migration` });
+  const rows = await queries.run<{ version: number }>({ text: `select version from ${quoted(schema)}.migration` });
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;
   if (newest > known) {

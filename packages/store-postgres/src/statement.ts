@@ -1,4 +1,4 @@
-import { inSchema } from '@holdfast/sql-store';
+import { inSchema } from './quoted-schema.js';
 
 /** A piece of SQL whose tables are written as `hf.job`; the schema of the store stands for `hf`. */
 export interface Statement {

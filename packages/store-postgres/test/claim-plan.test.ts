@@ -1,7 +1,8 @@
-import { inSchema, STEP_ROWS } from '@holdfast/sql-store';
+import { STEP_ROWS } from '@holdfast/sql-store';
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../src/options.js';
+import { inSchema } from '../src/quoted-schema.js';
 import { EXPIRE_JOBS } from '../src/sql/act-on-jobs.js';
 import { CLAIM } from '../src/sql/claim-jobs.js';
 import { PROMOTE } from '../src/sql/sweep.js';

@@ -11,7 +11,7 @@ const WITHIN = { timeout: 15_000, interval: 20 };
 overRig('a dry run tells what would run and changes nothing; a second run finds nothing to do', async (rig) => {
   const where = { connectionString: rig.url, schema: rig.schema };
   const planned = await migratePostgresStore({ ...where, dryRun: true });
-  expect(planned).toContain(`create table ${rig.schema}.job`);
+  expect(planned).toContain(`create table "${rig.schema}".job`);
   expect(planned).not.toContain('hf.');
   await expect(rig.open({ migrate: false })).rejects.toThrow(
     /lacks migrations \(1\).*migratePostgresStore.*or name the schema/,

@@ -1,7 +1,7 @@
-import { inSchema } from '@holdfast/sql-store';
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../src/options.js';
+import { inSchema } from '../src/quoted-schema.js';
 import { pageText } from '../src/sql/read-jobs.js';
 import { findTestDatabase, NO_DATABASE, PostgresRig } from './test-database.js';
 

@@ -64,12 +64,12 @@ overRig('a role is told which right it lacks, and how it gets it', async (rig) =
     const { pathname } = new URL(rig.url);
     await expect(rig.open(options)).rejects.toThrow(`GRANT CREATE ON DATABASE ${pathname.slice(1)} TO ${role}`);
     await rig.query(`create schema ${schema}`);
-    await expect(rig.open(options)).rejects.toThrow(`GRANT USAGE, CREATE ON SCHEMA ${schema} TO ${role}`);
+    await expect(rig.open(options)).rejects.toThrow(`GRANT USAGE, CREATE ON SCHEMA "${schema}" TO ${role}`);
     await (await rig.open()).close();
     for (const right of [
-      `GRANT USAGE ON SCHEMA ${schema} TO ${role}`,
-      `GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA ${schema} TO ${role}`,
-      `GRANT USAGE ON ALL SEQUENCES IN SCHEMA ${schema} TO ${role}`,
+      `GRANT USAGE ON SCHEMA "${schema}" TO ${role}`,
+      `GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA "${schema}" TO ${role}`,
+      `GRANT USAGE ON ALL SEQUENCES IN SCHEMA "${schema}" TO ${role}`,
     ]) {
       await expect(rig.open(options)).rejects.toThrow(right);
       await rig.query(right);

@@ -12,6 +12,7 @@ import { Database, SERVER_NOW } from '../database.js';
 import { missingMigrations } from '../migrate.js';
 import { migrateMysqlStore, REAL } from '../open-mysql-store.js';
 import type { CheckedConnection, MysqlConnection } from '../options.js';
+import { quoted } from '../quoted-schema.js';
 import { checkServer, type Server } from '../server.js';
 import { SqlText, sql } from '../sql-text.js';
 import type { Work } from '../work.js';
@@ -137,7 +138,7 @@ export class MysqlMoving implements MovingDatabase {
       throw new MoveRefusedError(
         this.location,
         'cannot be kept from being changed, because the user of the URL may not lock its tables',
-        `Let it: GRANT LOCK TABLES ON ${schema}.* TO …`,
+        `Let it: GRANT LOCK TABLES ON ${quoted(schema)}.* TO …`,
       );
     }
   }

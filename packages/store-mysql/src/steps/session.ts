@@ -47,5 +47,5 @@ export const storage: Step<'storage'> = {
 };
 
 const FRESH = new SqlText('/*+ set_var(information_schema_stats_expiry = 0) */');
-/** The table that is there for sure names the schema. */
-const SCHEMA = sql`substring_index('hf.', '.', 1)`;
+/** The name of the schema, without the quotes and the dot that it is filled in with. */
+const SCHEMA = new SqlText("replace(substring_index('hf.', '.', 1), '`', '')");

@@ -1,6 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
 import {
-  inSchema,
   type MoveFailures,
   NO_STORE,
   type Reach,
@@ -12,6 +11,7 @@ import {
   type WindowRow,
 } from '@holdfast/sql-store';
 import type { Queries } from '../database.js';
+import { inSchema } from '../quoted-schema.js';
 import * as text from './read-statements.js';
 
 /** Runs texts in which `hf.` stands for the schema. */
