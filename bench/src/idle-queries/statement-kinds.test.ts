@@ -14,7 +14,7 @@ it.each([
   ['select get_lock(?, 0) as leads', 'asks for the lead'],
   ['select 1', 'shows that it is alive'],
   ['delete from s.crew where told_at_ms < ?', 'tells of its workers'],
-  ['delete from s.event where at_ms < ?', 'forgets what is old'],
+  ['select id from `s`.event where at_ms < ? limit 1', 'forgets what is old'],
   ['select 2', 'anything else'],
 ])('takes %s for one that %s', (text, kind) => {
   expect(kindOf(text)).toBe(kind);

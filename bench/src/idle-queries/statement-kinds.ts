@@ -5,7 +5,10 @@ const KINDS = [
   ['asks for the lead', /\bas leads$/],
   ['shows that it is alive', /^select 1$/],
   ['tells of its workers', /\.crew\b|^select \(timestampdiff.* as heard_until_ms$/],
-  ['forgets what is old', /delete from|for update skip locked|\.lease_expiry|\.ended/],
+  [
+    'forgets what is old',
+    /delete from|for update skip locked|\.(?:lease_expiry|ended|throughput|key_window|request)|\.event where at_ms/,
+  ],
 ] as const;
 
 const OTHER = 'anything else';

@@ -59,8 +59,8 @@ export interface Statements {
   /** To another queue. Those that are there already are left alone. */
   transfer: Asked<[...ActValues, queueId: number], ActedRow>;
   remove: Asked<[numbers: readonly number[], snapshot: string | null], ActedRow>;
-  /** By retention: jobs that came to this end and were not redriven meanwhile. */
-  forget: Asked<[numbers: readonly number[], state: JobState], object>;
+  /** By retention: jobs that came to this end and were not redriven meanwhile. Those that somebody holds are left, and not counted. */
+  forget: Asked<[numbers: readonly number[], state: JobState], { readonly count: number }>;
   /** Cancels jobs that nobody started in time, the first ones first. */
   expireJobs: Asked<[limit: number], ActedRow>;
 
@@ -85,7 +85,7 @@ export interface Statements {
     { readonly fingerprint: string; readonly number: number }
   >;
   /** Kinds of which no job is left. */
-  forgetDeaths: Asked<[], object>;
+  forgetDeaths: Asked<[], PieceRow>;
   /** What a process tells of its workers; those of processes that have told nothing for so long are forgotten. */
   tellWorkers: Asked<[processId: number, workers: string, forgottenMs: number], object>;
   /** What all other processes have told. */
@@ -134,11 +134,12 @@ export interface Statements {
     { readonly number: number }
   >;
   beyondBytes: Asked<[queueId: number, state: JobState, bytes: number, limit: number], { readonly number: number }>;
-  forgetEvents: Asked<[keptMs: number], object>;
-  forgetLeaseExpiries: Asked<[kept: number], object>;
-  forgetThroughput: Asked<[steps: number], object>;
-  forgetWindows: Asked<[], object>;
-  forgetRequests: Asked<[keptMs: number, kept: number, jobsKept: number], object>;
+  /** This and the following each delete a piece, and never wait for a row: a caller's transaction may hold it for long. */
+  forgetEvents: Asked<[keptMs: number], PieceRow>;
+  forgetLeaseExpiries: Asked<[kept: number], PieceRow>;
+  forgetThroughput: Asked<[steps: number], PieceRow>;
+  forgetWindows: Asked<[], PieceRow>;
+  forgetRequests: Asked<[keptMs: number, kept: number, jobsKept: number], PieceRow>;
 
   /** Only the first to open the store finds that nobody had. */
   meta: Asked<[], MetaRow>;

@@ -52,6 +52,16 @@ it('forgets an old job with the next look where the first one failed, though not
   expect(database.isKept).toBe(false);
 });
 
+it('does not ask again and again for old jobs that somebody holds', async () => {
+  const database = new OldJob();
+  const run = database.run.bind(database);
+  const held = Array.from({ length: STEP_ROWS }, (_, number) => ({ number }));
+  const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
+  database.run = (name) => (name === 'beyondCount' ? find() : run(name));
+  await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).all();
+  expect(find).toHaveBeenCalledOnce();
+});
+
 const PIECE_MS = 50;
 const PIECES = 40;
 
@@ -110,7 +120,7 @@ class MuchToDo implements SqlDatabase {
   }
 }
 
-it.each(['forget', 'fold', 'catchUp', 'promote', 'expireJobs'])(
+it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote', 'expireJobs'])(
   'ends a lease that runs out in the middle of much other work (%s), and goes on with that',
   async (kind) => {
     vi.useFakeTimers();

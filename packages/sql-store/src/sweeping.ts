@@ -2,13 +2,16 @@ import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
 import { STEP_ROWS, STEPS } from './counts.js';
 import { DueWork, isOver } from './due-work.js';
-import type { HeadRow, SqlDatabase } from './statements.js';
+import type { HeadRow, PieceRow, SqlDatabase, StatementName, Statements } from './statements.js';
 
 /** Events are kept for those who read them a little later. */
 const EVENTS_KEPT_MS = 120_000;
 /** What is forgotten without hurry is looked for this often. */
 const SLOW_MS = 30_000;
 const GRAIN_MS_MAX = 60_000;
+
+/** Statements that do a piece of their work, and say whether there is more. */
+type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends PieceRow ? Name : never }[StatementName];
 
 export interface SweepingOptions {
   readonly database: SqlDatabase;
@@ -44,8 +47,8 @@ export class Sweeping {
     const look = await this.#due.look();
     await this.#due.do(look);
     const isChanged = look.to_fold || [look.job_expires_in_ms, look.due_in_ms, look.lease_ends_in_ms].some(isOver);
-    if (isChanged) await this.#catchUp('fold');
-    if (isChanged || look.to_catch_up) await this.#catchUp('catchUp');
+    if (isChanged) await this.#finish('fold', []);
+    if (isChanged || look.to_catch_up) await this.#finish('catchUp', []);
     if (isChanged || look.at_ms >= this.#retainAtMs) await this.#retain();
     await this.#slowly();
     await this.#due.meanwhile();
@@ -53,8 +56,8 @@ export class Sweeping {
   }
 
   /** Until nothing is left of it, however much there was: what is not folded makes every count slower. */
-  async #catchUp(name: 'fold' | 'catchUp'): Promise<void> {
-    await this.#inPieces(async () => (await this.#options.database.run(name, [])).some(({ more }) => more));
+  async #finish<Name extends PieceName>(name: Name, values: Statements[Name]['values']): Promise<void> {
+    await this.#inPieces(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
   }
 
   /** Forgets jobs that were kept for long enough. Where it fails it is done again with the next look. */
@@ -85,21 +88,22 @@ export class Sweeping {
   async #forget({ state }: HeadRow, find: () => Promise<readonly { readonly number: number }[]>): Promise<void> {
     await this.#inPieces(async () => {
       const numbers = (await find()).map(({ number }) => number);
-      if (numbers.length > 0) await this.#options.database.run('forget', [numbers, state]);
-      return numbers.length >= STEP_ROWS;
+      if (numbers.length === 0) return false;
+      const [gone] = await this.#options.database.run('forget', [numbers, state]);
+      // Jobs that somebody holds would be found again and again.
+      return numbers.length >= STEP_ROWS && (gone?.count ?? 0) > 0;
     });
   }
 
   async #slowly(): Promise<void> {
     if (performance.now() - this.#slowAtMs < SLOW_MS) return;
     this.#slowAtMs = performance.now();
-    const { database } = this.#options;
-    await database.run('forgetEvents', [EVENTS_KEPT_MS]);
-    await database.run('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
-    await database.run('forgetDeaths', []);
-    await database.run('forgetThroughput', [2 * STEPS]);
-    await database.run('forgetWindows', []);
-    await database.run('forgetRequests', [LIMITS.requestKeptMs, LIMITS.requestsKept, LIMITS.requestJobsKept]);
+    await this.#finish('forgetEvents', [EVENTS_KEPT_MS]);
+    await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
+    await this.#finish('forgetDeaths', []);
+    await this.#finish('forgetThroughput', [2 * STEPS]);
+    await this.#finish('forgetWindows', []);
+    await this.#finish('forgetRequests', [LIMITS.requestKeptMs, LIMITS.requestsKept, LIMITS.requestJobsKept]);
   }
 
   /** @param piece answers whether there may be more */

@@ -329,7 +329,7 @@ async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<voi
 export const forget: Step<'forget'> = {
   scope: 'together',
   async run(work, [numbers, state]) {
-    const gone = await lockJobs<EndedRow>(work, 'ended', numbers, sql`x.state = ${state}`);
+    const gone = await lockJobs<EndedRow>(work, 'ended', numbers, sql`x.state = ${state}`, sql`for update skip locked`);
     if (gone.length === 0) return [];
     await deleteRows(
       work,
@@ -342,6 +342,6 @@ export const forget: Step<'forget'> = {
     const tally = new Tally();
     for (const row of gone) tally.add(row.queue_id, row.state, -1);
     await tally.note(work, await momentOf(work));
-    return acted(gone.map(({ number, queue_id }) => ({ number, queue_id })));
+    return [{ count: gone.length }];
   },
 };

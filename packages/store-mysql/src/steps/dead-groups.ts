@@ -55,6 +55,6 @@ export const forgetDeaths: Step<'forgetDeaths'> = {
     const used = await work.rows<{ kind: string }>(sql`select distinct kind from hf.death where kind in (${kinds})`);
     const gone = kinds.filter((kind) => !used.some((row) => row.kind === kind));
     for (const kind of gone) await work.rows(sql`delete from hf.death_kind where kind = ${kind}`);
-    return [];
+    return [{ more: gone.length === KINDS_MAX }];
   },
 };

@@ -3,6 +3,7 @@ import type { HolderRow, KeyRow } from '@holdfast/sql-store';
 import { insertRows, updating } from '../insert-rows.js';
 import { SqlText, sql } from '../sql-text.js';
 import type { Work } from '../work.js';
+import { forgetPiece, forgetWhere } from './forget-rows.js';
 import { anyOf, slices } from './places.js';
 import type { Step } from './step.js';
 
@@ -143,22 +144,23 @@ export const keepRequest: Step<'keepRequest'> = {
 
 /** Too old, or beyond so many or so many jobs. */
 export const forgetRequests: Step<'forgetRequests'> = {
-  scope: 'separately',
+  scope: 'together',
+  async isWorth(work, [keptMs, kept, jobsKept]) {
+    const rows = await work.rows(sql`
+      select count(*) from hf.request
+      having min(at_ms) <= ${work.now} - ${keptMs} or count(*) > ${kept} or sum(jobs) > ${jobsKept}`);
+    return rows.length > 0;
+  },
   async run(work, [keptMs, kept, jobsKept]) {
-    await work.rows(sql`
-      delete from hf.request where id in (
-        select id from (
-          select id, at_ms, row_number() over w as place, sum(jobs) over w as all_jobs
-          from hf.request window w as (order by at_ms desc, id)) x
-        where at_ms <= ${work.now} - ${keptMs} or place > ${kept} or all_jobs > ${jobsKept})`);
-    return [];
+    const [newest] = await work.rows<{ id: string; at_ms: number }>(sql`
+      select id, at_ms from (
+        select id, at_ms, row_number() over w as place, sum(jobs) over w as all_jobs
+        from hf.request window w as (order by at_ms desc, id)) x
+      where at_ms <= ${work.now} - ${keptMs} or place > ${kept} or all_jobs > ${jobsKept} order by place limit 1`);
+    if (newest === undefined) return [];
+    const { id, at_ms } = newest;
+    return forgetPiece(work, 'request', sql`at_ms <= ${at_ms} and (at_ms < ${at_ms} or id >= ${id})`);
   },
 };
 
-export const forgetWindows: Step<'forgetWindows'> = {
-  scope: 'separately',
-  async run(work) {
-    await work.rows(sql`delete from hf.key_window where until_ms <= ${work.now}`);
-    return [];
-  },
-};
+export const forgetWindows: Step<'forgetWindows'> = forgetWhere('key_window', ({ now }) => sql`until_ms <= ${now}`);

@@ -62,13 +62,14 @@ export async function lockJobs<Row>(
   table: Table,
   numbers: readonly number[],
   where = sql`true`,
+  lock = sql`for update`,
 ): Promise<Row[]> {
   const rows: Row[] = [];
   for (const slice of slices(numbers.toSorted((one, other) => one - other))) {
     const from = new SqlText(`hf.${table} x force index (${BY_NUMBER[table]})`);
     rows.push(
       ...(await work.rows<Row>(
-        sql`select x.* from ${from} where x.number in (${slice}) and ${where} order by x.number for update`,
+        sql`select x.* from ${from} where x.number in (${slice}) and ${where} order by x.number ${lock}`,
       )),
     );
   }

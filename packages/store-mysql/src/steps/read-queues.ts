@@ -3,6 +3,7 @@ import { insertRows, type NewRow } from '../insert-rows.js';
 import { joined, SqlText, sql } from '../sql-text.js';
 import { tell } from '../telling.js';
 import { momentOf, type Work } from '../work.js';
+import { forgetWhere } from './forget-rows.js';
 import { BY_ID, deleteRows, slices } from './places.js';
 import type { Step } from './step.js';
 
@@ -158,13 +159,10 @@ function adding(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = ${column} + values(${column})`).join(', ')}`;
 }
 
-export const forgetThroughput: Step<'forgetThroughput'> = {
-  scope: 'separately',
-  async run(work, [steps]) {
-    await work.rows(sql`delete from hf.throughput where step < ${work.now} div ${STEP_MS} - ${steps}`);
-    return [];
-  },
-};
+export const forgetThroughput: Step<'forgetThroughput'> = forgetWhere(
+  'throughput',
+  ({ now }, [steps]) => sql`step < ${now} div ${STEP_MS} - ${steps}`,
+);
 
 export const queueIds: Step<'queueIds'> = {
   scope: 'separately',

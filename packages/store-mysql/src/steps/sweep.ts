@@ -2,7 +2,8 @@ import { keptUntilMs } from '@holdfast/contract/rules';
 import type { HeadRow, OverdueRow } from '@holdfast/sql-store';
 import { SqlText, sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
-import { changeOf, momentOf } from '../work.js';
+import { changeOf, momentOf, type Work } from '../work.js';
+import { forgetPiece, forgetWhere } from './forget-rows.js';
 import { deleteRows, insertWaiting, type WaitingRow } from './places.js';
 import type { Step } from './step.js';
 
@@ -146,21 +147,22 @@ export const beyondBytes: Step<'beyondBytes'> = {
       where bytes > ${bytes} order by end_number ${atMost(limit)}`),
 };
 
-export const forgetEvents: Step<'forgetEvents'> = {
-  scope: 'separately',
-  async run(work, [keptMs]) {
-    await work.rows(sql`delete from hf.event where at_ms < ${work.now} - ${keptMs}`);
-    return [];
+export const forgetEvents: Step<'forgetEvents'> = forgetWhere(
+  'event',
+  ({ now }, [keptMs]) => sql`at_ms < ${now} - ${keptMs}`,
+);
+
+export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
+  scope: 'together',
+  isWorth: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
+  async run(work, [kept]) {
+    const [last] = await newestOldExpiry(work, kept);
+    return last === undefined ? [] : forgetPiece(work, 'lease_expiry', sql`id <= ${last.id}`);
   },
 };
 
-export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
-  scope: 'separately',
-  async run(work, [kept]) {
-    const [last] = await work.rows<{ id: number }>(
-      sql`select id from hf.lease_expiry order by id desc limit 1 offset ${new SqlText(String(kept))}`,
-    );
-    if (last !== undefined) await work.rows(sql`delete from hf.lease_expiry where id <= ${last.id}`);
-    return [];
-  },
-};
+function newestOldExpiry(work: Work, kept: number) {
+  return work.rows<{ id: number }>(
+    sql`select id from hf.lease_expiry order by id desc limit 1 offset ${new SqlText(String(kept))}`,
+  );
+}

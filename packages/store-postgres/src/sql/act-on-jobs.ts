@@ -180,7 +180,9 @@ select number, queue_id from gone`;
 export const FORGET = `
 with ${MOMENT},
 gone as (
-  delete from hf.ended where number = any($1::int8[]) and ${isIn('$2')} returning number, queue_id, name, state, error_kind),
+  delete from hf.ended where ctid = any(array(
+    select ctid from hf.ended where number = any($1::int8[]) and ${isIn('$2')} for update skip locked))
+  returning number, queue_id, name, state, error_kind),
 ${FORGOTTEN},
 ${undied('gone')},
 ${counted('gone', {

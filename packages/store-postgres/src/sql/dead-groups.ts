@@ -1,3 +1,4 @@
+import { forgetPiece } from './parts.js';
 import { PIECE_LINES, takenFrom } from './read-queues.js';
 
 /** Adds up a piece of the ledger of deaths. Two who do it at once add different lines. */
@@ -15,7 +16,7 @@ on conflict (fingerprint, queue_id, name) do update set
 select count(*) = ${PIECE_LINES} as more from gone`;
 
 /** Kinds of which no job is left. What somebody adds to one at this moment makes it anew. */
-export const FORGET_DEATHS = 'delete from hf.death_count where count = 0';
+export const FORGET_DEATHS = forgetPiece('hf.death_count', 'count = 0');
 
 /** Kinds of errors by queue and name; $1 queue or null for all but Holdfast's own, $2 name or null, $3 class or null. */
 export const DEATHS = `

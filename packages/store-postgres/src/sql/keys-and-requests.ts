@@ -1,4 +1,4 @@
-import { MOMENT } from './parts.js';
+import { forgetPiece, MOMENT } from './parts.js';
 
 /**
  * Locks until the end of the transaction, in an order that all share: $1 numbers of a kind of lock, $2 names. Two names of one hash only wait
@@ -33,11 +33,13 @@ on conflict (id) do update set fingerprint = excluded.fingerprint, at_ms = exclu
   answer = excluded.answer`;
 
 /** Too old ($1 milliseconds), or beyond so many ($2) or so many jobs ($3). */
-export const FORGET_REQUESTS = `
-delete from hf.request where id in (
-  select id from (
-    select id, at_ms, row_number() over w as place, sum(jobs) over w as jobs
+export const FORGET_REQUESTS = forgetPiece(
+  'hf.request',
+  `ctid = any(array(
+  select at from (
+    select ctid as at, at_ms, row_number() over w as place, sum(jobs) over w as jobs
     from hf.request window w as (order by at_ms desc, id)) x
-  where at_ms <= hf.now_ms() - $1::int8 or place > $2 or x.jobs > $3)`;
+  where at_ms <= (select hf.now_ms()) - $1::int8 or place > $2 or x.jobs > $3))`,
+);
 
-export const FORGET_WINDOWS = 'delete from hf.key_window where until_ms <= hf.now_ms()';
+export const FORGET_WINDOWS = forgetPiece('hf.key_window', 'until_ms <= (select hf.now_ms())');

@@ -1,4 +1,4 @@
-import { type Count, STEP_MS } from '@holdfast/sql-store';
+import { type Count, FORGOTTEN_ROWS_MAX, STEP_MS } from '@holdfast/sql-store';
 
 /** Pieces that several statements have in common. `moment` is the one time of a statement, whatever it waits for. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -65,4 +65,13 @@ export function undied(from: string): string {
   return `undied as (
     insert into hf.death_ledger (fingerprint, queue_id, name, count)
     select x.error_kind, x.queue_id, x.name, -count(*) from ${from} x where x.error_kind is not null group by 1, 2, 3)`;
+}
+
+/** Deletes a piece of the rows that fit and that nobody holds. One that was changed since the statement began has another `ctid`, and stays. */
+export function forgetPiece(table: string, condition: string): string {
+  return `
+with gone as (
+  delete from ${table} where ctid = any(array(
+    select ctid from ${table} where ${condition} limit ${FORGOTTEN_ROWS_MAX} for update skip locked)) returning 1)
+select count(*) = ${FORGOTTEN_ROWS_MAX} as more from gone`;
 }

@@ -1,5 +1,5 @@
 import { COUNTS, STEP_MS } from '@holdfast/sql-store';
-import { LISTENED, MOMENT } from './parts.js';
+import { forgetPiece, LISTENED, MOMENT } from './parts.js';
 
 /** What is folded and what is not, in one view of the database: exact at every moment. */
 export const SUMS = `sums as (
@@ -91,7 +91,7 @@ series as (
 select count(*) = ${PIECE_LINES} as more from gone`;
 
 /** $1 steps are kept. */
-export const FORGET_THROUGHPUT = `delete from hf.throughput where step < hf.now_ms() / ${STEP_MS} - $1::int8`;
+export const FORGET_THROUGHPUT = forgetPiece('hf.throughput', `step < (select hf.now_ms()) / ${STEP_MS} - $1::int8`);
 
 export const QUEUE_IDS = 'select id, name from hf.queue where name = any($1::text[])';
 export const ADD_QUEUES = `

@@ -1,5 +1,5 @@
 import { STEP_ROWS } from '@holdfast/sql-store';
-import { counted, MOMENT, PLACE, place } from './parts.js';
+import { counted, forgetPiece, MOMENT, PLACE, place } from './parts.js';
 
 /** What is there to do: asked by the leader again and again, so one quick look at indexes and at small tables. */
 export const LOOK = `
@@ -74,6 +74,8 @@ select number from (
   from hf.ended e join hf.job j using (queue_id, number) where e.queue_id = $1 and e.state = $2) x
 where bytes > $3::int8 order by end_number limit $4`);
 
-export const FORGET_EVENTS = 'delete from hf.event where at_ms < hf.now_ms() - $1::int8';
-export const FORGET_LEASE_EXPIRIES = `
-delete from hf.lease_expiry where id <= (select id from hf.lease_expiry order by id desc offset $1 limit 1)`;
+export const FORGET_EVENTS = forgetPiece('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');
+export const FORGET_LEASE_EXPIRIES = forgetPiece(
+  'hf.lease_expiry',
+  'id <= (select id from hf.lease_expiry order by id desc offset $1 limit 1)',
+);

@@ -1,0 +1,106 @@
+import type { NewJob } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { FORGOTTEN_ROWS_MAX } from '@holdfast/sql-store';
+import { expect } from 'vitest';
+import type { ReadableRig } from './at-once.js';
+import type { TrialOptions } from './trial-rig.js';
+
+type Rig = ReadableRig<unknown>;
+type OverRig = (name: string, test: (rig: Rig) => Promise<void>) => void;
+
+const HOUR_MS = 3_600_000;
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const CLAIM = { queues: ['mail'], limit: 10, leaseMs: HOUR_MS, worker: 'one' };
+
+/** A caller's transaction stays open until the sweep has ended, so a sweep that waits for it fails. */
+export function exerciseHeldRows(overRig: OverRig): void {
+  overRig('a sweep forgets old events beside one that is not committed', besideEvent);
+  overRig('a sweep leaves an expired request id to the transaction that uses it again', besideRequest);
+  overRig('a sweep leaves an expired window to the transaction that takes its key', besideWindow);
+  overRig('a sweep ends leases and forgets jobs beside an ack that is not committed', besideAck);
+  overRig('one sweep forgets more events than fit into a piece', manyEvents);
+  overRig('a sweep forgets the oldest requests where they stand for too many jobs', manyRequests);
+}
+
+/** The first sweep of a process leaves nothing out. Afterwards it does not sweep by itself. */
+async function swept(rig: Rig, options: TrialOptions = {}) {
+  const store = await rig.open(options);
+  await store.sweepNow();
+  return store;
+}
+
+function ask(rig: Rig, text: string) {
+  return rig.query(text.replaceAll('hf.', `${rig.schema}.`));
+}
+
+function keyed(key: string): NewJob {
+  return { ...JOB, dedupe: { key, forMs: HOUR_MS, onConflict: 'replace' } };
+}
+
+async function besideEvent(rig: Rig): Promise<void> {
+  const store = await swept(rig);
+  await ask(rig, `update hf.listening set until_ms = ${Number.MAX_SAFE_INTEGER}`);
+  await store.enqueue([JOB]);
+  await ask(rig, 'update hf.event set at_ms = 0');
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([JOB], { transaction });
+  await swept(rig);
+  await commit();
+  expect(await ask(rig, 'select id from hf.event')).toHaveLength(1);
+}
+
+async function besideRequest(rig: Rig): Promise<void> {
+  const store = await swept(rig);
+  for (const requestId of ['again', 'Again', 'again ', '"\\?🙂']) await store.enqueue([JOB], { requestId });
+  await ask(rig, 'update hf.request set at_ms = 0');
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([JOB], { transaction, requestId: 'again' });
+  await swept(rig);
+  await commit();
+  expect(await ask(rig, 'select id from hf.request')).toEqual([{ id: 'again' }]);
+}
+
+async function besideWindow(rig: Rig): Promise<void> {
+  const store = await swept(rig);
+  await store.enqueue(['again', 'Again', 'again ', '"\\?🙂'].map(keyed));
+  await store.ack(await store.claim(CLAIM));
+  await ask(rig, 'update hf.key_window set until_ms = 0');
+  const { transaction, rollback } = await rig.begin();
+  await store.enqueue([keyed('again')], { transaction });
+  await swept(rig);
+  await rollback();
+  expect(await ask(rig, 'select number from hf.key_window')).toHaveLength(1);
+  await swept(rig);
+  expect(await ask(rig, 'select number from hf.key_window')).toEqual([]);
+}
+
+async function besideAck(rig: Rig): Promise<void> {
+  const store = await swept(rig);
+  await store.enqueue(['a', 'b', 'c', 'd', 'e', 'f'].map((key) => ({ ...keyed(key), maxAttempts: 1 })));
+  const leases = await store.claim(CLAIM);
+  await store.ack(leases.slice(0, 3));
+  await ask(rig, 'update hf.lease set deadline_ms = 0');
+  const { transaction, commit } = await rig.begin();
+  await store.ack(leases.slice(3, 5), { transaction });
+  await swept(rig, { retention: { completed: { count: 0 } } });
+  await commit();
+  expect((await store.queues())[0]?.counts).toMatchObject({ completed: 2, dead: 1, leased: 0 });
+}
+
+async function manyEvents(rig: Rig): Promise<void> {
+  await swept(rig);
+  const rows = Array.from({ length: FORGOTTEN_ROWS_MAX + 1 }, () => "(0, 'paused', 1)");
+  await ask(rig, `insert into hf.event (at_ms, kind, queue_id) values ${rows.join(', ')}`);
+  await swept(rig);
+  expect(await ask(rig, 'select id from hf.event')).toEqual([]);
+}
+
+async function manyRequests(rig: Rig): Promise<void> {
+  await swept(rig);
+  const rows = Object.entries({ a: 1, b: 2, c: 2, d: 3 }).map(
+    ([id, order]) => `('${id}', '', ${2 ** 50 + order}, ${STORE_LIMITS.requestJobsKept / 2}, '')`,
+  );
+  await ask(rig, `insert into hf.request (id, fingerprint, at_ms, jobs, answer) values ${rows.join(', ')}`);
+  await swept(rig);
+  expect(await ask(rig, 'select id from hf.request order by id')).toEqual([{ id: 'b' }, { id: 'd' }]);
+}
