@@ -4,15 +4,8 @@ import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { tell } from '../telling.js';
 import { type Change, changeOf, type Moment, type Work } from '../work.js';
-import {
-  cameIn,
-  deleteRows,
-  deleteWindows,
-  insertWaiting,
-  lockJobs,
-  type WaitingRow,
-  type WindowKey,
-} from './places.js';
+import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from './places.js';
+import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
 
 /** A job with its number and its times. */
@@ -107,17 +100,15 @@ export const replace: Step<'replace'> = {
   scope: 'together',
   async run(work, [[job], number]) {
     const change = await changeOf(work);
-    const [ready] = await lockJobs<WaitingRow>(work, 'ready', [number]);
-    const [scheduled] = ready === undefined ? await lockJobs<WaitingRow>(work, 'scheduled', [number]) : [];
-    const was = ready ?? scheduled;
-    if (was === undefined || was.queue_id !== job.queue_id) return [];
+    const was = await lockWaiting(work, number);
+    if (was === undefined || was.row.queue_id !== job.queue_id) return [];
     const row = numbered(job, number, change);
-    await deleteRows(work, ready === undefined ? 'scheduled' : 'ready', [number]);
+    await deleteWaiting(work, was);
     await rewriteJob(work, row, change);
     await insertWaiting(work, [row], isReady);
     const tally = new Tally();
-    tally.add(job.queue_id, ready === undefined ? 'scheduled' : 'ready', -1);
-    if (ready === undefined && was.attempts > 0) tally.add(job.queue_id, 'retrying', -1);
+    tally.add(job.queue_id, was.place, -1);
+    if (was.place === 'scheduled' && was.row.attempts > 0) tally.add(job.queue_id, 'retrying', -1);
     tally.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
     await tally.note(work, change);
     return [{ number, queue_id: job.queue_id, waits_ms: row.waits_ms }];
@@ -137,7 +128,7 @@ async function rewriteJob(work: Work, { number, job }: NumberedRow, { atMs }: Mo
   const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
   await work.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number}`);
   if (job.dedupe_key !== null) await endWindows(work, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
-  for (const table of ['attempt', 'act', 'note'] as const) await deleteRows(work, table, [number]);
+  await deleteHistory(work, number);
 }
 
 interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms'> {

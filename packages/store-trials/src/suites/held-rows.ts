@@ -18,6 +18,11 @@ export function exerciseHeldRows(overRig: OverRig): void {
   overRig('a sweep leaves an expired request id to the transaction that uses it again', besideRequest);
   overRig('a sweep leaves an expired window to the transaction that takes its key', besideWindow);
   overRig('a sweep ends leases and forgets jobs beside an ack that is not committed', besideAck);
+  for (const delayMs of [0, HOUR_MS]) {
+    overRig(`a sweep moves jobs beside one that is being replaced (delay: ${delayMs})`, (rig) =>
+      besideReplace(rig, delayMs),
+    );
+  }
   overRig('one sweep forgets more events than fit into a piece', manyEvents);
   overRig('a sweep forgets the oldest requests where they stand for too many jobs', manyRequests);
 }
@@ -85,6 +90,22 @@ async function besideAck(rig: Rig): Promise<void> {
   await swept(rig, { retention: { completed: { count: 0 } } });
   await commit();
   expect((await store.queues())[0]?.counts).toMatchObject({ completed: 2, dead: 1, leased: 0 });
+}
+
+async function besideReplace(rig: Rig, delayMs: number): Promise<void> {
+  const store = await swept(rig);
+  await store.enqueue([keyed('replaced'), { ...JOB, maxAttempts: 1 }]);
+  const leases = await store.claim(CLAIM);
+  await store.release(leases.slice(0, 1).map(({ id, token }) => ({ id, token, delayMs })));
+  await store.enqueue([{ ...JOB, name: 'due', delayMs: HOUR_MS }]);
+  await ask(rig, "update hf.scheduled set run_at_ms = 0 where name = 'due'");
+  await ask(rig, 'update hf.lease set deadline_ms = 0');
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([keyed('replaced')], { transaction });
+  await swept(rig);
+  await commit();
+  expect((await store.queues())[0]?.counts).toMatchObject({ ready: 2, scheduled: 0, dead: 1, leased: 0 });
+  expect(await ask(rig, 'select outcome from hf.attempt')).toEqual([{ outcome: 'leaseExpired' }]);
 }
 
 async function manyEvents(rig: Rig): Promise<void> {
