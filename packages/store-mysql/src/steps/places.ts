@@ -77,8 +77,8 @@ export async function lockJobs<Row>(
 }
 
 /**
- * By job, or by another key. `using` lets the index be named, and an alias would need a database that is selected. The primary key is not heeded when it is
- * named so (MariaDB 10.11): a small table is read as a whole, and waits for rows of open transactions. So the keys are joined, and looked up one by one.
+ * By job, or by another key. A `delete` with a list of keys does not heed the index that it names (MariaDB 10.11): where they are much of the table it reads all of it,
+ * and waits for rows of open transactions. So the keys are joined, and looked up one by one. An alias would need a database that is selected.
  */
 export async function deleteRows(
   work: Work,
@@ -87,7 +87,7 @@ export async function deleteRows(
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
   for (const slice of slices(keys)) {
-    await work.rows(by.index === 'primary' ? byPrimaryKey(table, by.column, slice) : byIndex(table, by, slice));
+    await work.rows(byIndex(table, by, slice));
   }
 }
 
@@ -96,13 +96,8 @@ function byIndex(
   { column, index }: { readonly column: string; readonly index: string },
   keys: readonly number[],
 ) {
-  const what = new SqlText(`delete from hf.${table} using hf.${table} force index (${index}) where ${column}`);
-  return sql`${what} in (${keys})`;
-}
-
-function byPrimaryKey(table: string, column: string, keys: readonly number[]): SqlText {
   const given = sql`json_table(${JSON.stringify(keys)}, '$[*]' columns (id bigint path '$')) k`;
-  const from = new SqlText(`hf.${table} force index (primary) on ${table}.${column} = k.id`);
+  const from = new SqlText(`hf.${table} force index (${index}) on ${table}.${column} = k.id`);
   return sql`delete ${new SqlText(`hf.${table}`)} from ${given} straight_join ${from}`;
 }
 

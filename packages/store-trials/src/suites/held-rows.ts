@@ -18,6 +18,11 @@ export function exerciseHeldRows(overRig: OverRig): void {
   overRig('a sweep leaves an expired request id to the transaction that uses it again', besideRequest);
   overRig('a sweep leaves an expired window to the transaction that takes its key', besideWindow);
   overRig('a sweep ends leases and forgets jobs beside an ack that is not committed', besideAck);
+  for (const count of [1, 40]) {
+    overRig(`a sweep does what is due beside new jobs and acks that are not committed (${count} due)`, (rig) =>
+      besideNewJobs(rig, count),
+    );
+  }
   for (const delayMs of [0, HOUR_MS]) {
     overRig(`a sweep moves jobs beside one that is being replaced (delay: ${delayMs})`, (rig) =>
       besideReplace(rig, delayMs),
@@ -90,6 +95,26 @@ async function besideAck(rig: Rig): Promise<void> {
   await swept(rig, { retention: { completed: { count: 0 } } });
   await commit();
   expect((await store.queues())[0]?.counts).toMatchObject({ completed: 2, dead: 1, leased: 0 });
+}
+
+/** How a server finds rows, and which others it reads on the way, depends on how many there are. */
+async function besideNewJobs(rig: Rig, count: number): Promise<void> {
+  const store = await swept(rig);
+  const jobs = (name: string, delayMs = 0) =>
+    Array.from({ length: count }, (_, index) => ({ ...keyed(`${name} ${index}`), name, delayMs, maxAttempts: 1 }));
+  await store.enqueue([...jobs('leased'), keyed('acked')]);
+  const leases = await store.claim({ ...CLAIM, limit: count + 1 });
+  await store.enqueue([...jobs('due', HOUR_MS), ...jobs('late')]);
+  await ask(rig, 'update hf.lease set deadline_ms = 0');
+  await ask(rig, 'update hf.scheduled set run_at_ms = 0');
+  await ask(rig, 'update hf.ready set expires_at_ms = 0');
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([keyed('new'), { ...JOB, delayMs: HOUR_MS }], { transaction });
+  await store.ack(leases.slice(count), { transaction });
+  await swept(rig);
+  expect(await store.claim({ ...CLAIM, limit: count + 1 })).toHaveLength(count);
+  await commit();
+  expect((await store.queues())[0]?.counts).toMatchObject({ ready: 1, dead: count, cancelled: count });
 }
 
 async function besideReplace(rig: Rig, delayMs: number): Promise<void> {
