@@ -39,8 +39,10 @@ async function connectMysql(uri: string): Promise<Connection> {
   };
 }
 
+/** Quotes around names are ignored. */
 function anyIn(column: string, texts: readonly string[]): string {
-  return texts.map((text) => `position('${text}' in ${column}) > 0`).join(' or ');
+  const unquoted = `replace(replace(${column}, '"', ''), '\`', '')`;
+  return texts.map((text) => `position('${text}' in ${unquoted}) > 0`).join(' or ');
 }
 
 let schemas = 0;

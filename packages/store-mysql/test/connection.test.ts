@@ -53,7 +53,7 @@ exerciseConnection<MysqlTransaction, MysqlRig>(overRig, {
       await holder.rollback();
       await holder.end();
     };
-    return { waiting: async () => (await rig.query(text, [`%${rig.schema}.name_lock%`])).length, release };
+    return { waiting: async () => (await rig.query(text, [`%${rig.schema}\`.name_lock%`])).length, release };
   },
 });
 

@@ -7,6 +7,6 @@ exerciseAtOnce<PostgresTransaction>({
   endConnections: async (rig) => {
     const { schema } = rig;
     await rig.query(`select pg_terminate_backend(pid) from pg_stat_activity
-      where pid <> pg_backend_pid() and query like '%${schema}.%' order by random() limit 2`);
+      where pid <> pg_backend_pid() and query like '%${schema}".%' order by random() limit 2`);
   },
 });

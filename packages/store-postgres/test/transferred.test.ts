@@ -105,7 +105,7 @@ async function whileItChanges<Outcome>(
   try {
     for (const text of [...before, 'begin', ...changes]) await changer.query(text);
     const acting = act();
-    const waits = `select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%${rig.schema}.%'`;
+    const waits = `select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%${rig.schema}".%'`;
     await expect.poll(async () => (await rig.query(waits)).length).toBeGreaterThan(0);
     await changer.query('commit');
     return await acting;
