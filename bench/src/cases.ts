@@ -7,14 +7,17 @@ import { concurrentEnqueue } from './cases/concurrent-enqueue.js';
 import { drain, drainOnSlowDisk } from './cases/drain.js';
 import { eventLoop } from './cases/event-loop.js';
 import { idle } from './cases/idle.js';
+import { enqueueWithOptions, enqueueWithRequestIds } from './cases/job-options.js';
 import { lightLoad } from './cases/light-load.js';
-import { recovery } from './cases/recovery.js';
+import { recovery, recoveryOfBacklog } from './cases/recovery.js';
 import { sequentialEnqueue } from './cases/sequential-enqueue.js';
 
 export const CASES: readonly BenchCase[] = [
   sequentialEnqueue,
   concurrentEnqueue,
   bulkEnqueue,
+  enqueueWithOptions,
+  enqueueWithRequestIds,
   drain,
   drainOnSlowDisk,
   lightLoad,
@@ -23,5 +26,6 @@ export const CASES: readonly BenchCase[] = [
   eventLoop,
   idle,
   recovery,
+  recoveryOfBacklog,
   compaction,
 ];

@@ -41,7 +41,7 @@ export async function enqueueInTurn(peer: Peer, jobs: number, latenciesMs: numbe
 }
 
 /** A thousand producers, each of which waits for its own job to be durable before it enqueues its next. */
-export async function enqueueInFlight(peer: Peer, jobs: number, inFlight = 1000): Promise<void> {
+export async function enqueueInFlight(peer: Pick<Peer, 'enqueue'>, jobs: number, inFlight = 1000): Promise<void> {
   let next = 0;
   const produce = async () => {
     while (next < jobs) await peer.enqueue(makeOrder(next++));

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
@@ -9,6 +10,8 @@ import { median } from '../statistics.js';
 
 const PIECE_BYTES = 512 * 1024;
 const OPENS = 3;
+/** As `npm run bench:scale` finds it. */
+const INDEX_BYTES_PER_JOB = 86;
 
 /** A log of jobs, half of which are done, is opened again, beside a loop that only reads its files and sums all bytes. */
 export const recovery: BenchCase = {
@@ -28,20 +31,74 @@ export const recovery: BenchCase = {
     await enqueueInBulk(peer, jobs);
     await drainAll(peer, jobs / 2, 100);
     await peer.close();
-    const log = join(directory, 'log');
-    const speeds: number[] = [];
-    const bareSpeeds: number[] = [];
-    for (let turn = 0; turn < OPENS; turn++) {
-      const bare = timed(() => readAndSum(log));
-      bareSpeeds.push(bare.result / bare.microseconds);
-      const startMs = performance.now();
-      const store = await openLogStore({ directory: log });
-      speeds.push(bare.result / ((performance.now() - startMs) * 1000));
-      await store.close();
-    }
-    return { megabytesPerSecond: median(speeds), bareMegabytesPerSecond: median(bareSpeeds) };
+    return measureOpens(join(directory, 'log'));
   },
 };
+
+/** So many jobs wait that the start of the engine's thread hardly counts. Also from the disk itself, as after a power cut. */
+export const recoveryOfBacklog: BenchCase = {
+  name: 'recovery-backlog',
+  title: 'open a log of millions of waiting jobs',
+  peers: ['holdfast'],
+  jobs: 5_000_000,
+  goals: [
+    {
+      title: 'recovery of a backlog / bare read + CRC',
+      atLeast: 1 / 3,
+      figure: own('megabytesPerSecond', 'bareMegabytesPerSecond'),
+    },
+    {
+      title: 'the same, both from the disk',
+      atLeast: 1 / 3,
+      figure: own('coldMegabytesPerSecond', 'coldBareMegabytesPerSecond'),
+    },
+  ],
+  async run({ open, directory, jobs }) {
+    const peer = await open();
+    await enqueueInBulk(peer, jobs);
+    await peer.close();
+    const log = join(directory, 'log');
+    const cached = { ...(await measureOpens(log)), ceilingMegabytesPerSecond: measureCeiling(log, jobs) };
+    if (!dropFromCache(log)) return cached;
+    const cold = await measureOpens(log, dropFromCache);
+    return {
+      ...cached,
+      coldMegabytesPerSecond: cold.megabytesPerSecond,
+      coldBareMegabytesPerSecond: cold.bareMegabytesPerSecond,
+    };
+  },
+};
+
+async function measureOpens(log: string, beforeEach?: (log: string) => void) {
+  const speeds: number[] = [];
+  const bareSpeeds: number[] = [];
+  for (let turn = 0; turn < OPENS; turn++) {
+    beforeEach?.(log);
+    const bare = timed(() => readAndSum(log));
+    bareSpeeds.push(bare.result / bare.microseconds);
+    beforeEach?.(log);
+    const startMs = performance.now();
+    const store = await openLogStore({ directory: log });
+    speeds.push(bare.result / ((performance.now() - startMs) * 1000));
+    await store.close();
+  }
+  return { megabytesPerSecond: median(speeds), bareMegabytesPerSecond: median(bareSpeeds) };
+}
+
+function measureCeiling(log: string, jobs: number): number {
+  const { result, microseconds } = timed(() => {
+    new Uint8Array(jobs * INDEX_BYTES_PER_JOB).fill(1);
+    return readAndSum(log);
+  });
+  return result / microseconds;
+}
+
+/** Needs no rights, but the `dd` of GNU. @returns whether it could */
+function dropFromCache(log: string): boolean {
+  return readdirSync(log).every(
+    (name) => spawnSync('dd', [`if=${join(log, name)}`, 'iflag=nocache', 'count=0']).status === 0,
+  );
+}
 
 function timed<Result>(work: () => Result): { readonly result: Result; readonly microseconds: number } {
   const startMs = performance.now();
