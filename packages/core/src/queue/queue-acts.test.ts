@@ -69,3 +69,16 @@ it('is paused and resumed, alone', async () => {
   expect(await queue.resume(BY)).toBe(false);
   expect((await claim()).map(({ id }) => id)).toEqual([ready]);
 });
+
+it('takes no other text for all scheduled jobs, such as an id without its list', async () => {
+  // What a program without types can pass.
+  const id = ready as 'allScheduled';
+  const acts = [
+    () => queue.cancel(id, BY),
+    () => queue.runNow(id, BY),
+    () => queue.reprioritise(id, 7, BY),
+    () => queue.transfer(id, 'print', BY),
+  ];
+  for (const act of acts) await expect(act()).rejects.toThrow('must be an array');
+  expect(await queue.job(scheduled)).toMatchObject({ state: 'scheduled', priority: 0 });
+});

@@ -240,8 +240,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   }
 
   #waiting(jobs: readonly JobId[] | 'allScheduled' | 'allReady'): Selection {
-    if (typeof jobs !== 'string') return { ids: jobs };
-    return this.#all(jobs === 'allReady' ? 'ready' : 'scheduled');
+    if (jobs === 'allReady') return this.#all('ready');
+    return jobs === 'allScheduled' ? this.#all('scheduled') : { ids: jobs };
   }
 
   #all(state: JobState): Selection {
