@@ -112,6 +112,8 @@ export class EngineKeeper<Calls extends CallTable> {
 
   #lost(run: EngineRun<Calls>, why: string): void {
     this.#options.calls.detach(why);
+    // No engine follows this one, and the call to close may be among those that wait for it.
+    if (this.#closing !== undefined) this.#options.calls.rejectWaiting(new StoreFailedError('rejected', why));
     if (run !== this.#run || this.#closing !== undefined) return;
     this.#run = undefined;
     const { clock } = this.#options;

@@ -237,6 +237,17 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
+  it('just before it is asked to close is told to whoever closes it', async () => {
+    const rig = new ClientRig();
+    const store = await rig.open();
+    rig.hooks.onFatal(new StoreFailedError('unknown', 'fdatasync failed with EIO.'));
+    const closing = endOf(store.close());
+    await settled();
+    expect(closing.error).toMatchObject({ code: 'STORE_FAILED', detail: 'fdatasync failed with EIO.' });
+    expect(store.health().status).toBe('closed');
+    expect(rig.clock.timers).toBe(0);
+  });
+
   it('can be closed while it is being opened again', async () => {
     const rig = new ClientRig();
     const store = await rig.open();
