@@ -132,6 +132,8 @@ export class EngineKeeper<Calls extends CallTable> {
   }
 
   #reopenLater(): void {
+    // Whoever was told of the failure may have closed the store.
+    if (this.#closing !== undefined) return;
     this.#reopenTimer = this.#options.clock.setTimer(this.#reopenDelayMs, () => void this.#reopen(), true);
     this.#reopenDelayMs = Math.min(this.#reopenDelayMs * 2, REOPEN_DELAY_MS_MAX);
   }

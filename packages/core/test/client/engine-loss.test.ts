@@ -248,6 +248,16 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
+  it('is not opened again when whoever hears of the loss closes the store', async () => {
+    const rig = new ClientRig();
+    const store = await rig.open();
+    store.onHealthChange(() => void store.close());
+    rig.killEngine();
+    await settled();
+    await rig.clock.advance(60_000);
+    expect(rig.engines).toHaveLength(1);
+  });
+
   it('can be closed while it is being opened again', async () => {
     const rig = new ClientRig();
     const store = await rig.open();
