@@ -100,6 +100,16 @@ it('is back to one claim, which waits for all free slots, once the other is answ
   expect([limits(), waits()]).toEqual([[99], [true]]);
 });
 
+it('waits for jobs again when the other claim had asked for all free slots and got none', async () => {
+  const { limits, waits, give, end } = start('log');
+  await settled();
+  await give(100);
+  await end(40);
+  expect([limits(), waits()]).toEqual([[40], [false]]);
+  await give(0);
+  expect([limits(), waits()]).toEqual([[40], [true]]);
+});
+
 it('tells how attempts ended in two calls at a time', async () => {
   const { acks, give, end } = start('log', { acksWait: true });
   await settled();

@@ -70,10 +70,12 @@ class ClaimLoop {
   }
 
   #claimBeside(): void {
-    const { plan, stopped } = this.#parts;
+    const { plan, slots, stopped } = this.#parts;
     if (!plan.claimsInHalves || stopped.aborted) return;
     this.#claimingBeside ??= this.#claimWhileJobsWait().finally(() => {
       this.#claimingBeside = undefined;
+      // The slots that it asked for and did not fill are free again.
+      slots.wake();
     });
   }
 

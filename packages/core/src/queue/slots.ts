@@ -33,12 +33,12 @@ export class Slots {
 
   handled(): void {
     this.#handling--;
-    this.#tell();
+    this.wake();
   }
 
   end(run: RunningJob): void {
     this.runs.delete(run);
-    this.#tell();
+    this.wake();
   }
 
   /** Resolves when a handler or a run ends. */
@@ -52,7 +52,8 @@ export class Slots {
     while (this.runs.size > 0) await this.changed();
   }
 
-  #tell(): void {
+  /** Those who wait for a change look again. */
+  wake(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const resolve of waiting) resolve();
