@@ -30,7 +30,9 @@ export function checkedClone(id: JobId, by: ActedBy, payload: Payload | undefine
   if (payload !== undefined && payloadProblem(payload) !== undefined) {
     throw new InvalidArgumentError('clone.payload', payload, storablePayload(LIMITS.payloadBytesMax));
   }
-  return { id, by: checkedActor(by), ...(payload === undefined ? {} : { payload }) };
+  // A store reads it later, when the caller may have changed its bytes or given them away.
+  const own = payload instanceof Uint8Array ? new Uint8Array(payload) : payload;
+  return { id, by: checkedActor(by), ...(own === undefined ? {} : { payload: own }) };
 }
 
 export interface CheckedPause {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { InvalidArgumentError } from '../errors.js';
+import { checkedClone } from './act-checks.js';
 import { checkedActor, checkedClaim } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { checkedFilter, checkedPage, checkedSelection } from './selection-checks.js';
@@ -71,4 +72,11 @@ describe('what operators ask', () => {
     expect(() => checkedActor({ actor: '' })).toThrow(/^by\.actor is ""/);
     expect(() => checkedActor(untyped(undefined))).toThrow(/^by is undefined/);
   });
+});
+
+it('copies the bytes of a clone, so that the caller may use its buffer again at once', () => {
+  const bytes = Buffer.of(1, 2);
+  const { payload } = checkedClone('abcde-1', { actor: 'ada' }, bytes);
+  bytes.fill(9);
+  expect(payload).toEqual(Uint8Array.of(1, 2));
 });
