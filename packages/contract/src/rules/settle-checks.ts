@@ -5,7 +5,7 @@ import type { AckItem, FailItem, LeaseRef } from '../job-store.js';
 import { checkedMs, checkItems } from './call-checks.js';
 import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
-import { bytesBeyond, storablePayload, textProblem } from './text-problem.js';
+import { bytesBeyond, isDetached, storablePayload, textProblem } from './text-problem.js';
 
 /** Looks at an ack as a whole: how much its results are together. */
 export function checkAck(items: readonly AckItem[]): void {
@@ -27,7 +27,7 @@ export function checkLease(argument: string, index: number, item: LeaseRef): voi
 export function checkResult(index: number, result: Payload | undefined): void {
   if (result === undefined) return;
   if (typeof result === 'string' && textProblem(result, LIMITS.resultBytesMax) === undefined) return;
-  if (result instanceof Uint8Array && result.length <= LIMITS.resultBytesMax) return;
+  if (result instanceof Uint8Array && result.length <= LIMITS.resultBytesMax && !isDetached(result)) return;
   throw new InvalidArgumentError(`ack[${index}].result`, result, storablePayload(LIMITS.resultBytesMax));
 }
 

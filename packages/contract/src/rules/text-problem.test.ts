@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { InvalidArgumentError, InvalidJobError } from '../errors.js';
+import { checkPayload } from './job-checks.js';
+import { checkResult } from './settle-checks.js';
 import { bytesBeyond } from './text-problem.js';
 
 const beyond = (payloads: readonly (string | Uint8Array | undefined)[], bytesMax: number) =>
@@ -11,4 +14,13 @@ it('counts the bytes of many payloads exactly where they come near the limit', (
   expect(beyond(['abc', '😀', new Uint8Array(5), undefined], 12)).toBeUndefined();
   expect(beyond(['abc', '😀', new Uint8Array(5), undefined], 11)).toBe(12);
   expect(beyond([], 0)).toBeUndefined();
+});
+
+it('tells bytes that were given away from empty ones', () => {
+  const gone = Uint8Array.of(1);
+  structuredClone(gone, { transfer: [gone.buffer] });
+  expect(() => checkPayload(gone, 0)).toThrow(InvalidJobError);
+  expect(() => checkResult(0, gone)).toThrow(InvalidArgumentError);
+  expect(() => checkPayload(new Uint8Array(0), 0)).not.toThrow();
+  expect(() => checkResult(0, new Uint8Array(0))).not.toThrow();
 });

@@ -16,8 +16,20 @@ export function textProblem(text: string, bytesMax: number): string | undefined 
 export function payloadProblem(payload: Payload): string | undefined {
   if (typeof payload === 'string') return textProblem(payload, LIMITS.payloadBytesMax);
   if (!(payload instanceof Uint8Array)) return 'must be a string or a Uint8Array';
+  if (isDetached(payload)) return 'has no bytes any more: its buffer is detached';
   if (payload.length <= LIMITS.payloadBytesMax) return undefined;
   return `is ${payload.length} bytes long, but must be at most ${LIMITS.payloadBytesMax}`;
+}
+
+/** Bytes that were given to another thread look empty. On Node 20 only a copy tells the difference. */
+export function isDetached(bytes: Uint8Array): boolean {
+  if (bytes.length > 0) return false;
+  try {
+    bytes.set(bytes);
+    return false;
+  } catch {
+    return true;
+  }
 }
 
 /** What can be stored, for an argument that cannot: the end of a sentence. */
