@@ -81,6 +81,12 @@ describe('a job', () => {
     expect([one?.shape.backoff.name, other?.shape.backoff.name]).toEqual(['slowly', 'quickly']);
   });
 
+  it('is refused for a misspelt name in its backoff, though all else is as in the job before', () => {
+    const backoff = { kind: 'exponential' as const, baseMs: 1000 };
+    const misspelt = { ...backoff, maxMS: 5000 };
+    expect(() => jobsOf({ ...JOB, backoff }, { ...JOB, backoff: misspelt })).toThrow('backoff.maxMS');
+  });
+
   it('starts at a whole millisecond, never early', () => {
     expect(jobsOf({ ...JOB, delayMs: 0.1 }, { ...JOB, runAtMs: 5.5 })).toMatchObject([{ delayMs: 1 }, { runAtMs: 6 }]);
   });

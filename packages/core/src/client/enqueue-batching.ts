@@ -27,6 +27,8 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
   #lastShape: JobShape | undefined;
   /** As the job of the last shape gave it, without what was filled in. */
   #lastBackoff: Partial<Backoff> = DEFAULT_BACKOFF;
+  /** The object that it is a copy of: its names were checked. */
+  #lastGiven: object = DEFAULT_BACKOFF;
 
   constructor(storeTag: () => string) {
     this.#storeTag = storeTag;
@@ -94,12 +96,14 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
       name === last.name &&
       priority === last.priority &&
       maxAttempts === last.maxAttempts &&
-      sameBackoff(backoff, this.#lastBackoff)
+      sameBackoff(backoff, this.#lastBackoff) &&
+      (backoff === this.#lastGiven || hasNoOtherNames(backoff, this.#lastBackoff))
     ) {
       return last;
     }
     const shape = checkedShape({ queue, name, priority, maxAttempts, backoff }, index);
     this.#lastBackoff = { ...backoff };
+    this.#lastGiven = backoff;
     this.#lastShape = this.#shapes.intern(queue, name, priority, maxAttempts, shape.backoff, () => shape);
     return this.#lastShape;
   }
@@ -113,6 +117,11 @@ function sameBackoff(one: Partial<Backoff>, other: Partial<Backoff>): boolean {
     one.jitter === other.jitter &&
     one.name === other.name
   );
+}
+
+function hasNoOtherNames(given: object, checked: object): boolean {
+  for (const name in given) if (!(name in checked)) return false;
+  return true;
 }
 
 function wholeMs(ms: number | undefined): number | undefined {
