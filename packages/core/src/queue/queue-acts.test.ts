@@ -82,3 +82,12 @@ it('takes no other text for all scheduled jobs, such as an id without its list',
   for (const act of acts) await expect(act()).rejects.toThrow('must be an array');
   expect(await queue.job(scheduled)).toMatchObject({ state: 'scheduled', priority: 0 });
 });
+
+it.each<object>([{ delayMs: 60_000 }, { requestID: 'once' }])(
+  'refuses %j as the options of a bulk',
+  async (options) => {
+    await expect(queue.enqueueMany([{ name: 'send', payload: 5 }], options)).rejects.toThrow(
+      'one of requestId, transaction',
+    );
+  },
+);

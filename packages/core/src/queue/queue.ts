@@ -15,7 +15,7 @@ import {
   type QueuePause,
   type Selection,
 } from '@holdfast/contract';
-import { checkText } from '@holdfast/contract/rules';
+import { checkKeys, checkText } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import { checkedStore } from './checked-store.js';
 import { JobEnds, orAborted } from './job-ends.js';
@@ -129,6 +129,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
 
   /** Stores all jobs or none, in one commit. Answers in input order; errors are those of `enqueue`. */
   async enqueueMany(jobs: readonly JobToEnqueue<Jobs>[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
+    if (options !== undefined) checkKeys('the options of enqueueMany', options, [...BESIDE_OF_CALL]);
     if (jobs.length === 0) return [];
     const checking = this.#checkedFrom(0, jobs);
     if (checking !== undefined) await checking;
