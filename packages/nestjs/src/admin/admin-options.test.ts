@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
+import { Test } from '@nestjs/testing';
 import { expect, it } from 'vitest';
 import { HoldfastAdminModule } from './admin.module.js';
 import { AdminAccess } from './admin-access.js';
@@ -31,4 +32,23 @@ it('refuses options without a path, which would mount the dashboard at /undefine
   expect(() => HoldfastAdminModule.forRoot(options)).toThrow(
     'path of HoldfastAdminModule is undefined, but must be a path',
   );
+});
+
+it.each<[string, object]>([
+  ['redactPath', { redactPath: ['user.email'] }],
+  ['allowClone of', { allowClone: 'false' }],
+  ['undoWindowMs of', { undoWindowMs: Number.NaN }],
+])('names %s where the options are %j, also from a factory', async (words, settings) => {
+  expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(words);
+  const imports = [HoldfastAdminModule.forRootAsync({ path: '/admin', useFactory: () => settings })];
+  await expect(
+    Test.createTestingModule({ imports })
+      .useMocker(() => ({}))
+      .compile(),
+  ).rejects.toThrow(words);
+});
+
+it('refuses a setting beside the factory, where nobody would read it', () => {
+  const options = { path: '/admin', useFactory: () => ({}), redactPaths: ['user.email'] };
+  expect(() => HoldfastAdminModule.forRootAsync(options)).toThrow('redactPaths');
 });

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type AdminRole, InvalidArgumentError, type JobDetail, type MetaAnswer } from '@holdfast/contract';
 import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '@nestjs/common';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../checked-options.js';
 
 /** Injects the options of one mounted dashboard. */
 export const ADMIN_OPTIONS = 'HOLDFAST_ADMIN_OPTIONS';
@@ -62,6 +63,36 @@ export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[];
   /** Is given what `inject` names, in that order. */
   useFactory(...injected: Injected): HoldfastAdminSettings | Promise<HoldfastAdminSettings>;
+}
+
+const RULES: Record<keyof HoldfastAdminOptions, OptionRule> = {
+  path: CHECKED_ELSEWHERE,
+  authorize: CHECKED_ELSEWHERE,
+  allowLoopbackInDevelopment: FLAG,
+  environment: { allowed: 'an object', fits: (value) => typeof value === 'object' },
+  allowClone: FLAG,
+  undoWindowMs: { allowed: 'a number of milliseconds', fits: Number.isFinite },
+  redactByDefault: FLAG,
+  redactPaths: LIST,
+  redact: FUNCTION,
+};
+
+const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
+  path: CHECKED_ELSEWHERE,
+  imports: LIST,
+  inject: LIST,
+  useFactory: FUNCTION,
+};
+
+/** A misspelt `redactPaths` would show what was to be hidden. @throws InvalidArgumentError */
+export function checkedAdminOptions(options: HoldfastAdminOptions): HoldfastAdminOptions {
+  checkOptions('HoldfastAdminModule', options, RULES);
+  return options;
+}
+
+/** @throws InvalidArgumentError */
+export function checkAdminAsyncOptions(options: object): void {
+  checkOptions('HoldfastAdminModule.forRootAsync', options, ASYNC_RULES);
 }
 
 const UNDO_WINDOW_MS_DEFAULT = 10_000;

@@ -13,6 +13,8 @@ import { AdminAccess } from './admin-access.js';
 import { ADMIN_CLOCK, adminClock } from './admin-clock.js';
 import {
   ADMIN_OPTIONS,
+  checkAdminAsyncOptions,
+  checkedAdminOptions,
   type HoldfastAdminAsyncOptions,
   type HoldfastAdminOptions,
   type HoldfastAdminSettings,
@@ -88,21 +90,22 @@ const PROVIDERS = [
  */
 @Module({})
 export class HoldfastAdminModule {
-  /** @throws InvalidArgumentError if `path` is not a path. */
+  /** @throws InvalidArgumentError naming the option. */
   static forRoot(options: HoldfastAdminOptions): DynamicModule {
     const path = mountPath(options.path);
-    return mount(path, [], { provide: ADMIN_OPTIONS, useValue: options });
+    return mount(path, [], { provide: ADMIN_OPTIONS, useValue: checkedAdminOptions(options) });
   }
 
-  /** The same with options from a factory, all but `path`. @throws InvalidArgumentError if `path` is not a path. */
+  /** The same with options from a factory, all but `path`. @throws InvalidArgumentError naming the option. */
   static forRootAsync<Injected extends unknown[]>(options: HoldfastAdminAsyncOptions<Injected>): DynamicModule {
     const path = mountPath(options.path);
+    checkAdminAsyncOptions(options);
     return mount(path, options.imports ?? [], {
       provide: ADMIN_OPTIONS,
       inject: options.inject ?? [],
       useFactory: async (...injected: Injected): Promise<HoldfastAdminOptions> => {
         const settings: HoldfastAdminSettings = await options.useFactory(...injected);
-        return { ...settings, path: options.path };
+        return checkedAdminOptions({ ...settings, path: options.path });
       },
     });
   }
