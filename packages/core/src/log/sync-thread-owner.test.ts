@@ -105,3 +105,12 @@ it('fails the sync under way when its thread dies, and goes on with another', as
   expect(await sync()).toBeUndefined();
   await untilThreadRuns();
 });
+
+it('tells of no sync before it is done when more than 2^31 were counted', async () => {
+  owner = new SyncThreadOwner(2 ** 31 - 1);
+  await untilThreadRuns();
+  const failing = sync(1_000_000);
+  owner.tellDone();
+  expect(await failing).toMatchObject({ code: 'EBADF' });
+  expect(await sync()).toBeUndefined();
+});

@@ -31,7 +31,7 @@ export class SyncThreadOwner {
   /** See sync-thread.js. */
   readonly #shared = new Int32Array(new SharedArrayBuffer(12));
   /** Of the syncs that the thread has done well, how many were told here. */
-  #told = 0;
+  #told: number;
   /** The first one is under way. */
   readonly #requests: Request[] = [];
   /** The request that this thread does itself. */
@@ -40,7 +40,10 @@ export class SyncThreadOwner {
   #ready = false;
   #closed = false;
 
-  constructor() {
+  /** @param syncs where the count begins: for tests */
+  constructor(syncs = 0) {
+    this.#told = syncs;
+    this.#shared[DONE] = syncs;
     this.#shared[DESCRIPTOR] = NO_REQUEST;
   }
 
@@ -54,7 +57,8 @@ export class SyncThreadOwner {
   /** Tells of a sync that the thread has done, before its message comes: this thread may take long to get to that. */
   tellDone(): void {
     if (Atomics.load(this.#shared, DONE) === this.#told) return;
-    this.#told++;
+    // It wraps as the count of the thread does, which has 32 bits.
+    this.#told = (this.#told + 1) | 0;
     this.#finish(this.#requests[0], undefined, Atomics.load(this.#shared, TOOK_MICROSECONDS) / 1000);
   }
 
