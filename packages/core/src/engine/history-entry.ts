@@ -81,11 +81,16 @@ class Bundle {
   add(kind: number, given: Uint8Array): boolean {
     const body = kind === RECORD.note ? this.#noteWith(given) : given;
     // Nothing stands between two notes of one attempt: they become one.
-    if (kind === RECORD.note && this.entries.at(-1)?.kind === kind) this.entries.pop();
+    if (kind === RECORD.note && this.entries.at(-1)?.kind === kind) this.#takeBackLast();
     if (this.entries.length > 0) this.#bytes += body.length;
     this.cut = this.entries.length === ENTRIES_MAX || this.#bytes > ENTRIES_BYTES_MAX;
     if (!this.cut) this.entries.push({ kind, body });
     return !this.cut;
+  }
+
+  #takeBackLast(): void {
+    const { body } = this.entries.pop()!;
+    if (this.entries.length > 0) this.#bytes -= body.length;
   }
 
   /** A note with as many of its lines as are kept of a job, before those of the note that follows it in the same attempt. */

@@ -141,3 +141,17 @@ it('stops half way where others fill the disk, and leaves the reserve to the end
   }
   expect(rig.engine.full).toBeUndefined();
 });
+
+it('keeps the history of a job that wrote a hundred lines one by one', () => {
+  const rig = start();
+  const [id] = rig.enqueue({});
+  const [lease] = rig.claim();
+  for (let atMs = 0; atMs < 100; atMs++) {
+    rig.note({ ...lease!, note: { progress: undefined, lines: [{ atMs, text: 'x'.repeat(50) }], droppedLines: 0 } });
+  }
+  rig.fail(lease!, 'dead');
+  const before = rig.job(id!)!;
+  churn(rig);
+  expect(rig.job(id!)?.record).not.toEqual(before.record);
+  expect(rig.job(id!)?.attemptLog).toEqual(before.attemptLog);
+});
