@@ -1,6 +1,7 @@
 import type { JobExtras } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { EngineRig } from '../../test/model/engine-rig.js';
 import { keeping } from '../../test/model/keeping.js';
 import type { LogRecord } from '../log/log-record.js';
 import {
@@ -173,4 +174,20 @@ describe('Payloads', () => {
     rig.table.columns.enqueueLocation[rig.slots.get(1)!] = 2;
     expect(() => rig.get(1)).toThrow(/belongs to another job/);
   });
+});
+
+it('finds the options of a job that went to a queue whose name is longer by just their bytes', () => {
+  const rig = new EngineRig();
+  const [id] = rig.enqueue({ extras: { timeoutMs: 5 } });
+  rig.act({ kind: 'transfer', queue: 'mail-urgent' }, rig.ids(id!));
+  expect(rig.job(rig.clone(id!)!)?.timeoutMs).toBe(5);
+});
+
+it('clones a plain job whose record is damaged, with another payload', () => {
+  const rig = new EngineRig();
+  const [id] = rig.enqueue({ payload: 'to be damaged' });
+  rig.reopen('closed');
+  rig.damage('to be damaged');
+  expect(rig.claim()).toEqual([]);
+  expect(rig.job(rig.clone(id!, 'mended')!)?.payload).toBe('mended');
 });

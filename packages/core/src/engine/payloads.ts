@@ -91,6 +91,7 @@ export class Payloads {
   /** Known without a look at the disk: its record holds no options. */
   #isPlain(slot: number): boolean {
     const { columns } = this.#table;
+    if (columns.wasTransferred(slot)) return false;
     const { template } = this.#table.shapeOf(slot);
     const plainBytes = RECORD_HEAD_BYTES + enqueueBodyBytes(template, columns.payloadBytes.at(slot));
     return columns.enqueueBytes.at(slot) === plainBytes;

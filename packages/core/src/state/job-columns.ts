@@ -44,6 +44,8 @@ export class JobColumns {
    */
   position: Uint32Array = new Uint32Array(FIRST_CAPACITY);
 
+  /** 1 where the record of a job may name another queue than its shape does. Empty until the first transfer. */
+  #transferred: Uint8Array = new Uint8Array(0);
   #capacity = FIRST_CAPACITY;
   #used = 0;
   #firstFree = NONE;
@@ -119,6 +121,15 @@ export class JobColumns {
     this.#attempts[slot] = position;
   }
 
+  wasTransferred(slot: number): boolean {
+    return this.#transferred[slot] === 1;
+  }
+
+  markTransferred(slot: number): void {
+    if (slot >= this.#transferred.length) this.#transferred = grownBytes(this.#transferred, this.#capacity);
+    this.#transferred[slot] = 1;
+  }
+
   allocate(): number {
     this.#live++;
     if (this.#firstFree !== NONE) {
@@ -161,6 +172,7 @@ export class JobColumns {
   free(slot: number): void {
     invariant(this.state[slot] !== STATE.free, 'a slot is freed once');
     this.#live--;
+    if (slot < this.#transferred.length) this.#transferred[slot] = 0;
     this.state[slot] = STATE.free;
     this.enqueueBytes.set(slot, 0);
     this.payloadBytes.set(slot, 0);

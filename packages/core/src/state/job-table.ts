@@ -364,6 +364,7 @@ export class JobTable {
     former.lane.count(state, -1);
     const shape = shapes.intern({ ...former, queue: to });
     columns.shape[slot] = shape.index;
+    columns.markTransferred(slot);
     shapes.addJob(shape);
     shapes.removeJob(former);
     shape.lane.count(state, 1);
