@@ -191,3 +191,13 @@ it('clones a plain job whose record is damaged, with another payload', () => {
   expect(rig.claim()).toEqual([]);
   expect(rig.job(rig.clone(id!, 'mended')!)?.payload).toBe('mended');
 });
+
+it('leaves large headers on the disk, since the bound on bytes does not count them', () => {
+  const rig = new PayloadRig(1024);
+  rig.add(1, '1', { headers: { trace: 'x'.repeat(100) } });
+  rig.add(2, '2', { headers: { trace: 'x'.repeat(8000) } });
+  rig.payloads.of(rig.slots.get(1)!);
+  expect(rig.reads).toBe(0);
+  rig.payloads.of(rig.slots.get(2)!);
+  expect(rig.reads).toBe(1);
+});

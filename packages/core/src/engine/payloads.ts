@@ -29,6 +29,9 @@ export class LadenPayload {
   }
 }
 
+/** Of the headers of a job in memory. They lie on the heap beside the ring, for up to 131,072 jobs, also long after these have ended. */
+const HEADERS_LENGTH_MAX = 256;
+
 type Kept = Payload | LadenPayload;
 
 /** Payloads live on the disk. Those of the youngest jobs are also kept in memory, up to a number of bytes. */
@@ -52,7 +55,7 @@ export class Payloads {
   /** The payload at this index of the call is that of a new job. */
   put(id: number, index: number, encoding: number, extras: JobExtras | undefined): void {
     const taken = this.#taken;
-    if (taken?.place === undefined) return;
+    if (taken?.place === undefined || hasLargeHeaders(extras)) return;
     const { place, encoded } = taken;
     this.#ring.note(id, place + encoded.starts[index]!, encoding, encoded.isAscii, extras);
   }
@@ -115,6 +118,14 @@ export function payloadIn(kept: Payload | LadenPayload): Payload {
 
 export function extrasIn(kept: Payload | LadenPayload): JobExtras | undefined {
   return kept instanceof LadenPayload ? kept.extras : undefined;
+}
+
+function hasLargeHeaders(extras: JobExtras | undefined): boolean {
+  const headers = extras?.headers;
+  if (headers === undefined) return false;
+  let length = 0;
+  for (const name in headers) length += name.length + headers[name]!.length;
+  return length > HEADERS_LENGTH_MAX;
 }
 
 function decodeKept(body: RecordBody): Kept {
