@@ -66,6 +66,7 @@ export class JobTable {
   /** A replay is over: what waits is put in order. See WaitingJobs. */
   order(): void {
     this.waiting.order((slot) => this.shapeOf(slot).lane);
+    for (const queue of this.shapes.queues()) queue.sortEnded();
   }
 
   /** Applies ENQUEUE. The job stays hidden until `publish`. */
@@ -447,8 +448,8 @@ export class JobTable {
     this.waiting.leave(slot, state, lane);
     if (state < STATE.completed) return;
     const position = this.columns.position[slot]!;
-    this.ended.leave(lane.queue.ringOf(state), position);
     if (state === STATE.dead) this.deaths.leave(lane.queue.dead.tokenAt(position));
+    this.ended.leave(lane.queue.ringOf(state), position);
   }
 
   #note(slot: number, atMs: number, location: number): void {

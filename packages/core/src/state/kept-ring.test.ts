@@ -126,3 +126,28 @@ describe('a ring that is filled out of order', () => {
     );
   });
 });
+
+it.each([3000, 700])(
+  'orders jobs that a replay meets in any order without moving all for each (%i at once)',
+  (atOnce) => {
+    const count = 3000;
+    const ring = ringOf(count);
+    const places = new Map<number, number>();
+    let moves = 0;
+    for (let index = 1; index <= count; index++) {
+      const slot = (index * 1237) % count;
+      ring.push(slot, slot + 0.5, slot, 0, (moved, position) => {
+        places.set(moved, position);
+        moves++;
+      });
+      if (slot % 3 === 0) ring.removeAt(places.get(slot)!);
+      if (index % atOnce === 0) expect(ring.oldest).not.toBe(NONE);
+    }
+    for (let slot = 0; slot < count; slot++) {
+      if (slot % 3 === 0) continue;
+      expect(ring.takeBelow(count)).toBe(slot);
+      expect(ring.tokenAt(places.get(slot)!)).toBe(slot + 0.5);
+    }
+    expect(moves).toBeLessThan(10 * count);
+  },
+);

@@ -39,6 +39,8 @@ export class KeptRing {
   #oldest = 0;
   #span = 0;
   #size = 0;
+  /** From this rank on jobs stand as they came, until somebody asks for the oldest. */
+  #unsorted: { readonly from: number; readonly place: (slot: number, position: number) => void } | undefined;
 
   /** @param kept how many are remembered, without a record that says it */
   constructor(queue: string, state: number, bounds: RetentionBounds, kept: number) {
@@ -95,7 +97,7 @@ export class KeptRing {
 
   /**
    * The latest end is the usual case; a replay meets earlier ones too, where the segment that holds the end is gone. `place` is told
-   * where the job stands, and where others stand that had to move.
+   * where the job stands, and, now or at `sort`, where those stand that had to move.
    */
   push(
     slot: number,
@@ -105,17 +107,33 @@ export class KeptRing {
     place: (slot: number, position: number) => void,
   ): void {
     if (this.#span === this.#slots.length) this.#makeRoom(place);
-    let rank = this.#span++;
-    while (rank > 0 && this.#orders[this.#at(rank - 1)]! > order) {
-      const to = this.#at(rank--);
-      const from = this.#at(rank);
-      this.#put(to, this.#slots[from]!, this.#tokens[from]!, this.#orders[from]!, this.#sizeAt(from));
-      if (this.#slots[to] !== NONE) place(this.#slots[to]!, to);
-    }
+    const rank = this.#span++;
+    if (rank > 0 && this.#orders[this.#at(rank - 1)]! > order) this.#unsorted ??= { from: rank, place };
     this.#put(this.#at(rank), slot, token, order, bytes);
     this.#size++;
     if (this.#sizes.length > 0) this.#bytes += bytes;
     place(slot, this.#at(rank));
+  }
+
+  /** Merges those that came out of order into the others, all at once: one by one, each would move all that ended after it. */
+  sort(): void {
+    if (this.#unsorted === undefined) return;
+    const { from, place } = this.#unsorted;
+    this.#unsorted = undefined;
+    const late = Array.from({ length: this.#span - from }, (_, index) => this.#entry(from + index));
+    late.sort((one, other) => one.order - other.order);
+    for (let rank = from - 1; late.length > 0; ) {
+      const to = this.#at(rank + late.length);
+      const endedLater = rank >= 0 && this.#orders[this.#at(rank)]! > late.at(-1)!.order;
+      const { slot, token, order, bytes } = endedLater ? this.#entry(rank--) : late.pop()!;
+      this.#put(to, slot, token, order, bytes);
+      if (slot !== NONE) place(slot, to);
+    }
+  }
+
+  #entry(rank: number) {
+    const at = this.#at(rank);
+    return { slot: this.#slots[at]!, token: this.#tokens[at]!, order: this.#orders[at]!, bytes: this.#sizeAt(at) };
   }
 
   /** Takes out one that is forgotten before its time. */
@@ -143,6 +161,7 @@ export class KeptRing {
    * back since, is as old as those after it, however many of its kind stand before them.
    */
   belowDue(nowMs: number, limit: number, endedAtMs: Float64Array): { readonly below: number; readonly nextMs: number } {
+    this.sort();
     let below = 0;
     let belowLimit = 0;
     let seen = 0;
@@ -201,6 +220,7 @@ export class KeptRing {
 
   /** There must be a job. */
   #dropHoles(): void {
+    this.sort();
     while (this.#slots[this.#oldest] === NONE) this.#shrink();
   }
 
@@ -219,6 +239,7 @@ export class KeptRing {
 
   /** Closes the holes; without enough of them the ring grows. */
   #makeRoom(place: (slot: number, position: number) => void): void {
+    this.sort();
     const before = this.#slots.length;
     const capacity = Math.max(FIRST_CAPACITY, this.#size > before / 2 ? before * 2 : before);
     const slots = new Uint32Array(capacity);

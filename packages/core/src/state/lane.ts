@@ -111,6 +111,11 @@ export class QueueLanes {
     return state === STATE.dead ? this.dead : undefined;
   }
 
+  /** A replay meets ended jobs in the order in which they were moved. */
+  sortEnded(): void {
+    for (const ring of [this.completed, this.cancelled, this.dead]) ring.sort();
+  }
+
   /** Its lanes at present. */
   lanesNow(): Iterable<Lane> {
     return this.#byName.values();
