@@ -81,8 +81,8 @@ function shown({ kind }: DeadErrors, cells: readonly DeadCell[], samples: readon
     count: cells.reduce((sum, cell) => sum + cell.count, 0),
     queues: tally(cells, ({ queue }) => queue).map(([queue, count]) => ({ queue, count })),
     names: tally(cells, ({ name }) => name).map(([name, count]) => ({ name, count })),
-    firstDeadAtMs: Math.min(...cells.map(({ firstAtMs }) => firstAtMs)),
-    lastDeadAtMs: Math.max(...cells.map(({ lastAtMs }) => lastAtMs)),
+    firstDeadAtMs: cells.reduce((first, { firstAtMs }) => Math.min(first, firstAtMs), Number.POSITIVE_INFINITY),
+    lastDeadAtMs: cells.reduce((last, { lastAtMs }) => Math.max(last, lastAtMs), 0),
     samples,
   };
 }
