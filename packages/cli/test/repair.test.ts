@@ -341,3 +341,19 @@ async function jobsOfCopy({ directory }: JobLog): Promise<Map<string, string>> {
   cpSync(directory, copy, { recursive: true });
   return jobsOf(copy);
 }
+
+it('brings back no removed job of a store that keeps more than the default', async () => {
+  const directory = join(scratchDirectory(), 'log');
+  const retention = { cancelled: { count: 2000 } };
+  const store = await openLogStore({ directory, retention });
+  const [first] = await store.enqueue(Array.from({ length: 1100 }, () => ({ queue: 'q', name: 'n', payload: '' })));
+  const id = first?.id ?? '';
+  await store.cancel({ all: { state: 'ready' } }, { actor: 'olga' });
+  expect(await store.remove({ ids: [id] }, { actor: 'olga' })).toMatchObject({ done: 1 });
+  await store.close();
+
+  const copy = await openLogStore({ directory: (await repair(directory)).target, retention });
+  const found = await copy.job(id);
+  await copy.close();
+  expect(found).toBeUndefined();
+});

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
-import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { keepOwnersOut, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
 import { JobTable } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
@@ -27,6 +27,10 @@ import { LogTarget, type Origin, requireEmptyTarget } from './target.js';
 /** Files behind the last one that is left may have held any number of jobs and opens. */
 const MISSING_IDS = 2 ** 30;
 const MISSING_EPOCHS = 1024;
+
+/** The log does not say how many ended jobs its application keeps, and what was done to one that is forgotten here would not be copied. */
+const KEEP = { count: STORE_LIMITS.retentionCountMax, ageMs: null, bytes: null };
+const KEEP_ALL = { completed: KEEP, cancelled: KEEP, dead: KEEP, queues: {} };
 
 export interface Repair {
   readonly source: string;
@@ -139,7 +143,7 @@ function retiredBelowId({ segments, newest }: LogSurvey): number {
 }
 
 function writeHistory(survey: LogSurvey, sink: RecordSink, orphans: readonly OrphanedLease[], progress: Progress) {
-  const table = new JobTable(DEFAULT_RETENTION);
+  const table = new JobTable(KEEP_ALL);
   const loss = new Loss();
   loss.retiredBelowId = retiredBelowId(survey);
   const writer = new HistoryWriter(table, sink, loss, orphans);
@@ -163,7 +167,7 @@ function writeHistory(survey: LogSurvey, sink: RecordSink, orphans: readonly Orp
 function requireSound(directory: string, jobs: JobFigures, progress: Progress): void {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   try {
-    const { verdict, jobs: found } = verifyLog(snapshot, progress);
+    const { verdict, jobs: found } = verifyLog(snapshot, progress, KEEP_ALL);
     const isSame = JSON.stringify(found) === JSON.stringify(jobs);
     if (verdict.kind === 'clean' && isSame) return;
     const problem = verdict.kind === 'clean' ? 'it holds other jobs than were written' : JSON.stringify(verdict);

@@ -39,8 +39,8 @@ export async function verify(command: VerifyCommand, context: CommandContext): P
 }
 
 /** Reads all of a log and replays it into a table of jobs, as an open does. */
-export function verifyLog(snapshot: LogSnapshot, progress: Progress): Verification {
-  const table = new JobTable(DEFAULT_RETENTION);
+export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention = DEFAULT_RETENTION): Verification {
+  const table = new JobTable(retention);
   const replay = new Replay(table);
   const { directory, bytes } = snapshot;
   let readBefore = 0;
