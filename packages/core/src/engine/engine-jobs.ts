@@ -77,7 +77,7 @@ function payloadsOf(jobs: readonly EngineJob[]): PayloadColumn {
   const lengths = Uint32Array.from(payloads, ({ length }) => length);
   if (texts.length === payloads.length) return { text: texts.join(''), lengths };
   const kinds = Uint8Array.from(payloads, (payload) => (typeof payload === 'string' ? PAYLOAD_TEXT : PAYLOAD_BYTES));
-  const bytes = Uint8Array.from(payloads.flatMap((payload) => (typeof payload === 'string' ? [] : [...payload])));
+  const bytes = new Uint8Array(Buffer.concat(payloads.filter((payload) => typeof payload !== 'string')));
   return { text: texts.join(''), lengths, kinds, bytes };
 }
 

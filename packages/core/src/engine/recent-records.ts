@@ -1,8 +1,8 @@
 import type { LogRecord } from '../log/log-record.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 
+/** The largest are acks with their results, of a mebibyte or two; it is they that cost most to read again. */
 const RECORDS_MAX = 8;
-const RECORD_BYTES_MAX = 64 * 1024;
 
 /** Remembers the records that were read last: one that speaks of many jobs is asked for with each of them. */
 export class RecentRecords {
@@ -18,7 +18,6 @@ export class RecentRecords {
     const known = this.#records.get(location);
     if (known !== undefined) return known;
     const record = this.#log.readRecord(location);
-    if (record.bodyBytes > RECORD_BYTES_MAX) return record;
     if (this.#records.size === RECORDS_MAX) this.#forgetOldest();
     this.#records.set(location, record);
     return record;

@@ -9,6 +9,8 @@ const BYTES = 1;
 const NONE = 2;
 
 const BYTES_AT_FIRST = 4096;
+/** Fewer are copied: a message of very many small calls would have as many buffers to move. */
+const MOVED_BYTES_MIN = 4096;
 
 /** Collects payloads; bytes are copied when they are added, so that the caller may use its buffer again at once. */
 export class PayloadColumnWriter {
@@ -129,5 +131,5 @@ export class PayloadColumnReader {
 
 /** The buffers of a column that should move with its message. */
 export function buffersOf(column: PayloadColumn | undefined): readonly ArrayBuffer[] {
-  return column?.bytes === undefined ? [] : [column.bytes.buffer];
+  return column?.bytes === undefined || column.bytes.length < MOVED_BYTES_MIN ? [] : [column.bytes.buffer];
 }

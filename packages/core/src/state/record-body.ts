@@ -26,8 +26,13 @@ export function writeU64(view: DataView, at: number, value: number): void {
 
 export function readU64(view: DataView, at: number): number {
   const high = view.getUint32(at + 4, true);
-  if (high >= HIGH_END) throw new RecordError('holds a number beyond 2^53');
+  if (high >= HIGH_END) throw inexact(view, at);
   return high * WORD + view.getUint32(at, true);
+}
+
+/** Apart, so that `readU64` stays small enough to be compiled into its callers. */
+function inexact(view: DataView, at: number): RecordError {
+  return new RecordError(`holds the number ${Number(view.getBigUint64(at, true))}, beyond 2^53`);
 }
 
 let lastBytes: Uint8Array = new Uint8Array(0);
