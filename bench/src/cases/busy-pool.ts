@@ -10,7 +10,7 @@ const ROUNDS = 100_000;
 export const busyPool: BenchCase = {
   name: 'busy-pool',
   title: 'enqueue, one at a time, beside four pbkdf2',
-  peers: ['holdfast'],
+  peers: ['holdfast', 'bare'],
   jobs: 3000,
   goals: [
     { title: 'beside four pbkdf2: p99, ms', atMost: 5, figure: own('p99Ms') },

@@ -40,10 +40,11 @@ function measure(many: number, directory: string): void {
     const [fewTable, table, expiring] = [[FEW], [many], [many, 'expiring']].map((given) =>
       run<TableFigures>('table-figures', ...given.map(String)),
     ) as [TableFigures, TableFigures, TableFigures];
+    const keyed = run<TableFigures>('table-figures', String(Math.ceil(many / 10)), 'keyed');
     run<FillFigures>('store-figures', 'fill', few, String(FEW));
     const filled = run<FillFigures>('store-figures', 'fill', lots, String(many));
     const opened = run<OpenFigures>('store-figures', 'open', lots, few);
-    print(many, [fewTable, table, expiring], filled, opened);
+    print(many, [fewTable, table, expiring, keyed], filled, opened);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -51,7 +52,7 @@ function measure(many: number, directory: string): void {
 
 function print(
   many: number,
-  [fewTable, table, expiring]: readonly [TableFigures, TableFigures, TableFigures],
+  [fewTable, table, expiring, keyed]: readonly [TableFigures, TableFigures, TableFigures, TableFigures],
   filled: FillFigures,
   opened: OpenFigures,
 ): void {
@@ -59,6 +60,7 @@ function print(
   const lines: [string, string][] = [
     ['memory of the index, a job', `${table.bytesPerJob.toFixed(1)} bytes`],
     ['the same, each job with an expiry', `${expiring.bytesPerJob.toFixed(1)} bytes`],
+    ['the same, a tenth as many jobs, each with a key', `${keyed.bytesPerJob.toFixed(1)} bytes`],
     [`resident after ${count} enqueues of 100 bytes`, mib(filled.residentBytes)],
     ['log on disk', mib(filled.logBytes)],
     ['open', `${(opened.openMs / 1000).toFixed(1)} s, ${(filled.logBytes / 1000 / opened.openMs).toFixed(0)} MB/s`],

@@ -1,4 +1,4 @@
-import { JobTable } from '@holdfast/core/records';
+import { type EnqueueFields, JobTable } from '@holdfast/core/records';
 import { processorTime } from '../processor-time.js';
 
 /** What very many jobs cost in the index alone, without a log. Prints one line of JSON. */
@@ -50,9 +50,17 @@ function filled(runAtMs: (id: number) => number, expiresAtMs: number): JobTable 
   const table = new JobTable({ completed: KEPT, cancelled: KEPT, dead: KEPT, queues: {} });
   const backoff = { kind: 'fixed' as const, baseMs: 1000, maxMs: 1000, jitter: 'none' as const };
   const shape = table.shapes.intern({ queue: 'orders', name: 'place', maxAttempts: 3, backoff });
-  const fields = { id: 0, enqueuedAtMs: NOW_MS, runAtMs: 0, priority: 0, payloadBytes: 100, expiresAtMs };
+  const fields: EnqueueFields = {
+    id: 0,
+    enqueuedAtMs: NOW_MS,
+    runAtMs: 0,
+    priority: 0,
+    payloadBytes: 100,
+    expiresAtMs,
+  };
   for (let id = 1; id <= jobs; id++) {
     fields.id = id;
+    if (mode === 'keyed') fields.dedupe = { key: `order-${id}`, forMs: 0 };
     fields.runAtMs = runAtMs(id);
     table.publish(table.enqueue(fields, shape, 2 ** 32 + id * 180, 180));
   }
