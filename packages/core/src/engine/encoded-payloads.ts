@@ -4,11 +4,6 @@ import type { PayloadColumn } from './engine-calls.js';
 
 const FIRST_BYTES = 64 * 1024;
 const FIRST_PLACES = 1024;
-/**
- * Up to this size the loop is faster than a native copy, which wants a view made first (Node 20: 103 bytes 63 ns against 125).
- */
-const LOOP_BYTES_MAX = 256;
-const WORD_BYTES = 4;
 /** A buffer that one large call made larger than this is not kept. */
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -18,7 +13,8 @@ const KEPT_BYTES_MAX = 4 * 1024 * 1024;
  */
 export class EncodedPayloads {
   #bytes: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
-  #view = viewOf(this.#bytes);
+  /** Of `#bytes` alone. A view is made of it faster than by `subarray`. */
+  #memory = this.#bytes.buffer;
   /** A payload lies from its start to the next one. */
   starts = new Uint32Array(FIRST_PLACES);
 
@@ -48,20 +44,8 @@ export class EncodedPayloads {
   }
 
   /** Puts a payload where its record has room for it. */
-  copy(index: number, { buffer, view }: RecordBody, at: number): void {
-    const start = this.starts[index]!;
-    const end = this.starts[index + 1]!;
-    if (end - start > LOOP_BYTES_MAX) {
-      buffer.set(this.#bytes.subarray(start, end), at);
-      return;
-    }
-    const source = this.#view;
-    let from = start;
-    let to = at;
-    for (const last = end - WORD_BYTES; from <= last; from += WORD_BYTES, to += WORD_BYTES) {
-      view.setInt32(to, source.getInt32(from));
-    }
-    for (; from < end; from++, to++) buffer[to] = this.#bytes[from]!;
+  copy(index: number, { buffer }: RecordBody, at: number): void {
+    buffer.set(new Uint8Array(this.#memory, this.starts[index]!, this.bytesOf(index)), at);
   }
 
   #encodeAscii(text: string, lengths: Uint32Array): void {
@@ -112,10 +96,6 @@ export class EncodedPayloads {
     const has = this.#bytes.length;
     if (bytes <= has && has <= KEPT_BYTES_MAX) return;
     this.#bytes = Buffer.allocUnsafeSlow(Math.max(FIRST_BYTES, bytes));
-    this.#view = viewOf(this.#bytes);
+    this.#memory = this.#bytes.buffer;
   }
-}
-
-function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
-  return new DataView(buffer, byteOffset, length);
 }

@@ -348,8 +348,12 @@ export class Replay implements LogReplay {
   /** NONE where the job may be unknown, because the segments that knew it were retired. */
   #slot(id: number): number {
     const slot = this.#table.ids.find(id);
-    if (slot === NONE && id >= this.#retiredBelowId)
-      throw new RecordError(`speaks of job ${id}, which no record before it enqueued`);
+    if (slot === NONE && id >= this.#retiredBelowId) throw unknownJob(id);
     return slot;
   }
+}
+
+/** Apart: where two messages of one compiled function name the id, V8 makes its text before it knows that either is needed. */
+function unknownJob(id: number): RecordError {
+  return new RecordError(`speaks of job ${id}, which no record before it enqueued`);
 }

@@ -7,6 +7,9 @@ const IN_PLACE_FROM = 65_536;
 const IN_PLACE_MAX = 2 ** 28;
 /** From here on columns grow by an eighth instead of by all. */
 const SMALL_STEPS_FROM = 2 ** 20;
+const PAGE_BYTES = 4096;
+/** Three lines of the cache. */
+const START_STEP_BYTES = 192;
 
 /** The next capacity of something that is full. */
 export function grownCapacity(capacity: number): number {
@@ -34,15 +37,25 @@ export function grownDoubles(old: Float64Array, length: number): Float64Array {
 }
 
 function grown<Kind extends Column>(old: Kind, length: number, kind: ColumnClass<Kind>): Kind {
-  const { buffer, BYTES_PER_ELEMENT: elementBytes } = old;
+  const { buffer, byteOffset, BYTES_PER_ELEMENT: elementBytes } = old;
   const bytes = length * elementBytes;
-  if (buffer instanceof SharedArrayBuffer && bytes <= buffer.maxByteLength) {
-    buffer.grow(bytes);
-    return new kind(buffer, 0, length);
+  if (buffer instanceof SharedArrayBuffer && byteOffset + bytes <= buffer.maxByteLength) {
+    buffer.grow(byteOffset + bytes);
+    return new kind(buffer, byteOffset, length);
   }
-  const copy = new kind(newBuffer(bytes, length < IN_PLACE_FROM ? 0 : IN_PLACE_MAX * elementBytes), 0, length);
+  const isLong = length >= IN_PLACE_FROM;
+  const start = isLong ? nextStart() : 0;
+  const copy = new kind(newBuffer(start + bytes, isLong ? IN_PLACE_MAX * elementBytes : 0), start, length);
   copy.set(old);
   return copy;
+}
+
+let lastStart = 0;
+
+/** If all long columns began where a page does, the fields of one row would compete for one set of the processor's cache. */
+function nextStart(): number {
+  lastStart = (lastStart + START_STEP_BYTES) % PAGE_BYTES;
+  return lastStart;
 }
 
 /**

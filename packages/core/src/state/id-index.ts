@@ -5,6 +5,8 @@ import { STATE_STRIDE } from './job-state.js';
 
 const CHUNK_IDS = 256;
 const FIRST_CHUNKS = 16;
+/** A power of two. */
+const RECENT = 16;
 
 /** Told of a job that is about to leave a state: for another one, or because it goes. */
 export type LeavingListener = (id: number, slot: number, state: number) => void;
@@ -25,8 +27,9 @@ export class IdIndex {
   /** Chunks by rising number. */
   #order: Uint32Array = new Uint32Array(FIRST_CHUNKS);
   #orderLength = 0;
-  #lastNumber = -1;
-  #lastChunk = NONE;
+  /** What the map answered lately: enqueues, claims and retention each work in a chunk of their own. */
+  readonly #recentNumbers = new Float64Array(RECENT).fill(Number.NaN);
+  readonly #recentChunks = new Uint32Array(RECENT);
   #listeners: readonly LeavingListener[] = [];
 
   /** Chunks in use: what a walk over all of them costs. */
@@ -101,12 +104,16 @@ export class IdIndex {
   }
 
   #chunk(number: number): number {
-    if (number === this.#lastNumber) return this.#lastChunk;
-    const chunk = this.#chunkOf.get(number);
-    if (chunk === undefined) return NONE;
-    this.#lastNumber = number;
-    this.#lastChunk = chunk;
-    return chunk;
+    const at = number & (RECENT - 1);
+    if (this.#recentNumbers[at] !== number) {
+      this.#recentNumbers[at] = number;
+      this.#recentChunks[at] = this.#chunkOf.get(number) ?? NONE;
+    }
+    return this.#recentChunks[at]!;
+  }
+
+  #forgetRecent(number: number): void {
+    this.#recentNumbers[number & (RECENT - 1)] = Number.NaN;
   }
 
   #addChunk(number: number): number {
@@ -114,6 +121,7 @@ export class IdIndex {
     this.#slots.fill(NONE, chunk * CHUNK_IDS, (chunk + 1) * CHUNK_IDS);
     this.#numbers[chunk] = number;
     this.#chunkOf.set(number, chunk);
+    this.#forgetRecent(number);
     const index = this.#upperBound(number);
     this.#order.copyWithin(index + 1, index, this.#orderLength++);
     this.#order[index] = chunk;
@@ -126,7 +134,7 @@ export class IdIndex {
     this.#order.copyWithin(index, index + 1, this.#orderLength--);
     this.#chunkOf.delete(number);
     this.#free.push(chunk);
-    if (this.#lastNumber === number) this.#lastNumber = -1;
+    this.#forgetRecent(number);
   }
 
   #newChunk(): number {
