@@ -23,7 +23,7 @@ function emptyRecord(kind: number, flags = 0): RecordCursor {
 
 function rewrite(record: RecordCursor): Loss {
   const loss = new Loss();
-  new HistoryWriter(new JobTable(DEFAULT_RETENTION), new EmptySink(), loss, []).record(record);
+  new HistoryWriter(new JobTable(DEFAULT_RETENTION), new EmptySink(1), loss, []).record(record);
   return loss;
 }
 

@@ -49,7 +49,12 @@ export class LogSink implements RecordSink {
 /** Takes records and keeps none: for finding out what would be lost. */
 export class EmptySink implements RecordSink {
   readonly #cursor = new RecordCursor();
-  #location = makeLocation(1, 0);
+  #location: number;
+
+  /** @param segmentNumber behind those of the source, as that of a real target: a copied FORGOTTEN forgets what ends before them */
+  constructor(segmentNumber: number) {
+    this.#location = makeLocation(segmentNumber, 0);
+  }
 
   get location(): number {
     return this.#location;

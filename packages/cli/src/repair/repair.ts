@@ -69,7 +69,9 @@ function repairLog(snapshot: LogSnapshot, target: string | undefined, context: C
   const survey = surveyLog(snapshot);
   const { origin, orphans, torn } = readFirst(survey, context.progress);
   const base = { source: snapshot.directory, target, survey, storeId: origin.storeId, torn };
-  if (target === undefined) return { ...base, ...writeHistory(survey, new EmptySink(), orphans, context.progress) };
+  if (target === undefined) {
+    return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), orphans, context.progress) };
+  }
   const requireFree = () => requireEmptyTarget(snapshot.directory, target);
   const place = { directory: target, unfinished: 'unfinished', requireFree };
   const made = LogTarget.begin(place, origin, { now: context.now, monotonicMs: () => performance.now() });

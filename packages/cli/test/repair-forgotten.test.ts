@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { type LogStore, openLogStore } from '@holdfast/core';
+import { expect, it } from 'vitest';
+import { holdfast, scratchDirectory } from './rig.js';
+
+const OPTIONS = { retention: { dead: { count: 1 } }, segmentBytes: 64 * 1024 };
+const BY = { actor: 'olga' };
+
+async function enqueue(store: LogStore, name: string): Promise<string> {
+  const [job] = await store.enqueue([{ queue: 'q', name, payload: '' }]);
+  return job!.id;
+}
+
+async function letDie(store: LogStore, name: string): Promise<void> {
+  const [job] = await store.claim({ queues: ['q'], names: [name], limit: 1, leaseMs: 60_000, worker: 'w' });
+  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  await store.fail([{ ...job!, error: { class: 'Error', message: 'in vain' }, then: 'dead' }]);
+}
+
+/** Of two dead jobs, the one that is kept was enqueued many segments before the one that is forgotten. */
+async function storeWithForgottenJob() {
+  const directory = join(scratchDirectory(), 'log');
+  const store = await openLogStore({ directory, ...OPTIONS });
+  const kept = await enqueue(store, 'kept');
+  for (let round = 0; round < 20; round++) {
+    await store.enqueue([{ queue: 'noise', name: 'n', payload: 'x'.repeat(70_000) }]);
+  }
+  const forgotten = await enqueue(store, 'forgotten');
+  await letDie(store, 'forgotten');
+  await letDie(store, 'kept');
+  await expect.poll(() => store.job(forgotten), { timeout: 10_000 }).toBeUndefined();
+  return { directory, store, kept, forgotten, target: join(scratchDirectory(), 'new') };
+}
+
+it('finds no loss in a dry run where a job was redriven after another was forgotten', async () => {
+  const { directory, store, kept, target } = await storeWithForgottenJob();
+  await store.redrive({ ids: [kept] }, BY);
+  await store.close();
+
+  const { out } = await holdfast(['repair', directory, '--to', target, '--dry-run', '--json']);
+  expect(JSON.parse(out)).toMatchObject({ nothingLost: true, jobsLost: [] });
+});
