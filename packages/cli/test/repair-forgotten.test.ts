@@ -40,3 +40,17 @@ it('finds no loss in a dry run where a job was redriven after another was forgot
   const { out } = await holdfast(['repair', directory, '--to', target, '--dry-run', '--json']);
   expect(JSON.parse(out)).toMatchObject({ nothingLost: true, jobsLost: [] });
 });
+
+it('brings back no forgotten dead job, which would push out one that compaction has moved', async () => {
+  const { directory, store, kept, forgotten, target } = await storeWithForgottenJob();
+  await store.remove({ all: { state: 'ready' } }, BY);
+  const freedBytes = async () => (await store.storage()).compaction?.freedBytes;
+  await expect.poll(freedBytes, { timeout: 10_000 }).toBeGreaterThan(0);
+  await store.close();
+
+  expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 0 });
+  const copy = await openLogStore({ directory: target, ...OPTIONS });
+  const states = { kept: (await copy.job(kept))?.state, forgotten: (await copy.job(forgotten))?.state };
+  await copy.close();
+  expect(states).toEqual({ kept: 'dead', forgotten: undefined });
+});

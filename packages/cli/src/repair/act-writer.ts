@@ -52,6 +52,11 @@ export class ActWriter {
     return undefined;
   }
 
+  removeForgotten(slot: number, atMs: number): void {
+    const by = { actor: 'holdfast repair', reason: 'It had been forgotten.' };
+    this.#write('remove', { atMs, priority: 0, from: '', to: '', count: 1, ...by }, [slot]);
+  }
+
   #act(record: LogRecord, kind: ActKind): number {
     const { items, ...head } = decodeAct(record, ACT_PARTS[kind]);
     const slots = items.map(({ id }) => this.#fitting(record, kind, id)).filter((slot) => slot !== NONE);

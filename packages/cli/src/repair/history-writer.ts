@@ -52,6 +52,8 @@ export class HistoryWriter {
   readonly #acts: ActWriter;
   readonly #loss: Loss;
   readonly #orphans: readonly OrphanedLease[];
+  /** By id: the `endedOrder` that the last death of a job had in the source. */
+  readonly #deathOrders = new Map<number, number>();
   #nextOrphan = 0;
   /** All tokens written so far are at most this. */
   #lastToken = 0;
@@ -80,6 +82,19 @@ export class HistoryWriter {
     );
   }
 
+  /**
+   * Removes the dead jobs that the source had forgotten: a copied FORGOTTEN_DEAD does not reach a death that has a new location. Only at the
+   * end, because until then a record may show that the job went on after a redrive that is lost.
+   */
+  finish(): void {
+    const table = this.#table;
+    for (const [id, order] of this.#deathOrders) {
+      const slot = table.ids.find(id);
+      if (slot === NONE || this.#stateOf(slot) !== STATE.dead) continue;
+      if (order < table.shapeOf(slot).lane.queue.dead.forgottenBelow) this.#acts.removeForgotten(slot, this.#lastAtMs);
+    }
+  }
+
   /** By kind. Those that are missing here are acts, or unknown to this version. */
   readonly #writers: Readonly<Record<number, (record: LogRecord) => void>> = {
     [RECORD.enqueue]: (record) => this.#enqueue(record),
@@ -93,7 +108,9 @@ export class HistoryWriter {
     [RECORD.dead]: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'dead');
-      if (slot !== NONE) this.#write.dead(record, slot, token, atMs);
+      if (slot === NONE) return;
+      this.#write.dead(record, slot, token, atMs);
+      this.#deathOrders.set(id, record.location);
     },
     [RECORD.withdraw]: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
@@ -137,6 +154,7 @@ export class HistoryWriter {
       if (!move.mayExpire) fields.expiresAtMs = 0;
       const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
       this.#write.move(record, fields, shape, move);
+      if (move.state === STATE.dead) this.#deathOrders.set(fields.id, move.endedOrder || record.location);
       this.#lastToken = Math.max(this.#lastToken, move.token);
     } else if (!isSameState(this.#stateOf(slot), move.state)) {
       const problem = `the record moves job ${fields.id} as ${stateName(move.state)}, but records before it are lost`;

@@ -161,6 +161,8 @@ function writeHistory(survey: LogSurvey, sink: RecordSink, orphans: readonly Orp
     gapBegins: (gap) => judge.gapBegins(gap),
     gapEnds: () => judge.gapEnds(),
   });
+  writer.finish();
+  sink.endFrame();
   judge.finish();
   return { loss, comingBack: judge.comingBack(), jobs: countJobs(table) };
 }
