@@ -32,6 +32,8 @@ export type Wish = 'run' | 'pause' | 'abort';
 export interface OperationNote extends Omit<BulkOperation, 'id'> {
   readonly key: string;
   readonly asOf: string;
+  /** Ids that named no job when it was begun: a job that has one of them since is left alone. */
+  readonly missing?: readonly JobId[];
   readonly wishKey: string;
   readonly wishId: JobId;
   /** Which of the states, or how many of the ids, are done with, and where the next piece begins. */
@@ -50,6 +52,8 @@ export interface Start {
   readonly waitMs: number;
   /** Another one with the same id, of the same person, is this one. */
   readonly requestId: string;
+  /** Ids of the plan that name no job. */
+  readonly missing: readonly JobId[];
 }
 
 export interface KnownOperation {
@@ -83,17 +87,22 @@ export class BulkOperations {
    * its server ended midway, makes of it what is missing.
    * @throws Refusal where the request began another operation
    */
-  async create(plan: Plan, by: ActingPerson, { ratePerSecond, waitMs, requestId }: Start): Promise<BulkOperation> {
+  async create(
+    plan: Plan,
+    by: ActingPerson,
+    { ratePerSecond, waitMs, requestId, missing }: Start,
+  ): Promise<BulkOperation> {
     const { target } = plan;
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
     const wish = await this.#keep(WISHES_QUEUE, key, { wish: 'run' }, 'keep');
     const activity = await this.#activity.begin(by, `bulk ${target.act.kind}`, activityTarget(plan), key);
+    const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
     const note: OperationNote = {
       ...target,
       ...by,
-      ...{ key, wishKey: key, wishId: wish.id, activity, ratePerSecond },
-      ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped: {}, at: { step: 0 } },
+      ...{ key, wishKey: key, wishId: wish.id, activity, ratePerSecond, missing },
+      ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
       ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
     };
     const { id, outcome } = await this.#keep(NOTES_QUEUE, key, note, 'keep');
@@ -223,6 +232,7 @@ export function shown({ id, note, wish }: KnownOperation): BulkOperation {
   const {
     key: _key,
     asOf: _asOf,
+    missing: _missing,
     wishKey: _wishKey,
     wishId: _wishId,
     at: _at,

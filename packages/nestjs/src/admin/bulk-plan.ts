@@ -3,6 +3,7 @@ import {
   JOB_STATES,
   type JobEvent,
   type JobFilter,
+  type JobId,
   type JobState,
   type JobStore,
   LIFECYCLE,
@@ -39,6 +40,17 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
   }
   const plan = { target, asOf: selection.asOf, planned: eligible, expiresAtMs: nowMs + PLAN_VALID_MS };
   return { plan: PLAN.parse(plan), selection, eligible, ineligible };
+}
+
+/** Ids that name no job now. They may later, also one of Holdfast's own: ids are counted up. */
+export async function missingIds(store: JobStore, { selection }: BulkTarget): Promise<JobId[]> {
+  if (!('ids' in selection)) return [];
+  const plan = await store.plan?.({ ids: selection.ids });
+  if (plan !== undefined && (plan.states.missing ?? 0) === 0) return [];
+  const missing: JobId[] = [];
+  // One at a time, because each comes with its payload.
+  for (const id of selection.ids) if ((await store.job(id)) === undefined) missing.push(id);
+  return missing;
 }
 
 /** The event of LIFECYCLE that an act is. */

@@ -210,7 +210,8 @@ function pieceOf(
 ): { readonly selection: Selection; readonly steps: number } | undefined {
   const { selection } = note;
   if ('ids' in selection) {
-    const ids = selection.ids.slice(step, step + limit);
+    const missing = new Set(note.missing);
+    const ids = selection.ids.filter((id) => !missing.has(id)).slice(step, step + limit);
     return ids.length === 0 ? undefined : { selection: { ids }, steps: ids.length };
   }
   const state = fittingStates(note)[step];

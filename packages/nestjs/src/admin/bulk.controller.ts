@@ -18,7 +18,7 @@ import { ADMIN_OPTIONS, type HoldfastAdminOptions, undoWindowMs } from './admin-
 import { AdminReply } from './admin-reply.js';
 import type { AdminRequest } from './admin-request.js';
 import { BulkOperations, noSuchOperation, roleFor, shown, type Wish } from './bulk-operations.js';
-import { filterOf, makePlan, planId, planOf } from './bulk-plan.js';
+import { filterOf, makePlan, missingIds, planId, planOf } from './bulk-plan.js';
 import { BulkRunner } from './bulk-runner.js';
 import { refuseOwnQueues } from './own-queues.js';
 import { Redaction, refuseHidden } from './redaction.js';
@@ -86,9 +86,11 @@ export class BulkController {
     if (removes && by.reason === undefined) {
       throw new Refusal(400, 'INVALID_REQUEST', 'reason must be given for a removal. Nothing was changed.', 'reason');
     }
+    // In this order, so that a job that comes between the two is not overlooked by both.
+    const missing = await missingIds(this.#store, plan.target);
     await refuseOwnQueues(this.#store, plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
-    const operation = await this.#operations.create(plan, by, { ratePerSecond, waitMs, requestId });
+    const operation = await this.#operations.create(plan, by, { ratePerSecond, waitMs, requestId, missing });
     this.#runner.wake();
     this.#reply.json<BulkOperationAnswer>(response, { operation }, 202);
   }

@@ -365,6 +365,18 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect((await get<BulkOperationsAnswer>('bulk/operations')).operations).toHaveLength(1);
   });
 
+  it('touches no job that comes after its start, such as its own entry of the audit', async () => {
+    await start(operator);
+    const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+    // Ids are counted up, so the next ones can be guessed.
+    const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
+    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
+    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    const { done, skipped } = await ended(operation.id);
+    expect(await store.job(ids[2] ?? '')).toMatchObject({ queue: 'holdfast.activity', state: 'scheduled' });
+    expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
+  });
+
   it('leaves every job alone where a removal is aborted in time', async () => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
