@@ -142,6 +142,9 @@ export class BulkOperations {
     if (before === undefined) throw noSuchOperation();
     const { status } = shown(before);
     if (isOver({ status })) throw new Refusal(409, 'OPERATION_OVER', `The operation is ${status} already.`);
+    if (before.wish === 'abort' && wish !== 'abort') {
+      throw new Refusal(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
+    }
     await this.#keep(WISHES_QUEUE, before.note.wishKey, { wish }, 'replace');
     // Whoever runs it looks at the wish after it has written its last word; so one of the two sees the other.
     const after = (await this.find(id)) ?? before;

@@ -377,6 +377,28 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
   });
 
+  it('does not take back an abort that the runner has yet to see', async () => {
+    await start(operator);
+    await dead(2);
+    const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
+    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    let endStep = () => {};
+    const step = vi.spyOn(store, 'redrive').mockReturnValueOnce(
+      new Promise((resolve) => {
+        endStep = () => resolve({ matched: 0, done: 0, skipped: {} });
+      }),
+    );
+    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    await vi.waitFor(() => expect(step).toHaveBeenCalled(), { timeout: 20_000 });
+    const statuses: number[] = [];
+    for (const wish of ['abort', 'abort', 'pause', 'resume']) {
+      statuses.push((await post(`bulk/operations/${operation.id}/${wish}`)).status);
+    }
+    endStep();
+    expect((await ended(operation.id)).status).toBe('aborted');
+    expect(statuses).toEqual([200, 200, 409, 409]);
+  });
+
   it('leaves every job alone where a removal is aborted in time', async () => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
