@@ -4,6 +4,7 @@ import type {
   BulkOperationAnswer,
   BulkOperationsAnswer,
   BulkPlanAnswer,
+  BulkTarget,
   Clock,
   JobStore,
 } from '@holdfast/contract';
@@ -62,9 +63,7 @@ export class BulkController {
   @Post('plans')
   async plan(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const target = validate(BULK_PLAN_BODY, request.body, 'body');
-    const path = filterOf(target)?.payload?.path;
-    if (path !== undefined) refuseHidden(this.#redaction, path, 'selection.filter.payload.path');
-    await refuseOwnQueues(this.#store, target);
+    await this.#refuseForbidden(target);
     const nowMs = this.#clock.now();
     const { plan, selection, eligible, ineligible } = await makePlan(this.#store, target, nowMs);
     const { asOf: _asOf, ...counts } = selection;
@@ -88,7 +87,7 @@ export class BulkController {
     }
     // In this order, so that a job that comes between the two is not overlooked by both.
     const missing = await missingIds(this.#store, plan.target);
-    await refuseOwnQueues(this.#store, plan.target);
+    await this.#refuseForbidden(plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
     const operation = await this.#operations.create(plan, by, { ratePerSecond, waitMs, requestId, missing });
     this.#runner.wake();
@@ -130,6 +129,13 @@ export class BulkController {
     const operation = await this.#operations.wish(String(request.params.id), wish);
     this.#runner.wake();
     this.#reply.json<BulkOperationAnswer>(response, { operation });
+  }
+
+  /** Also for a plan that is sent back: anybody can write a plan id. */
+  async #refuseForbidden(target: BulkTarget): Promise<void> {
+    const path = filterOf(target)?.payload?.path;
+    if (path !== undefined) refuseHidden(this.#redaction, path, 'selection.filter.payload.path');
+    await refuseOwnQueues(this.#store, target);
   }
 
   #needRole(role: AdminRole, needed: AdminRole): void {

@@ -74,6 +74,11 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
         .set(OWN)
         .send({ act: { kind: 'redrive' }, selection: { filter } });
       expect(plan.body.code).toBe('FIELD_REDACTED');
+      const target = { act: { kind: 'redrive' }, selection: { filter } };
+      const madeUp = JSON.stringify({ target, asOf: '1', planned: 1, expiresAtMs: 8e15 });
+      const planId = Buffer.from(madeUp).toString('base64url');
+      const operation = await app.http.post(`${API}/bulk/operations`).set(OWN).send({ planId });
+      expect(operation.body.code).toBe('FIELD_REDACTED');
     }
     expect(store.browsed).toEqual([]);
   });
