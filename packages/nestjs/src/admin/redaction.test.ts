@@ -9,6 +9,7 @@ it.each([
   ['JSON', `The receiver answered ${inside}`],
   ['JSON within JSON', `The receiver answered ${JSON.stringify({ body: inside })}`],
   ['JSON within JSON within JSON', `Sent ${JSON.stringify({ log: JSON.stringify({ body: inside }) })}`],
+  ['a URL without a user', 'redis://:abc-secret@cache:6379 is wrong'],
   ['a header', 'authorization: Bearer abc-secret, accept: json'],
 ])('takes a secret out of %s in a running text, and nothing else', (_, text) => {
   const shown = redaction.text(text);

@@ -11,8 +11,8 @@ const SECRET_KEY =
 const SECRET_IN_TEXT =
   /((?:pass(?:word|wd|phrase)|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie)\\{0,8}["']?\s{0,3}[:=]\s{0,3})(\\{0,8}"[^"]*"|'[^']*'|(?:Bearer|Basic)\s[^\s,;&]+|[^\s,;&"']+)/gi;
 const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=-]{8,}/g;
-/** `https://user:password@host` */
-const URL_PASSWORD = /(\/\/[^\s:/@]{1,100}:)[^\s/@]{1,200}(?=@)/g;
+/** `https://user:password@host`, `redis://:password@host` */
+const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
 
 /** Names of which is remembered whether they look like a secret. */
 const NAMES_MAX = 10_000;
