@@ -10,6 +10,8 @@ it.each([
   ['JSON within JSON', `The receiver answered ${JSON.stringify({ body: inside })}`],
   ['JSON within JSON within JSON', `Sent ${JSON.stringify({ log: JSON.stringify({ body: inside }) })}`],
   ['a URL without a user', 'redis://:abc-secret@cache:6379 is wrong'],
+  ['JSON that is cut off', 'The receiver answered {"token":"abc-secret'],
+  ['a value that is cut off', "Sent { password: 'abc-secret"],
   ['a header', 'authorization: Bearer abc-secret, accept: json'],
 ])('takes a secret out of %s in a running text, and nothing else', (_, text) => {
   const shown = redaction.text(text);
