@@ -41,7 +41,7 @@ export class Slots {
     this.wake();
   }
 
-  /** Resolves when a handler or a run ends. */
+  /** Resolves when a handler or a run ends, or at `wake`. */
   changed(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);

@@ -36,7 +36,7 @@ export class EndedJobs {
     return this.#forget(overflow);
   }
 
-  /** A job goes before its time, or comes back. */
+  /** A job goes before its time, or comes back. The ring may be sorted then: `position` is not valid afterwards. */
   leave(ring: KeptRing | undefined, position: number): void {
     if (ring === undefined) return;
     ring.removeAt(position);

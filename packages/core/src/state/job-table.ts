@@ -63,7 +63,7 @@ export class JobTable {
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
 
-  /** A replay is over: what waits is put in order. See WaitingJobs. */
+  /** A replay is over: what waits and what has ended is put in order. See WaitingJobs and KeptRing. */
   order(): void {
     this.waiting.order((slot) => this.shapeOf(slot).lane);
     for (const queue of this.shapes.queues()) queue.sortEnded();

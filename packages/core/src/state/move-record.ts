@@ -26,7 +26,7 @@ export interface MoveFields {
   readonly leasedAtMs: number;
   readonly leaseMs: number;
   readonly worker: string;
-  /** Place of a completed or cancelled job among the others of its queue; else 0. */
+  /** Place of a completed, cancelled or dead job among the others of its queue; else 0. */
   readonly endedOrder: number;
   /** Older history records were left out. */
   readonly historyCut: boolean;
