@@ -12,6 +12,8 @@ it.each([
   ['a URL without a user', 'redis://:abc-secret@cache:6379 is wrong'],
   ['JSON that is cut off', 'The receiver answered {"token":"abc-secret'],
   ['a value that is cut off', "Sent { password: 'abc-secret"],
+  ['a value with a quote in it', JSON.stringify({ password: 'a"abc-secret', note: 'kept' })],
+  ['the second of two cookies', 'cookie: theme=dark; sid=abc-secret, accept: json'],
   ['a header', 'authorization: Bearer abc-secret, accept: json'],
 ])('takes a secret out of %s in a running text, and nothing else', (_, text) => {
   const shown = redaction.text(text);

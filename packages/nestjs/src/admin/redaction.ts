@@ -9,7 +9,9 @@ const SECRET_KEY =
   /pass(word|wd|phrase|code)|^(pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban)$|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number/i;
 /** The same in running text: `password=…`, `"token": "…"`, `\"token\":\"…\"` as JSON within JSON has it, `Bearer …`. */
 const SECRET_IN_TEXT =
-  /((?:pass(?:word|wd|phrase)|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie)\\{0,8}["']?\s{0,3}[:=]\s{0,3})(\\{0,8}"[^"]*"?|'[^']*'?|(?:Bearer|Basic)\s[^\s,;&]+|[^\s,;&"']+)/gi;
+  /((?:pass(?:word|wd|phrase)|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie)\\{0,8}["']?\s{0,3}[:=]\s{0,3})("[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?:Bearer|Basic)\s[^\s,;&]+|[^\s,;&"']+)/gi;
+/** `cookie: theme=dark; sid=…`: any of them may be the secret. */
+const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
 const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=-]{8,}/g;
 /** `https://user:password@host`, `redis://:password@host` */
 const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
@@ -80,6 +82,7 @@ export class Redaction {
     if (this.#options.redactByDefault === false) return text;
     return text
       .replace(SECRET_IN_TEXT, `$1${REDACTED}`)
+      .replace(COOKIES, `$1${REDACTED}`)
       .replace(BEARER, `$1 ${REDACTED}`)
       .replace(URL_PASSWORD, `$1${REDACTED}`);
   }
