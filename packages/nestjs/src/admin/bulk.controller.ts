@@ -115,7 +115,10 @@ export class BulkController {
 
   @Post('operations/:id/resume')
   @NeedsRole('operator')
-  resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+  async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const known = await this.#operations.find(String(request.params.id));
+    if (known === undefined) throw noSuchOperation();
+    this.#needRole(this.#access.identityOf(request).role, roleFor(shown(known).act.kind));
     return this.#wish(request, response, 'run');
   }
 

@@ -413,6 +413,19 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(await count('dead')).toBe(2);
   });
 
+  it('lets an operator pause a removal, but only an admin resume it', async () => {
+    let role: 'admin' | 'operator' = 'admin';
+    await start({ ...admin, authorize: () => ({ actor: 'ada', role }), undoWindowMs: 3_600_000 });
+    const target: BulkTarget = { act: { kind: 'remove' }, selection: { ids: await dead(1) } };
+    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId, reason: 'old' }, 202);
+    role = 'operator';
+    await posted(`bulk/operations/${operation.id}/pause`, {});
+    await posted(`bulk/operations/${operation.id}/resume`, {}, 403);
+    role = 'admin';
+    await posted(`bulk/operations/${operation.id}/resume`, {});
+  });
+
   it('acts on ids, drains a queue, and refuses what is no plan', async () => {
     await start(admin);
     const ids = await dead(3);

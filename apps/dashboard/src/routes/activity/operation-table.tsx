@@ -102,7 +102,11 @@ function Controls({ operation }: { readonly operation: BulkOperation }) {
   return (
     <span className={styles.buttons}>
       {!waits && (
-        <ActButton needs="operator" size="small" onAct={() => take(operation.status === 'paused' ? 'resume' : 'pause')}>
+        <ActButton
+          needs={operation.status === 'paused' && operation.act.kind === 'remove' ? 'admin' : 'operator'}
+          size="small"
+          onAct={() => take(operation.status === 'paused' ? 'resume' : 'pause')}
+        >
           {operation.status === 'paused' ? bulkText.resume : bulkText.pause}
         </ActButton>
       )}
