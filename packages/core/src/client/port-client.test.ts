@@ -66,13 +66,39 @@ it('lets the event loop come round though each answer leads to a call that is an
   const inRow = await port.handOut();
   expect(inRow).toBeGreaterThan(8);
   expect(inRow).toBeLessThan(100);
-  expect([answers, port.posted.length]).toEqual([inRow, 0]);
+  expect([answers, port.posted.length]).toEqual([inRow - 1, 0]);
   await new Promise((resolve) => setImmediate(resolve));
   expect(port.posted).toHaveLength(1);
   expect(await port.handOut()).toBeGreaterThan(8);
 });
 
-it('waits for no event loop where messages come one by one', async () => {
+/** Each answer leads to a call that is sent at once, as a full batch is. */
+async function rowOfLargeCalls() {
+  const { client, port } = attached();
+  const errors: unknown[] = [];
+  const settled = (error: unknown): void => {
+    if (errors.push(error) < 100) ask();
+  };
+  const ask = (): void => {
+    client.send('ask', undefined, { outcomeWhenLost: 'unknown', settled }, 128 * 1024);
+    client.flush();
+  };
+  ask();
+  return { client, port, errors, inRow: await port.handOut() };
+}
+
+it('lets it come round after few calls where they are large, also if these do not wait for the end of their turn', async () => {
+  expect((await rowOfLargeCalls()).inRow).toBe(2);
+});
+
+it('hears an answer that was put off before it gives up a far end that is gone', async () => {
+  const { client, port, errors } = await rowOfLargeCalls();
+  expect(errors).toEqual([undefined]);
+  client.drain(port, NOTHING);
+  expect(errors).toEqual([undefined, undefined]);
+});
+
+it('sends without waiting for the event loop where messages come one by one', async () => {
   const { client, port } = attached();
   for (let lone = 0; lone < 200; lone++) {
     const answered = new Promise<void>((resolve) => {

@@ -40,10 +40,10 @@ interface WaitingCall<Calls extends CallTable> {
 const MESSAGE_WEIGHT_MAX = 8 * 1024 * 1024;
 const SINGLE_CALL_WEIGHT = 1024;
 
-/** So many messages may be taken up in a row, and answered at once, before the event loop has to come round. */
-const MESSAGES_IN_ROW_MAX = 32;
-/** Where messages come one by one, the event loop is not made to come round for each. */
-const ROW_FROM = 16;
+/** How much may be sent, a millisecond or two of this thread's work, before the event loop has to come round. */
+const ROW_WEIGHT_MAX = 256 * 1024;
+/** What a message costs this thread beside its calls. */
+const MESSAGE_WEIGHT = 8 * 1024;
 
 /**
  * The calling end of a port. All calls of a turn cross in one message: it is sent by `process.nextTick`, which runs when the
@@ -68,8 +68,10 @@ export class PortClient<Calls extends CallTable> {
   #lastCall = 0;
   #flushDue = false;
   #busy = false;
-  /** Messages taken up since the event loop came round. */
-  #inRow = 0;
+  /** Of what was sent since a message was last put off. */
+  #rowWeight = 0;
+  /** Each takes up a message that has arrived; the oldest first. */
+  readonly #putOff: (() => void)[] = [];
 
   /** @param onBusyChange told when the first call comes to be open and when the last one is settled */
   constructor(afterOverdueWork: AfterOverdueWork, onBusyChange: (busy: boolean) => void) {
@@ -95,13 +97,15 @@ export class PortClient<Calls extends CallTable> {
     this.#port = port;
     this.#ready = false;
     port.listen((message) => {
-      this.#countInRow();
-      if (this.#port === port) this.#take(message as AnswersMessage, port, events);
+      this.#takeFairly(() => {
+        if (this.#port === port) this.#take(message as AnswersMessage, port, events);
+      });
     });
   }
 
   /** Takes the messages that have arrived but were not delivered yet: for a far end that is gone. */
   drain(port: Port, events: PortClientEvents): void {
+    for (const take of this.#putOff.splice(0)) take();
     for (let message = port.receive(); message !== undefined; message = port.receive()) {
       if (this.#port === port) this.#take(message as AnswersMessage, port, events);
     }
@@ -173,19 +177,14 @@ export class PortClient<Calls extends CallTable> {
     return false;
   }
 
-  /**
-   * Sends at the end of this turn. After many messages in a row it waits until the event loop has come round: Node hands out messages, up to a
-   * thousand of them, for as long as there is one, and all else in this thread would wait for that.
-   */
+  /** Sends at the end of this turn. */
   flushSoon(): void {
     if (this.#flushDue) return;
     this.#flushDue = true;
-    const flush = () => {
+    process.nextTick(() => {
       this.#flushDue = false;
       this.flush();
-    };
-    if (this.#inRow < MESSAGES_IN_ROW_MAX) process.nextTick(flush);
-    else setImmediate(flush);
+    });
   }
 
   /** Sends all that was asked so far. */
@@ -206,6 +205,7 @@ export class PortClient<Calls extends CallTable> {
 
   #sendWaiting(pong: number | undefined): void {
     if (!this.#ready || (this.#waiting.length === 0 && this.#cancels.length === 0 && pong === undefined)) return;
+    this.#rowWeight += MESSAGE_WEIGHT + this.#waitingWeight;
     const messages = splitByWeight(this.#takeWaiting());
     const last = messages.pop() ?? [];
     for (const calls of messages) this.#post(calls, {});
@@ -228,11 +228,19 @@ export class PortClient<Calls extends CallTable> {
     return waiting;
   }
 
-  #countInRow(): void {
-    this.#inRow++;
-    if (this.#inRow !== ROW_FROM) return;
+  /**
+   * Node hands out messages, up to a thousand of them, for as long as there is one. Where each answer leads to the next call there always is, and timers
+   * and requests of the application would wait for that. A message that is put off leads to no call, so the row ends.
+   */
+  #takeFairly(take: () => void): void {
+    if (this.#rowWeight < ROW_WEIGHT_MAX && this.#putOff.length === 0) {
+      take();
+      return;
+    }
+    this.#putOff.push(take);
     setImmediate(() => {
-      this.#inRow = 0;
+      this.#rowWeight = 0;
+      this.#putOff.shift()?.();
     });
   }
 
