@@ -19,6 +19,10 @@ class PromptPort implements Port {
 
   receive(): undefined {}
 
+  makeWay(then: () => void): void {
+    setImmediate(then);
+  }
+
   close(): void {}
 
   open(): void {

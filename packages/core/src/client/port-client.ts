@@ -97,7 +97,7 @@ export class PortClient<Calls extends CallTable> {
     this.#port = port;
     this.#ready = false;
     port.listen((message) => {
-      this.#takeFairly(() => {
+      this.#takeFairly(port, () => {
         if (this.#port === port) this.#take(message as AnswersMessage, port, events);
       });
     });
@@ -232,13 +232,13 @@ export class PortClient<Calls extends CallTable> {
    * Node hands out messages, up to a thousand of them, for as long as there is one. Where each answer leads to the next call there always is, and timers
    * and requests of the application would wait for that. A message that is put off leads to no call, so the row ends.
    */
-  #takeFairly(take: () => void): void {
-    if (this.#rowWeight < ROW_WEIGHT_MAX && this.#putOff.length === 0) {
+  #takeFairly(port: Port, take: () => void): void {
+    if (port.makeWay === undefined || (this.#rowWeight < ROW_WEIGHT_MAX && this.#putOff.length === 0)) {
       take();
       return;
     }
     this.#putOff.push(take);
-    setImmediate(() => {
+    port.makeWay(() => {
       this.#rowWeight = 0;
       this.#putOff.shift()?.();
     });

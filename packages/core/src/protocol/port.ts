@@ -11,4 +11,6 @@ export interface Port {
   receive(): unknown;
   /** Messages that were posted before still arrive at the other end. */
   close(): void;
+  /** Calls back once the event loop has come round. Absent within one thread, where nothing may depend on the event loop. */
+  makeWay?(then: () => void): void;
 }

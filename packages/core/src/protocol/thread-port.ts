@@ -25,6 +25,10 @@ export class ThreadPort implements Port {
     return receiveMessageOnPort(this.#port)?.message;
   }
 
+  makeWay(then: () => void): void {
+    setImmediate(then);
+  }
+
   close(): void {
     this.#port.close();
   }
