@@ -1,7 +1,7 @@
 import type { Clock } from '@holdfast/contract';
 
 /** What one step writes at least: an enqueue of the same moment waits for it. Its frame is small enough for the room that is written ahead. */
-const STEP_BYTES_MIN = 14 * 1024;
+const STEP_BYTES_MIN = 7 * 1024;
 /** And at most, where others write faster than it moves. */
 const STEP_BYTES_MAX = 256 * 1024;
 /** When nobody else has written for this long, steps are longer: nobody waits for them. */

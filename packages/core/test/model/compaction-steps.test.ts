@@ -5,7 +5,7 @@ const KIB = 1024;
 const SEGMENT_BYTES = 256 * KIB;
 /** What docs/recovery.md says of one step. */
 const STEP_MS = 0.25;
-const STEP_BYTES_MIN = 14 * KIB;
+const STEP_BYTES_MIN = 7 * KIB;
 const STEP_BYTES_MAX = 256 * KIB;
 const QUIET_STEP_BYTES = 128 * KIB;
 const READ_MS = 0.05;
