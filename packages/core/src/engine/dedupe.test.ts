@@ -65,17 +65,39 @@ describe('a duplicate', () => {
 });
 
 describe('a replaced job', () => {
-  it('is handed out with its new payload at once, and shown so, before and after it is durable', () => {
+  it('is shown with its new payload at once, and handed out when that is durable', () => {
     const rig = new EngineRig();
     const [id] = rig.enqueue({ ...keyed('a'), payload: 'old', delayMs: 5000 });
     const answer = rig.startEnqueue({ ...keyed('a', 'replace'), payload: 'new' });
     expect(rig.job(id!)).toMatchObject({ payload: 'new', state: 'ready', dedupeKey: 'a' });
-    const claim = rig.startClaim();
+    const claim = rig.startClaim({ waitMs: 1000 });
     rig.engine.endTurn();
-    expect(claim.answer.value).toMatchObject([{ id, payload: 'new' }]);
-    expect(answer.called).toBe(0);
-    rig.files.finishSyncs();
+    expect([answer.called, claim.answer.called]).toEqual([0, 0]);
+    rig.settle();
     expect(answer.value?.each).toMatchObject({ ids: Float64Array.of(id!), outcomes: Uint8Array.of(2) });
+    expect(claim.answer.value).toMatchObject([{ id, payload: 'new' }]);
+  });
+
+  it('is handed out once after several replacements, and holds up no other job meanwhile', () => {
+    const rig = new EngineRig();
+    const [id, other] = rig.enqueue(keyed('a'), {});
+    for (const payload of ['second', 'third']) {
+      rig.startEnqueue({ ...keyed('a', 'replace'), payload });
+      rig.engine.endTurn();
+    }
+    const claim = rig.startClaim({ limit: 10 });
+    rig.settle();
+    expect(claim.answer.value).toMatchObject([{ id: other }]);
+    expect(rig.claim({ limit: 10 })).toMatchObject([{ id, payload: 'third' }]);
+  });
+
+  it.each(['cancel', 'remove'] as const)('does not run after a %s that came before it was durable', (act) => {
+    const rig = new EngineRig();
+    const [id] = rig.enqueue(keyed('a'));
+    rig.startEnqueue(keyed('a', 'replace'));
+    rig.act(act, rig.ids(id!));
+    const [next] = rig.enqueue({});
+    expect(rig.claim({ limit: 10 })).toMatchObject([{ id: next }]);
   });
 
   it('is the old one again where the machine did not keep the new one', () => {

@@ -4,7 +4,7 @@ import type { Done, EngineJobs, EngineRequest, EnqueueAnswer } from './engine-ca
 
 /** Who is told that jobs are durable. */
 export interface EnqueueOwner {
-  publish(count: number, startedMs: number): void;
+  publish(count: number, replaced: readonly number[], startedMs: number): void;
 }
 
 /** One enqueue whose records are on their way to the disk. */
@@ -15,14 +15,16 @@ export class EnqueueCall implements DurableCall {
   readonly #startedMs: number;
   readonly #answer: EnqueueAnswer;
   readonly #created: number;
+  readonly #replaced: readonly number[];
   readonly #done: Done<EnqueueAnswer>;
 
-  /** @param created how many of its jobs are hidden until then */
+  /** @param created how many of its jobs are hidden until then @param replaced slots of those that are withheld until then */
   constructor(
     owner: EnqueueOwner,
     startedMs: number,
     answer: EnqueueAnswer,
     created: number,
+    replaced: readonly number[],
     bytes: number,
     done: Done<EnqueueAnswer>,
   ) {
@@ -30,12 +32,13 @@ export class EnqueueCall implements DurableCall {
     this.#startedMs = startedMs;
     this.#answer = answer;
     this.#created = created;
+    this.#replaced = replaced;
     this.bytes = bytes;
     this.#done = done;
   }
 
   durable(): void {
-    this.#owner.publish(this.#created, this.#startedMs);
+    this.#owner.publish(this.#created, this.#replaced, this.#startedMs);
   }
 
   finish(error: HoldfastError | undefined): void {

@@ -90,8 +90,8 @@ export class Enqueues {
     return waiting;
   }
 
-  /** The oldest `count` hidden jobs are durable. */
-  publish(count: number, startedMs: number): void {
+  /** The oldest `count` hidden jobs are durable, and so is what the jobs of these slots have become. */
+  publish(count: number, replaced: readonly number[], startedMs: number): void {
     const { table, events, metrics, clock } = this.#parts;
     metrics.took('append', clock.now(), clock.monotonicMs() - startedMs);
     const mask = this.#hidden.length - 1;
@@ -102,6 +102,7 @@ export class Enqueues {
       this.#hiddenFrom = (this.#hiddenFrom + 1) & mask;
     }
     this.#hiddenCount -= count;
+    for (const slot of replaced) table.waiting.admit(slot, () => table.shapeOf(slot).lane);
     this.#parts.metrics.totals.enqueued += count;
   }
 
@@ -128,7 +129,7 @@ export class Enqueues {
     }
     const answer = { firstId, scheduled };
     if (request !== undefined) this.#remember(request, nowMs, answer);
-    commits.answerDurable(new EnqueueCall(this, clock.monotonicMs(), answer, count, bytes, done));
+    commits.answerDurable(new EnqueueCall(this, clock.monotonicMs(), answer, count, [], bytes, done));
   }
 
   /** As the rest of `#accept`, for a call with jobs that have keys. */
@@ -143,17 +144,24 @@ export class Enqueues {
     const firstId = table.nextId;
     const length = countOf(jobs);
     const each = { ids: new Float64Array(length), states: new Uint8Array(length), outcomes: new Uint8Array(length) };
-    for (let index = 0; index < length; index++) this.#takeIn(jobs, index, nowMs, each);
+    const replaced: number[] = [];
+    for (let index = 0; index < length; index++) this.#takeIn(jobs, index, nowMs, each, replaced);
     const created = table.nextId - firstId;
     const answer: EnqueueAnswer =
       created === length
         ? { firstId, scheduled: each.states.map((state) => (state === STATE.scheduled ? 1 : 0)) }
         : { firstId: 0, scheduled: NOT_SAID, each };
     if (request !== undefined) this.#remember(request, nowMs, answer);
-    commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, bytes, done));
+    commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done));
   }
 
-  #takeIn(jobs: EngineJobs, index: number, nowMs: number, { ids, states, outcomes }: EachAnswer): void {
+  #takeIn(
+    jobs: EngineJobs,
+    index: number,
+    nowMs: number,
+    { ids, states, outcomes }: EachAnswer,
+    replaced: number[],
+  ): void {
     const { table } = this.#parts;
     const dedupe = jobs.dedupes?.[index];
     const { queue } = shapeOf(jobs, index);
@@ -165,6 +173,9 @@ export class Enqueues {
     if (taken === undefined || outcome === OUTCOME.created) {
       states[index] = this.#append(jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
     } else if (outcome === OUTCOME.replaced) {
+      // If the new payload ran now, a power cut could bring the old one back to run after it.
+      table.waiting.withhold(taken.slot);
+      replaced.push(taken.slot);
       states[index] = this.#replace(taken, jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
     } else {
       states[index] = this.#stateOf(taken, nowMs);

@@ -11,6 +11,8 @@ export class WaitingJobs {
   #gained: QueueLanes[] = [];
   /** They stand nowhere, until `order`. */
   #unordered = false;
+  /** By slot: how often. These stand nowhere either. */
+  readonly #withheld = new Map<number, number>();
 
   constructor(columns: JobColumns) {
     this.#columns = columns;
@@ -29,17 +31,14 @@ export class WaitingJobs {
   order(laneOf: (slot: number) => Lane): void {
     const { slotsEnd } = this.#columns;
     this.#unordered = false;
-    for (let slot = 0; slot < slotsEnd; slot++) {
-      const state = this.#columns.state[slot]!;
-      if (state === STATE.ready || state === STATE.scheduled) this.#place(slot, state, laneOf(slot));
-    }
+    for (let slot = 0; slot < slotsEnd; slot++) this.#placeIfWaiting(slot, laneOf);
   }
 
   /** Does nothing for a job that does not wait. */
   enter(slot: number, state: number, lane: Lane): void {
     if (state !== STATE.ready && state !== STATE.scheduled) return;
     if (state === STATE.scheduled && this.#columns.attemptsOf(slot) > 0) lane.countRetrying(1);
-    if (this.#unordered) this.#columns.position[slot] = NONE;
+    if (this.#unordered || (this.#withheld.size > 0 && this.#withheld.has(slot))) this.#columns.position[slot] = NONE;
     else this.#place(slot, state, lane);
   }
 
@@ -50,6 +49,22 @@ export class WaitingJobs {
     if (state !== STATE.scheduled) return;
     if (position !== NONE) this.scheduled.remove(slot);
     if (this.#columns.attemptsOf(slot) > 0) lane.countRetrying(-1);
+  }
+
+  /** From its next `enter` on the job neither becomes due nor is claimed, until `admit` was called as often as this. All else may happen to it. */
+  withhold(slot: number): void {
+    this.#withheld.set(slot, (this.#withheld.get(slot) ?? 0) + 1);
+  }
+
+  /** @param laneOf asked only if the job still waits */
+  admit(slot: number, laneOf: (slot: number) => Lane): void {
+    const left = this.#withheld.get(slot)! - 1;
+    if (left > 0) {
+      this.#withheld.set(slot, left);
+      return;
+    }
+    this.#withheld.delete(slot);
+    this.#placeIfWaiting(slot, laneOf);
   }
 
   /** The rank of a ready job has changed. */
@@ -76,6 +91,11 @@ export class WaitingJobs {
 
   get hasGained(): boolean {
     return this.#gained.length > 0;
+  }
+
+  #placeIfWaiting(slot: number, laneOf: (slot: number) => Lane): void {
+    const state = this.#columns.state[slot]!;
+    if (state === STATE.ready || state === STATE.scheduled) this.#place(slot, state, laneOf(slot));
   }
 
   #place(slot: number, state: number, lane: Lane): void {

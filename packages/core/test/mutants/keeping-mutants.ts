@@ -263,9 +263,9 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'duplicate-answered-early',
     mistake: 'A duplicate is answered although the job that it names is not durable.',
     file: `${ENGINE}/enqueues.ts`,
-    text: 'commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, bytes, done));',
+    text: 'commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done));',
     replacement:
-      'const call = new EnqueueCall(this, clock.monotonicMs(), answer, created, bytes, done); if (created > 0) commits.answerAllDurable(call); else commits.answerWritten(call);',
+      'const call = new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done); if (created > 0) commits.answerAllDurable(call); else commits.answerWritten(call);',
     caughtBy: dedupe('is answered when the job that it names is durable, and not before'),
   },
   {
