@@ -2,7 +2,7 @@ import type { Order } from './order.js';
 
 export const PEERS = ['holdfast', 'bare', 'sqlite'] as const;
 
-/** Holdfast, what no store can pass, and the hardest of the other queues. */
+/** Holdfast, the least that a store has to do, and the hardest of the other queues. */
 export type PeerName = (typeof PEERS)[number];
 
 /** What each of them can do. A call resolves when its jobs would survive a power cut. */

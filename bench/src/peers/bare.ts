@@ -4,7 +4,7 @@ import type { Peer } from '../peer.js';
 import type { BareBatch } from './bare-thread.js';
 
 /**
- * What no store in Node can pass: JSON.stringify and one promise a call here, the jobs of a turn as one message to a thread that
+ * The least that a store in Node has to do: JSON.stringify and one promise a call here, the jobs of a turn as one message to a thread that
  * puts them into a frame with a CRC for each record and one for all, writes and syncs it, and says so. There is no job: no id,
  * no state, nothing to claim, no checks, no bounds.
  */
