@@ -1,7 +1,7 @@
 /** How large a published package may be, in thousands of bytes. Raise a limit when there is a reason, and say it in the commit. */
 export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; readonly unpackedKb: number }>> = {
   '@holdfast/contract': { packedKb: 60, unpackedKb: 220 },
-  '@holdfast/core': { packedKb: 300, unpackedKb: 1200 },
+  '@holdfast/core': { packedKb: 420, unpackedKb: 1700 },
   '@holdfast/testing': { packedKb: 95, unpackedKb: 400 },
   '@holdfast/sql-store': { packedKb: 65, unpackedKb: 250 },
   '@holdfast/store-postgres': { packedKb: 60, unpackedKb: 225 },

@@ -1,5 +1,6 @@
 import type { Clock, HoldfastError, Random, Retention } from '@holdfast/contract';
 import type { FileSystem } from '../log/file-system.js';
+import type { StartPrefetch } from '../log/prefetch.js';
 import type { EngineLeaseRef } from './engine-calls.js';
 
 export interface EngineOptions {
@@ -8,6 +9,7 @@ export interface EngineOptions {
     readonly segmentBytes: number;
     /** Kept back on the disk, so that jobs can be ended when it is full; none if absent. */
     readonly reserveBytes?: number;
+    readonly startPrefetch?: StartPrefetch;
   };
   readonly fileSystem: FileSystem;
   readonly clock: Clock;

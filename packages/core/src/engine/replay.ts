@@ -1,7 +1,8 @@
 import { LogVersionError } from '@holdfast/contract';
-import { type LogRecord, type LogReplay, type SegmentFloors, SKIPPABLE } from '../log/log-record.js';
+import { type FrameRecords, type LogRecord, type LogReplay, type SegmentFloors, SKIPPABLE } from '../log/log-record.js';
 import { ACT_PARTS, type ActHead, type ActParts, decodeActHead, decodeActItem } from '../state/act-records.js';
 import { decodeEnqueue, type EnqueueFields, namesEnd, SHAPE_AT } from '../state/enqueue-record.js';
+import { EnqueueRun } from '../state/enqueue-run.js';
 import { decodeForgotten, decodeForgottenDead } from '../state/forgotten-record.js';
 import { NONE } from '../state/job-columns.js';
 import { STATE, STATES, stateName } from '../state/job-state.js';
@@ -22,11 +23,13 @@ import { BodyReader, RecordError } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
 import { decodeRemembered } from '../state/remembered-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../state/settle-records.js';
+import type { Shape } from '../state/shape-table.js';
 import { errorAt, fileAt } from './corrupt-record.js';
 
-/** Leads the records of a log through the same calls that the live path makes. */
+/** Leads the records of a log through the same calls that the live path makes; only runs of ordinary ENQUEUEs take a shorter way. */
 export class Replay implements LogReplay {
   readonly #table: JobTable;
+  readonly #run: EnqueueRun;
   readonly #enqueue: EnqueueFields = {
     id: 0,
     enqueuedAtMs: 0,
@@ -47,6 +50,7 @@ export class Replay implements LogReplay {
 
   constructor(table: JobTable) {
     this.#table = table;
+    this.#run = new EnqueueRun(table);
     table.waiting.leaveUnordered();
   }
 
@@ -70,6 +74,30 @@ export class Replay implements LogReplay {
       this.#apply(record);
     } catch (error) {
       throw errorAt(record.location, error);
+    }
+  }
+
+  /** As `record` for each of them, in less time. */
+  frameRecords(frame: FrameRecords): void {
+    try {
+      while (frame.next()) {
+        if (frame.kind === RECORD.enqueue) this.#applyEnqueues(frame);
+        else this.#apply(frame);
+      }
+    } catch (error) {
+      throw errorAt(frame.location, error);
+    }
+  }
+
+  /** This ENQUEUE and those behind it: in runs, and by itself each that ends a run. */
+  #applyEnqueues(frame: FrameRecords): void {
+    const { offsets } = this.#run;
+    const count = frame.gather(offsets);
+    for (let index = 0; index < count; index++) {
+      if (index + 1 < count) index += this.#run.apply(frame, index, count);
+      if (index === count) return;
+      frame.revisit(offsets[index]!);
+      this.#applyEnqueue(frame);
     }
   }
 
@@ -244,21 +272,23 @@ export class Replay implements LogReplay {
     for (let index = 0; index < head.count; index++) apply(this.#slot(decodeActItem(reader, parts).id), head);
   }
 
-  #applyEnqueue(record: LogRecord): void {
-    const table = this.#table;
+  /** Reads an ENQUEUE or a REPLACE into `#enqueue`. */
+  #decodeJob(record: LogRecord): Shape {
     const optionsAt = namesEnd(record);
     const shapeAt = record.offset + SHAPE_AT;
-    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
     decodeEnqueue(record, optionsAt, this.#enqueue);
+    return this.#table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
+  }
+
+  #applyEnqueue(record: LogRecord): void {
+    const table = this.#table;
+    const shape = this.#decodeJob(record);
     table.publish(table.enqueue(this.#enqueue, shape, record.location, record.recordBytes));
   }
 
   #applyReplace(record: LogRecord): void {
     const table = this.#table;
-    const optionsAt = namesEnd(record);
-    const shapeAt = record.offset + SHAPE_AT;
-    const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
-    decodeEnqueue(record, optionsAt, this.#enqueue);
+    const shape = this.#decodeJob(record);
     const slot = this.#slot(this.#enqueue.id);
     if (slot === NONE) table.recreateReplaced(this.#enqueue, shape, record.location, record.recordBytes);
     else table.replace(slot, this.#enqueue, shape, record.location, record.recordBytes);

@@ -2,6 +2,7 @@ import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
 import { LogEngine } from '../engine/log-engine.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
+import { startPrefetchThread } from '../log/start-prefetch-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { systemClock } from '../system-clock.js';
 import { systemRandom } from '../system-random.js';
@@ -25,7 +26,12 @@ new EngineHost({
   clock: systemClock,
   openEngine: (hooks) =>
     LogEngine.open({
-      log: { directory: data.directory, segmentBytes: data.segmentBytes, reserveBytes: data.reserveBytes },
+      log: {
+        directory: data.directory,
+        segmentBytes: data.segmentBytes,
+        reserveBytes: data.reserveBytes,
+        startPrefetch: startPrefetchThread,
+      },
       fileSystem: new NodeFileSystem(),
       clock: systemClock,
       random: systemRandom,

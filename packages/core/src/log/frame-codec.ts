@@ -82,7 +82,7 @@ export function frameHeaderCrc(view: DataView, at: number): number {
 
 /** Header, records and padding. */
 export function frameBytes(recordsBytes: number): number {
-  return FRAME_HEADER_BYTES + Math.ceil(recordsBytes / 8) * 8;
+  return FRAME_HEADER_BYTES + recordsBytes + (-recordsBytes & 7);
 }
 
 function frameType(byte: number): FrameType | undefined {

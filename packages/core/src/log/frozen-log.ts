@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type RecoveryReport, type SegmentReport, StoreOpenError } from '@holdfast/contract';
 import type { FileSystem } from './file-system.js';
-import { examineLog, type LogExamination } from './log-examination.js';
+import { examineLog, type LogExamination, replayVisitor } from './log-examination.js';
 import type { LogRecord, LogReplay, RecordSource } from './log-record.js';
 import { ReadAhead } from './read-ahead.js';
 import { RecordReader, readRecord } from './record-reader.js';
@@ -23,10 +23,7 @@ export class FrozenLog implements RecordSource {
    */
   static read(options: FrozenLogOptions, replay: LogReplay): FrozenLog {
     const startedMs = options.monotonicMs();
-    const found = examineLog(options.fileSystem, options.directory, {
-      record: (record) => replay.record(record),
-      segment: (_, header) => replay.segment?.(header),
-    });
+    const found = examineLog(options.fileSystem, options.directory, replayVisitor(replay));
     const last = (found.unused ?? found.segments.at(-1))?.header;
     if (last === undefined) throw new StoreOpenError(options.directory, 'it holds no log.');
     return new FrozenLog(options, found, last, options.monotonicMs() - startedMs);

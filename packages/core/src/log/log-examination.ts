@@ -3,9 +3,10 @@ import { LogCorruptError, StoreOpenError } from '@holdfast/contract';
 import type { FileSystem, LogFile } from './file-system.js';
 import { FRAME_HEADER_BYTES, FRAME_TYPE, type FrameHeader } from './frame-codec.js';
 import { FrameReader, findEvidence } from './frame-reader.js';
-import type { LogRecord } from './log-record.js';
+import type { FrameRecords, LogRecord, LogReplay } from './log-record.js';
+import type { StartPrefetch } from './prefetch.js';
 import { ReadWindow, readUpTo } from './read-window.js';
-import { RecordCursor, walkRecords } from './record-codec.js';
+import { RecordCursor } from './record-codec.js';
 import { checkNeighbours, checkPrevious, type FoundSegment, type ReadSegment } from './segment-chain.js';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
 import { makeLocation, parseSegmentName, segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
@@ -14,7 +15,17 @@ import { makeLocation, parseSegmentName, segmentName, TEMPORARY_SUFFIX } from '.
 export interface LogVisitor {
   segment?(file: string, header: SegmentHeader): void;
   frame?(file: string, header: FrameHeader): void;
+  /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
+  frameRecords?(frame: FrameRecords): void;
   record?(record: LogRecord): void;
+}
+
+export function replayVisitor(replay: LogReplay): LogVisitor {
+  return {
+    segment: (_, header) => replay.segment?.(header),
+    frameRecords: (frame) => replay.frameRecords?.(frame),
+    record: (record) => replay.record(record),
+  };
 }
 
 /** What is in a directory, and what may be done about it. Nothing has been written. */
@@ -38,18 +49,21 @@ export interface LogExamination {
  * directory that is in use: the end of its last segment may look torn then.
  * @throws LogCorruptError, LogVersionError, StoreOpenError, and what the visitor throws
  */
-export function examineLog(fileSystem: FileSystem, directory: string, visitor: LogVisitor): LogExamination {
-  return new Examiner(fileSystem, directory, visitor).run();
+export function examineLog(
+  fileSystem: FileSystem,
+  directory: string,
+  visitor: LogVisitor,
+  startPrefetch?: StartPrefetch,
+): LogExamination {
+  return new Examiner(fileSystem, directory, visitor).run(startPrefetch);
 }
 
 class Examiner {
   readonly #fileSystem: FileSystem;
   readonly #directory: string;
   readonly #visitor: LogVisitor;
-  readonly #window = new ReadWindow();
+  #window = new ReadWindow();
   readonly #cursor = new RecordCursor();
-  /** One function for all segments: compiled code that meets another one is thrown away. */
-  readonly #visit = (record: LogRecord) => this.#visitor.record?.(record);
   #records = 0;
 
   constructor(fileSystem: FileSystem, directory: string, visitor: LogVisitor) {
@@ -58,19 +72,14 @@ class Examiner {
     this.#visitor = visitor;
   }
 
-  run(): LogExamination {
+  run(startPrefetch: StartPrefetch | undefined): LogExamination {
     const entries = this.#fileSystem.list(this.#directory);
     const { live, retired } = this.#findSegments(entries.filter(({ name }) => parseSegmentName(name) !== undefined));
     checkNeighbours(live, this.#directory);
     const last = live.at(-1);
     const unused = last?.size === SEGMENT_HEADER_BYTES ? last : undefined;
     const used = unused === undefined ? live : live.slice(0, -1);
-    const segments: ReadSegment[] = [];
-    for (const found of used) {
-      const before = segments.at(-1);
-      if (before !== undefined) checkPrevious(found, before);
-      segments.push(this.#read(found, found === used.at(-1), unused !== undefined));
-    }
+    const segments = this.#readAll(used, unused !== undefined, startPrefetch);
     const temporary = entries.filter(({ name, isFile }) => isFile && name.endsWith(TEMPORARY_SUFFIX));
     return {
       segments,
@@ -81,6 +90,24 @@ class Examiner {
       bytesRead: this.#window.bytesRead,
       records: this.#records,
     };
+  }
+
+  #readAll(used: readonly FoundSegment[], hasUnused: boolean, startPrefetch: StartPrefetch | undefined): ReadSegment[] {
+    const prefetch = startPrefetch?.(used);
+    if (prefetch !== undefined) this.#window = new ReadWindow(prefetch);
+    try {
+      const segments: ReadSegment[] = [];
+      for (const found of used) {
+        const before = segments.at(-1);
+        if (before !== undefined) checkPrevious(found, before);
+        prefetch?.beginSegment();
+        segments.push(this.#read(found, found === used.at(-1), hasUnused));
+        prefetch?.endSegment();
+      }
+      return segments;
+    } finally {
+      prefetch?.stop();
+    }
   }
 
   /** From the last to the first, because the last one says which are retired. */
@@ -141,8 +168,10 @@ class Examiner {
       this.#cursor.view = this.#window.view;
       const start = at + FRAME_HEADER_BYTES;
       const location = makeLocation(found.header.segmentNumber, header.offset + FRAME_HEADER_BYTES);
-      const range = { start, end: start + header.recordsBytes, count: header.recordCount, location };
-      const wrong = walkRecords(this.#cursor, range, this.#visit);
+      this.#cursor.enter({ start, end: start + header.recordsBytes, count: header.recordCount, location });
+      this.#visitor.frameRecords?.(this.#cursor);
+      while (this.#cursor.next()) this.#visitor.record?.(this.#cursor);
+      const wrong = this.#cursor.wrong();
       if (wrong !== undefined) throw new LogCorruptError(found.file, header.offset + wrong.at - at, wrong.problem);
       this.#records += header.recordCount;
     }

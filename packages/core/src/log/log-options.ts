@@ -1,5 +1,6 @@
 import type { Random } from '@holdfast/contract';
 import type { FileSystem } from './file-system.js';
+import type { StartPrefetch } from './prefetch.js';
 
 export interface LogOptions {
   readonly directory: string;
@@ -14,6 +15,8 @@ export interface LogOptions {
   readonly reserveBytes?: number | undefined;
   /** Told when the disk becomes full and when it has room again, perhaps in the middle of a call. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
+  /** Without it the opening thread reads everything by itself. */
+  readonly startPrefetch?: StartPrefetch | undefined;
   /** To open again what was open before: any other store, or none, is refused, and nothing is made. */
   readonly isFormer?: ((storeId: Uint8Array) => boolean) | undefined;
 }

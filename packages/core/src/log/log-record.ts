@@ -16,6 +16,19 @@ export interface LogRecord {
   readonly recordBytes: number;
 }
 
+/** The records of a valid frame: after each `next` that answers true it is the next one. */
+export interface FrameRecords extends LogRecord {
+  next(): boolean;
+  /**
+   * Passes over the records of this one's kind that follow it, as many as `offsets` has room for. That gets the `offset` of this one, of each of them,
+   * and the one that another would have.
+   * @returns how many they are, with this one
+   */
+  gather(offsets: Int32Array): number;
+  /** It is the gathered record with this offset now. `next` goes on behind all of them. */
+  revisit(offset: number): void;
+}
+
 /** What reads single records by where they lie. */
 export interface RecordSource {
   /** @throws LogCorruptError */
@@ -29,6 +42,8 @@ export const SKIPPABLE = 1;
 export interface LogReplay {
   /** Each record of each valid frame, in order. Throws to end the open. Nothing has been written by then. */
   record(record: LogRecord): void;
+  /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
+  frameRecords?(frame: FrameRecords): void;
   /** Called before the records of each segment, with what its header says about all that was before it, also where that is gone. */
   segment?(floors: SegmentFloors): void;
   /** Asked once, after the last record: every id given out so far is below it. */

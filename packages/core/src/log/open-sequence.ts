@@ -4,7 +4,7 @@ import { LIMITS } from '../limits.js';
 import { lockDirectory } from './directory-lock.js';
 import { DiskSpace } from './disk-space.js';
 import type { FileLock } from './file-system.js';
-import { examineLog, type LogExamination } from './log-examination.js';
+import { examineLog, type LogExamination, replayVisitor } from './log-examination.js';
 import type { LogOptions } from './log-options.js';
 import type { LogRecovery, LogReplay } from './log-record.js';
 import { type Recovered, recover } from './recovery.js';
@@ -26,10 +26,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
     const lock = lockDirectory(fileSystem, directory);
     let space: DiskSpace | undefined;
     try {
-      const found = examineLog(fileSystem, directory, {
-        record: (record) => replay.record(record),
-        segment: (_, header) => replay.segment?.(header),
-      });
+      const found = examineLog(fileSystem, directory, replayVisitor(replay), options.startPrefetch);
       const wanted = recoveryOptions(found, options, replay);
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });

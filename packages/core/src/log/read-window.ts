@@ -1,4 +1,6 @@
 import type { LogFile } from './file-system.js';
+import type { Piece } from './piece-ring.js';
+import type { Prefetch } from './prefetch.js';
 
 /** Small enough to stay in the processor's cache while it is read and summed. */
 const WINDOW_BYTES = 512 * 1024;
@@ -9,19 +11,30 @@ const START_BYTES = 16 * 1024;
  * piece asked for.
  */
 export class ReadWindow {
-  buffer = new Uint8Array(START_BYTES);
-  view = new DataView(this.buffer.buffer);
+  #own = new Uint8Array(START_BYTES);
+  buffer: Uint8Array = this.#own;
+  view: DataView = new DataView(this.#own.buffer);
   bytesRead = 0;
+  readonly #prefetch: Prefetch | undefined;
   #file: LogFile | undefined;
   #start = 0;
   #length = 0;
+
+  constructor(prefetch?: Prefetch) {
+    this.#prefetch = prefetch;
+  }
+
+  /** The frames that it shows are known to match their checksums. */
+  get isSummed(): boolean {
+    return this.buffer !== this.#own;
+  }
 
   /** Goes to the beginning of a file of this size. */
   use(file: LogFile, size: number): void {
     this.#file = file;
     this.#start = 0;
     this.#length = 0;
-    if (size > this.buffer.length && this.buffer.length < WINDOW_BYTES) this.#resize(WINDOW_BYTES);
+    if (size > this.#own.length && this.#own.length < WINDOW_BYTES) this.#showOwn(WINDOW_BYTES);
   }
 
   /**
@@ -31,15 +44,26 @@ export class ReadWindow {
   load(position: number, bytes: number): number {
     const at = position - this.#start;
     if (at >= 0 && at + bytes <= this.#length) return at;
+    const piece = this.#prefetch?.pieceAt(position);
+    if (piece !== undefined && position + bytes <= piece.end) return this.#show(piece, position);
     this.#moveTo(position, bytes);
     return bytes <= this.#length ? 0 : -1;
+  }
+
+  #show(piece: Piece, position: number): number {
+    this.bytesRead += piece.end - Math.max(position, this.#start + this.#length);
+    this.buffer = piece.buffer;
+    this.view = piece.view;
+    this.#start = piece.start;
+    this.#length = piece.end - piece.start;
+    return position - piece.start;
   }
 
   #moveTo(position: number, bytes: number): void {
     const at = position - this.#start;
     const kept = at >= 0 && at < this.#length ? this.#length - at : 0;
     const old = this.buffer;
-    if (bytes > old.length) this.#resize(Math.ceil(bytes / WINDOW_BYTES) * WINDOW_BYTES);
+    if (this.isSummed || bytes > old.length) this.#showOwn(bytes);
     if (kept > 0) this.buffer.set(old.subarray(at, at + kept), 0);
     this.#start = position;
     this.#length = kept;
@@ -55,8 +79,9 @@ export class ReadWindow {
     }
   }
 
-  #resize(bytes: number): void {
-    this.buffer = new Uint8Array(bytes);
+  #showOwn(bytes: number): void {
+    if (bytes > this.#own.length) this.#own = new Uint8Array(Math.ceil(bytes / WINDOW_BYTES) * WINDOW_BYTES);
+    this.buffer = this.#own;
     this.view = new DataView(this.buffer.buffer);
   }
 }

@@ -1,5 +1,5 @@
 import { crc32c } from './crc32c.js';
-import type { LogRecord } from './log-record.js';
+import type { FrameRecords, LogRecord } from './log-record.js';
 
 /*
  *  0           4     8      9       10         12
@@ -13,16 +13,88 @@ const SUMMED_FROM = 8;
 const NO_BYTES = new Uint8Array(0);
 const NO_VIEW = new DataView(NO_BYTES.buffer);
 
+/** Where the records of a frame lie in a buffer, how many it says they are, and the location of the first. */
+interface RecordRange {
+  readonly start: number;
+  readonly end: number;
+  readonly count: number;
+  readonly location: number;
+}
+
+/** What is wrong with the lengths of records, and where in the buffer. */
+interface WrongRecord {
+  readonly at: number;
+  readonly problem: string;
+}
+
 /** The one object that is handed out for many records. */
-export class RecordCursor implements LogRecord {
+export class RecordCursor implements FrameRecords {
   kind = 0;
   flags = 0;
-  buffer = NO_BYTES;
-  view = NO_VIEW;
+  buffer: Uint8Array = NO_BYTES;
+  view: DataView = NO_VIEW;
   offset = 0;
   bodyBytes = 0;
   location = 0;
   recordBytes = 0;
+  #nextAt = 0;
+  #end = 0;
+  #left = 0;
+  /** The location that the first byte of the buffer would have. */
+  #origin = 0;
+
+  /** Goes before the first record of a frame that has been checked. */
+  enter({ start, end, count, location }: RecordRange): void {
+    this.#nextAt = start;
+    this.#end = end;
+    this.#left = count;
+    this.#origin = location - start;
+  }
+
+  next(): boolean {
+    const at = this.#nextAt;
+    const room = this.#end - at;
+    if (this.#left === 0 || room < RECORD_HEADER_BYTES) return false;
+    this.point(at, this.#origin + at);
+    if (this.kind === 0 || this.recordBytes > room) return false;
+    this.#nextAt = at + this.recordBytes;
+    this.#left--;
+    return true;
+  }
+
+  gather(offsets: Int32Array): number {
+    const { view, kind } = this;
+    const end = this.#end;
+    const most = Math.min(offsets.length - 1, this.#left + 1);
+    let offset = this.#nextAt + RECORD_HEADER_BYTES;
+    let count = 1;
+    offsets[0] = this.offset;
+    for (; count < most && offset <= end; count++) {
+      const at = offset - RECORD_HEADER_BYTES;
+      const bodyBytes = view.getUint32(at, true);
+      if (view.getUint8(at + 8) !== kind || bodyBytes > end - offset) break;
+      offsets[count] = offset;
+      offset += bodyBytes + RECORD_HEADER_BYTES;
+    }
+    offsets[count] = offset;
+    this.#nextAt = offset - RECORD_HEADER_BYTES;
+    this.#left -= count - 1;
+    return count;
+  }
+
+  revisit(offset: number): void {
+    const at = offset - RECORD_HEADER_BYTES;
+    this.point(at, this.#origin + at);
+  }
+
+  /** Why `next` has answered false; `undefined` if the records fill their frame as it says. */
+  wrong(): WrongRecord | undefined {
+    const at = this.#nextAt;
+    const room = this.#end - at;
+    if (this.#left === 0) return room === 0 ? undefined : { at, problem: 'a frame holds more bytes than its records' };
+    if (room < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than it says' };
+    return { at, problem: this.kind === 0 ? 'a record has kind 0' : 'a record is longer than its frame' };
+  }
 
   /** Points at a record whose header begins at `at`. */
   point(at: number, location: number): void {
@@ -56,19 +128,10 @@ export function recordMatches(bytes: Uint8Array, view: DataView, at: number, rec
  */
 export function walkRecords(
   cursor: RecordCursor,
-  range: { readonly start: number; readonly end: number; readonly count: number; readonly location: number },
+  range: RecordRange,
   visit: (record: LogRecord) => void,
-): { readonly at: number; readonly problem: string } | undefined {
-  const { start, end, count } = range;
-  let at = start;
-  for (let index = 0; index < count; index++) {
-    if (end - at < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than it says' };
-    cursor.point(at, range.location + at - start);
-    if (cursor.kind === 0) return { at, problem: 'a record has kind 0' };
-    if (cursor.recordBytes > end - at) return { at, problem: 'a record is longer than its frame' };
-    const next = at + cursor.recordBytes;
-    visit(cursor);
-    at = next;
-  }
-  return at === end ? undefined : { at, problem: 'a frame holds more bytes than its records' };
+): WrongRecord | undefined {
+  cursor.enter(range);
+  while (cursor.next()) visit(cursor);
+  return cursor.wrong();
 }

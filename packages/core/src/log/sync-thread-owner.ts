@@ -88,7 +88,8 @@ export class SyncThreadOwner {
   }
 
   #start(): Worker {
-    const worker = new Worker(new URL('./sync-thread.js', import.meta.url), {
+    // By way of the parent folder: this code is also part of the bundle in host/.
+    const worker = new Worker(new URL('../log/sync-thread.js', import.meta.url), {
       workerData: this.#shared.buffer,
       execArgv: [],
       name: 'holdfast-sync',

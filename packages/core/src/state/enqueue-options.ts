@@ -78,6 +78,17 @@ export function readExpiry(body: RecordBody, from: number, to: number): number {
   return expiresAtMs;
 }
 
+/** Whether the options between two offsets are whole, and only travel with the job: the table of jobs keeps nothing of them. */
+export function areOnlyExtras(view: DataView, from: number, to: number): boolean {
+  let at = from;
+  while (at + HEAD_BYTES <= to) {
+    const tag = view.getUint8(at);
+    if (tag !== OPTION.headers && tag !== OPTION.timeout) return false;
+    at += HEAD_BYTES + view.getUint16(at + 1, true);
+  }
+  return at === to;
+}
+
 /** The key of the job, if it has one. @throws RecordError */
 export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
   let dedupe: KeyFields | undefined;

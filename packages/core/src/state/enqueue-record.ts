@@ -22,13 +22,13 @@ import { asBuffer, BodyWriter, type RecordBody, RecordError, readU64, writeU64 }
  * What jobs of one shape share, 24 up to the options, is written once (ShapeTable) and copied; on replay the same bytes are compared
  * instead of decoded.
  */
-const PRIORITY_AT = 24;
+export const PRIORITY_AT = 24;
 export const SHAPE_AT = 24;
 export const BACKOFF_KIND_AT = 32;
 /** Of this kind alone a record has a `backoffName`. */
 export const BACKOFF_NAMED = 2;
 export const ENCODING_AT = 34;
-const OPTIONS_BYTES_AT = 44;
+export const OPTIONS_BYTES_AT = 44;
 export const NAMES_AT = 46;
 
 export const PAYLOAD_TEXT = 0;
@@ -117,17 +117,18 @@ export function bodyWithShape(body: Uint8Array, template: Uint8Array): Uint8Arra
 /** Offset in the buffer where the options begin, right behind the names. @throws RecordError */
 export function namesEnd(body: RecordBody): number {
   const end = body.offset + body.bodyBytes;
-  const queueAt = body.offset + NAMES_AT;
-  if (queueAt + 2 > end) throw new RecordError('is shorter than its fields');
-  const nameAt = queueAt + 1 + body.buffer[queueAt]!;
-  if (nameAt >= end) throw new RecordError('is shorter than its fields');
-  const optionsAt = nameAt + 1 + body.buffer[nameAt]!;
+  const optionsAt = behindNames(body.buffer, body.offset, end);
   if (optionsAt > end) throw new RecordError('is shorter than its fields');
-  if (body.buffer[body.offset + BACKOFF_KIND_AT] !== BACKOFF_NAMED) return optionsAt;
-  if (optionsAt === end) throw new RecordError('is shorter than its fields');
-  const backoffEnd = optionsAt + 1 + body.buffer[optionsAt]!;
-  if (backoffEnd > end) throw new RecordError('is shorter than its fields');
-  return backoffEnd;
+  return optionsAt;
+}
+
+/** As `namesEnd`, of the body between two offsets. Beyond `end` if the names do not fit. */
+export function behindNames(buffer: Uint8Array, offset: number, end: number): number {
+  let at = offset + NAMES_AT;
+  at += at < end ? 1 + buffer[at]! : 1;
+  at += at < end ? 1 + buffer[at]! : 1;
+  if (buffer[offset + BACKOFF_KIND_AT] === BACKOFF_NAMED) at += at < end ? 1 + buffer[at]! : 1;
+  return at;
 }
 
 /** Reads all but the shape into `fields`. @throws RecordError */
@@ -137,11 +138,17 @@ export function decodeEnqueue(body: RecordBody, optionsAt: number, fields: Enque
   fields.enqueuedAtMs = readU64(view, offset + 8);
   fields.runAtMs = readU64(view, offset + 16);
   fields.priority = view.getUint32(offset + PRIORITY_AT, true);
-  const payloadAt = optionsEnd(body, optionsAt);
+  const payloadAt = optionsAt + view.getUint16(offset + OPTIONS_BYTES_AT, true);
   fields.payloadBytes = offset + body.bodyBytes - payloadAt;
-  fields.expiresAtMs = payloadAt === optionsAt ? 0 : readExpiry(body, optionsAt, payloadAt);
-  if (payloadAt !== optionsAt) fields.dedupe = readDedupe(body, optionsAt, payloadAt);
-  else if (fields.dedupe !== undefined) fields.dedupe = undefined;
+  fields.expiresAtMs = 0;
+  fields.dedupe = undefined;
+  if (payloadAt > optionsAt) decodeOptions(body, optionsAt, payloadAt, fields);
+}
+
+function decodeOptions(body: RecordBody, from: number, to: number, fields: EnqueueFields): void {
+  if (fields.payloadBytes < 0) throw new RecordError('is shorter than its options');
+  fields.expiresAtMs = readExpiry(body, from, to);
+  fields.dedupe = readDedupe(body, from, to);
 }
 
 /** The payload of an ENQUEUE record: a text, or a copy of the bytes. @throws RecordError */

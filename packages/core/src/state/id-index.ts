@@ -1,6 +1,6 @@
 import { invariant } from '../invariant.js';
 import { grownDoubles, grownWords } from './grown-columns.js';
-import { NONE } from './job-columns.js';
+import { type NewRows, NONE } from './job-columns.js';
 import { STATE_STRIDE } from './job-state.js';
 
 const CHUNK_IDS = 256;
@@ -44,14 +44,40 @@ export class IdIndex {
   }
 
   insert(id: number, slot: number, state: number): void {
-    const number = Math.floor(id / CHUNK_IDS);
-    let chunk = this.#chunk(number);
-    if (chunk === NONE) chunk = this.#addChunk(number);
+    const chunk = this.#chunkFor(Math.floor(id / CHUNK_IDS));
     const place = placeOf(chunk, id);
     invariant(this.#slots[place] === NONE, 'an id is inserted once');
     this.#slots[place] = slot;
     this.#live[chunk]!++;
     this.#counts[chunk * STATE_STRIDE + state]!++;
+  }
+
+  /** Their ids are above all that are here. */
+  insertRows(rows: NewRows): void {
+    for (let from = 0; from < rows.count; ) from = this.#insertAlike(rows, from);
+  }
+
+  /** The row at `from`, and those behind it with its chunk and state. @returns where they end */
+  #insertAlike({ count, id, slot, state }: NewRows, from: number): number {
+    const number = Math.floor(id[from]! / CHUNK_IDS);
+    const chunk = this.#chunkFor(number);
+    const belowId = (number + 1) * CHUNK_IDS;
+    const slots = this.#slots;
+    const shared = state[from]!;
+    let end = from;
+    for (; end < count && id[end]! < belowId && state[end] === shared; end++)
+      slots[placeOf(chunk, id[end]!)] = slot[end]!;
+    this.#live[chunk]! += end - from;
+    this.#counts[chunk * STATE_STRIDE + shared]! += end - from;
+    return end;
+  }
+
+  /** All slots by rising id, some at a time, with NONE for the ids between them. Nothing may be inserted or removed meanwhile. */
+  *rising(): Iterable<Uint32Array> {
+    for (let index = 0; index < this.#orderLength; index++) {
+      const from = this.#order[index]! * CHUNK_IDS;
+      yield this.#slots.subarray(from, from + CHUNK_IDS);
+    }
   }
 
   remove(id: number, state: number): void {
@@ -110,6 +136,11 @@ export class IdIndex {
       this.#recentChunks[at] = this.#chunkOf.get(number) ?? NONE;
     }
     return this.#recentChunks[at]!;
+  }
+
+  #chunkFor(number: number): number {
+    const chunk = this.#chunk(number);
+    return chunk === NONE ? this.#addChunk(number) : chunk;
   }
 
   #forgetRecent(number: number): void {

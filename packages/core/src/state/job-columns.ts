@@ -10,6 +10,25 @@ export const NONE = 0x7fff_ffff;
 
 const SLOTS_MAX = 2 ** 29;
 const FIRST_CAPACITY = 1024;
+/** From so many rows on, a copy of each column takes less time than their fields one by one. */
+const COPIED_ROWS_MIN = 32;
+
+/** The first `count` of each array: jobs as they were enqueued, by rising id, none with an expiry. */
+export interface NewRows {
+  readonly count: number;
+  /** Written by `addRows`. */
+  readonly slot: Uint32Array;
+  readonly id: Float64Array;
+  readonly state: Uint8Array;
+  readonly shape: Uint32Array;
+  readonly priority: Uint32Array;
+  readonly enqueuedAtMs: Float64Array;
+  readonly runAtMs: Float64Array;
+  readonly rankAtMs: Float64Array;
+  readonly location: Float64Array;
+  readonly recordBytes: Uint32Array;
+  readonly payloadBytes: Uint32Array;
+}
 
 /**
  * One row a job, one typed array a field: 77 bytes a job, nothing for the garbage collector to walk. A row's number is its slot;
@@ -155,6 +174,56 @@ export class JobColumns {
     this.enqueueBytes.set(slot, recordBytes);
     this.payloadBytes.set(slot, fields.payloadBytes);
     this.history[slot] = 0;
+  }
+
+  /** Allocates and fills rows of jobs that stand in no order yet. */
+  addRows(rows: NewRows): void {
+    for (let index = 0; index < rows.count; index++) {
+      if (this.#firstFree === NONE && rows.count - index >= COPIED_ROWS_MIN) {
+        this.#appendRows(rows, index);
+        break;
+      }
+      this.#addRow(rows, index);
+    }
+    this.enqueueBytes.setNew(rows.slot, rows.recordBytes, rows.count);
+    this.payloadBytes.setNew(rows.slot, rows.payloadBytes, rows.count);
+  }
+
+  #addRow(rows: NewRows, index: number): void {
+    const slot = this.allocate();
+    rows.slot[index] = slot;
+    this.id[slot] = rows.id[index]!;
+    this.state[slot] = rows.state[index]!;
+    this.shape[slot] = rows.shape[index]!;
+    this.priority[slot] = rows.priority[index]!;
+    this.enqueuedAtMs[slot] = rows.enqueuedAtMs[index]!;
+    this.runAtMs[slot] = rows.runAtMs[index]!;
+    this.rankAtMs[slot] = rows.rankAtMs[index]!;
+    this.updatedAtMs[slot] = rows.enqueuedAtMs[index]!;
+    this.enqueueLocation[slot] = rows.location[index]!;
+    this.position[slot] = NONE;
+    this.#attempts[slot] = 0;
+    this.history[slot] = 0;
+  }
+
+  /** Into rows that were never used: their attempts and history are zero, and take no memory until they are written. */
+  #appendRows(rows: NewRows, from: number): void {
+    const { count, slot } = rows;
+    const first = this.#used;
+    this.#used += count - from;
+    this.#live += count - from;
+    while (this.#used > this.#capacity) this.#grow();
+    for (let index = from; index < count; index++) slot[index] = first + index - from;
+    this.id.set(rows.id.subarray(from, count), first);
+    this.state.set(rows.state.subarray(from, count), first);
+    this.shape.set(rows.shape.subarray(from, count), first);
+    this.priority.set(rows.priority.subarray(from, count), first);
+    this.enqueuedAtMs.set(rows.enqueuedAtMs.subarray(from, count), first);
+    this.runAtMs.set(rows.runAtMs.subarray(from, count), first);
+    this.rankAtMs.set(rows.rankAtMs.subarray(from, count), first);
+    this.updatedAtMs.set(rows.enqueuedAtMs.subarray(from, count), first);
+    this.enqueueLocation.set(rows.location.subarray(from, count), first);
+    this.position.fill(NONE, first, this.#used);
   }
 
   /** What had changed since the job was enqueued, as its MOVE says. */

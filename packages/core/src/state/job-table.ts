@@ -65,7 +65,7 @@ export class JobTable {
 
   /** A replay is over: what waits and what has ended is put in order. See WaitingJobs and KeptRing. */
   order(): void {
-    this.waiting.order((slot) => this.shapeOf(slot).lane);
+    this.waiting.order(this.ids.rising(), (slot) => this.shapeOf(slot).lane);
     for (const queue of this.shapes.queues()) queue.sortEnded();
   }
 
@@ -125,7 +125,7 @@ export class JobTable {
 
   #fill(slot: number, fields: EnqueueFields, shape: Shape, location: number, recordBytes: number): void {
     this.columns.fill(slot, fields, shape.index, location, recordBytes);
-    this.shapes.addJob(shape);
+    this.shapes.addJobs(shape, 1);
     if (fields.expiresAtMs > 0) this.expiries.note(slot, fields.expiresAtMs);
     this.homes.add(location, recordBytes);
   }
@@ -366,7 +366,7 @@ export class JobTable {
     const shape = shapes.intern({ ...former, queue: to });
     columns.shape[slot] = shape.index;
     columns.markTransferred(slot);
-    shapes.addJob(shape);
+    shapes.addJobs(shape, 1);
     shapes.removeJob(former);
     shape.lane.count(state, 1);
     this.waiting.enter(slot, state, shape.lane);

@@ -41,7 +41,21 @@ export class ReadyJobs {
     const priority = this.#columns.priority[slot]!;
     if (this.size === 0 || priority > this.#lastPriority) this.#lastPriority = priority;
     this.#place(slot);
-    this.#findTop();
+    const isBehindOthers = this.#line.size > 1 && this.#line.last === slot;
+    if (!isBehindOthers) this.#findTop();
+  }
+
+  /**
+   * Pushes `slots` from `from` to `end`, which have the priority of the leader and rank behind it, in order.
+   * @returns false, with nothing pushed, unless the leader is the last of the line and there is room behind it
+   */
+  pushBehind(leader: number, slots: Uint32Array, from: number, end: number): boolean {
+    const line = this.#line;
+    if (line.size === 0 || line.last !== leader || line.roomInBlock < end - from) return false;
+    const { position } = this.#columns;
+    const first = IN_LINE + line.pushAll(slots, from, end);
+    for (let index = from; index < end; index++) position[slots[index]!] = first + (index - from);
+    return true;
   }
 
   remove(slot: number): void {

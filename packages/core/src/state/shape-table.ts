@@ -40,6 +40,7 @@ const JITTERS: readonly Backoff['jitter'][] = ['none', 'full', 'decorrelated'];
 const POLICY_WORDS = (OPTIONS_BYTES - POLICY_AT) / 4;
 /** 2^32 divided by the golden ratio. */
 const HASH_FACTOR = 0x9e3779b1;
+const GLANCE_BITS = 9;
 
 /** Shapes without jobs that are remembered, since the next job of their kind may be about to come. */
 const IDLE_SHAPES_MAX = 1000;
@@ -61,7 +62,8 @@ export class ShapeTable {
   readonly #queues = new Map<string, QueueLanes>();
   /** The queues that were there when somebody asked for them in order. */
   readonly #queuesByName: QueueLanes[] = [];
-  #last: Shape | undefined;
+  /** By `glanceAt`: the shape that was found last. */
+  readonly #recent = new Array<Shape | undefined>(2 ** GLANCE_BITS).fill(undefined);
 
   constructor(columns: JobColumns, retention: Retention) {
     this.#columns = columns;
@@ -82,9 +84,10 @@ export class ShapeTable {
     return this.#shapes.length - this.#freeIndexes.length;
   }
 
-  /** A job has got the shape. */
-  addJob(shape: Shape): void {
-    if (shape.jobs++ === 0) this.#idle.delete(shape);
+  /** Jobs have got the shape. */
+  addJobs(shape: Shape, jobs: number): void {
+    if (shape.jobs === 0) this.#idle.delete(shape);
+    shape.jobs += jobs;
   }
 
   /** A job of the shape is gone. */
@@ -128,20 +131,24 @@ export class ShapeTable {
 
   /** The shape whose template lies at `from` (its priority, encoding and optionsBytes may be anything). @throws RecordError */
   internBytes(view: DataView, from: number, length: number): Shape {
-    const last = this.#last;
-    return last !== undefined && sameShape(last, view, from, length) ? last : this.#find(view, from, length);
+    const known = this.known(view, from, length);
+    if (known !== undefined) return known;
+    const hash = hashOf(view, from, length);
+    const shape = this.#add(new Uint8Array(view.buffer, view.byteOffset + from, length).slice(), hash);
+    this.#byHash.set(hash, [...(this.#byHash.get(hash) ?? []), shape]);
+    this.#rest(shape);
+    return shape;
   }
 
-  #find(view: DataView, from: number, length: number): Shape {
-    const hash = hashOf(view, from, length);
-    const candidates = this.#byHash.get(hash);
-    let found = candidates?.find((shape) => sameShape(shape, view, from, length));
-    if (found === undefined) {
-      found = this.#add(new Uint8Array(view.buffer, view.byteOffset + from, length).slice(), hash);
-      this.#byHash.set(hash, [...(candidates ?? []), found]);
-      this.#rest(found);
-    }
-    this.#last = found;
+  /** As `internBytes`, but it makes no shape, and so none is forgotten. */
+  known(view: DataView, from: number, length: number): Shape | undefined {
+    const recent = this.#recent[glanceAt(view, from, length)];
+    return recent !== undefined && sameShape(recent, view, from, length) ? recent : this.#find(view, from, length);
+  }
+
+  #find(view: DataView, from: number, length: number): Shape | undefined {
+    const found = this.#byHash.get(hashOf(view, from, length))?.find((shape) => sameShape(shape, view, from, length));
+    this.#recent[glanceAt(view, from, length)] = found;
     return found;
   }
 
@@ -159,7 +166,8 @@ export class ShapeTable {
     const others = this.#byHash.get(shape.hash)!.filter((other) => other !== shape);
     if (others.length === 0) this.#byHash.delete(shape.hash);
     else this.#byHash.set(shape.hash, others);
-    if (this.#last === shape) this.#last = undefined;
+    const { template } = shape;
+    this.#recent[glanceAt(new DataView(template.buffer), 0, template.length)] = undefined;
     const { lane } = shape;
     if (--lane.shapes === 0) lane.queue.dropLane(lane);
   }
@@ -205,13 +213,27 @@ function firstAfter(byName: readonly QueueLanes[], name: string): number {
   return from;
 }
 
-/** A word at a time: a replay does it for each job. */
+/** What `wordOf` says, written out: a replay does it for each job. */
 function sameShape({ template, words }: Shape, view: DataView, from: number, length: number): boolean {
   if (template.length !== length) return false;
-  for (let index = 0; index < words.length; index++) {
-    if (words[index] !== wordOf(view, from, length, index)) return false;
+  const last = words.length - 1;
+  const policyAt = from + POLICY_AT;
+  let differing =
+    (words[0]! ^ view.getInt32(policyAt, true)) |
+    (words[1]! ^ view.getUint16(policyAt + 4, true)) |
+    (words[2]! ^ view.getInt32(policyAt + 8, true)) |
+    (words[3]! ^ view.getInt32(policyAt + 12, true)) |
+    (words[last]! ^ lastWord(view, from, length));
+  for (let index = POLICY_WORDS, at = from + NAMES; index < last; index++, at += 4) {
+    differing |= words[index]! ^ view.getInt32(at, true);
   }
-  return true;
+  return differing === 0;
+}
+
+/** A hash of the two ends of the names, which tells most shapes of an application apart. */
+function glanceAt(view: DataView, from: number, length: number): number {
+  const ends = (view.getUint16(from + NAMES, true) << 16) | view.getUint16(from + length - 2, true);
+  return Math.imul(ends ^ (length << 3), HASH_FACTOR) >>> (32 - GLANCE_BITS);
 }
 
 function hashOf(view: DataView, from: number, length: number): number {
@@ -234,8 +256,12 @@ function wordOf(view: DataView, from: number, length: number, index: number): nu
     return at === BACKOFF_KIND ? view.getUint16(from + at, true) : view.getInt32(from + at, true);
   }
   const at = NAMES + 4 * (index - POLICY_WORDS);
-  const beyond = at + 4 - length;
-  return beyond <= 0 ? view.getInt32(from + at, true) : view.getInt32(from + length - 4, true) >> (8 * beyond);
+  return at + 4 < length ? view.getInt32(from + at, true) : lastWord(view, from, length);
+}
+
+/** The one to four bytes with which the names end. */
+function lastWord(view: DataView, from: number, length: number): number {
+  return view.getInt32(from + length - 4, true) >> (((NAMES - length) & 3) << 3);
 }
 
 function encodeTemplate(fields: ShapeFields): Uint8Array {

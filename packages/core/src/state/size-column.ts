@@ -32,6 +32,16 @@ export class SizeColumn {
     if (bytes >= WIDE) this.#wide.set(row, bytes);
   }
 
+  /** Of the first `count` rows, which have no size. They are not read: memory that is read before its first write faults twice. */
+  setNew(rows: Uint32Array, bytes: Uint32Array, count: number): void {
+    const sizes = this.#sizes;
+    for (let index = 0; index < count; index++) {
+      const size = bytes[index]!;
+      if (size < WIDE) sizes[rows[index]!] = size;
+      else this.set(rows[index]!, size);
+    }
+  }
+
   grow(capacity: number): void {
     this.#sizes = grownHalves(this.#sizes, capacity);
   }

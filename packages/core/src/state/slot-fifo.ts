@@ -1,6 +1,7 @@
 const BLOCK_BITS = 13;
 /** Slots of one block, 32 KiB: what the runtime keeps beside the memory of a block is little for each of them. */
 export const BLOCK_SLOTS = 1 << BLOCK_BITS;
+const IN_BLOCK = BLOCK_SLOTS - 1;
 /** The first block of a lane begins smaller: there are many lanes with few jobs. */
 const FIRST_SLOTS = 16;
 /** A hole. */
@@ -32,6 +33,7 @@ export class SlotFifo {
   #head = 0;
   #tail = 0;
   #size = 0;
+  #last = HOLE;
 
   /** @param places fewer for tests: a multiple of BLOCK_SLOTS */
   constructor(places = PLACES) {
@@ -59,18 +61,40 @@ export class SlotFifo {
 
   /** Only with `size > 0`. */
   get last(): number {
-    return this.#at(this.#tail - 1);
+    return this.#last;
+  }
+
+  /** How many `pushAll` takes at present. */
+  get roomInBlock(): number {
+    const at = this.#tail & IN_BLOCK;
+    return at === 0 ? 0 : this.#blockForNext().slots.length - at;
   }
 
   /** Puts a slot behind all others. Only while it is not full. @returns its place, below 2^29 */
   push(slot: number): number {
     const block = this.#blockForNext();
-    const at = this.#tail % BLOCK_SLOTS;
+    const at = this.#tail & IN_BLOCK;
     if (at === block.slots.length) block.slots = doubled(block.slots);
     block.slots[at] = slot;
-    block.live++;
-    this.#size++;
-    return (this.#base + this.#tail++) % this.#places;
+    return this.#pushed(block, 1, slot);
+  }
+
+  /** Pushes `slots` from `from` to `end`: one at least, `roomInBlock` at most. @returns the place of the first; the others count on from it */
+  pushAll(slots: Uint32Array, from: number, end: number): number {
+    const block = this.#blockForNext();
+    const into = block.slots;
+    const shift = (this.#tail & IN_BLOCK) - from;
+    for (let index = from; index < end; index++) into[shift + index] = slots[index]!;
+    return this.#pushed(block, end - from, slots[end - 1]!);
+  }
+
+  #pushed(block: Block, count: number, last: number): number {
+    const place = this.#base + this.#tail;
+    block.live += count;
+    this.#size += count;
+    this.#tail += count;
+    this.#last = last;
+    return place < this.#places ? place : place - this.#places;
   }
 
   /** Takes out the slot at a place that `push` has answered. */
@@ -78,7 +102,7 @@ export class SlotFifo {
     const offset = (place - this.#base + this.#places) % this.#places;
     const index = this.#index(offset);
     const block = this.#blocks[index]!;
-    block.slots[offset % BLOCK_SLOTS] = HOLE;
+    block.slots[offset & IN_BLOCK] = HOLE;
     block.live--;
     this.#size--;
     if (this.#size === 0) {
@@ -103,7 +127,7 @@ export class SlotFifo {
   }
 
   #at(offset: number): number {
-    return this.#blocks[this.#index(offset)]?.slots[offset % BLOCK_SLOTS] ?? HOLE;
+    return this.#blocks[this.#index(offset)]?.slots[offset & IN_BLOCK] ?? HOLE;
   }
 
   /** The next offset that may hold a slot. */
@@ -134,6 +158,7 @@ export class SlotFifo {
       const last = this.#tail - 1;
       this.#tail = this.#blocks[this.#index(last)] === undefined ? last - (last % BLOCK_SLOTS) : last;
     }
+    this.#last = this.#at(this.#tail - 1);
   }
 
   #passBlock(): void {

@@ -21,16 +21,16 @@ export class ThroughputRings {
   /** Number of the newest step in which something was counted: time / STEP_MS. */
   #head = 0;
 
-  countEnqueued(atMs: number): void {
-    this.#count(ENQUEUED, atMs);
+  countEnqueued(atMs: number, jobs = 1): void {
+    this.#count(ENQUEUED, atMs, jobs);
   }
 
   countCompleted(atMs: number): void {
-    this.#count(COMPLETED, atMs);
+    this.#count(COMPLETED, atMs, 1);
   }
 
   countFailed(atMs: number): void {
-    this.#count(FAILED, atMs);
+    this.#count(FAILED, atMs, 1);
   }
 
   /**
@@ -51,7 +51,7 @@ export class ThroughputRings {
     };
   }
 
-  #count(kind: number, atMs: number): void {
+  #count(kind: number, atMs: number, jobs: number): void {
     const step = Math.floor(atMs / STEP_MS);
     if (step !== this.#head) this.#roll(step);
     let ring = this.#rings[kind];
@@ -59,7 +59,7 @@ export class ThroughputRings {
       ring = new Uint32Array(STEPS);
       this.#rings[kind] = ring;
     }
-    ring[step % STEPS]!++;
+    ring[step % STEPS]! += jobs;
   }
 
   #roll(step: number): void {

@@ -85,6 +85,23 @@ describe('jobs that a replay leaves unordered', () => {
     );
   });
 
+  it('stand there too when thousands alike follow each other, and can be taken out where they stand', () => {
+    const anyRun = fc.tuple(anyStep, fc.constantFrom(1, 2, 17, 300, 4500));
+    fc.assert(
+      fc.property(fc.array(anyRun, { maxLength: 12 }), (runs) => {
+        const steps = runs.flatMap(([step, times]) => new Array<Step>(step.kind === 'enqueue' ? times : 1).fill(step));
+        expect(new Led(steps, true).orders()).toEqual(new Led(steps, false).orders());
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  it('are claimed by their ranks where those fall while their ids rise', () => {
+    const step = { kind: 'enqueue', job: 2, priority: 0, delayMs: 0, name: 'a' } as const;
+    const led = new Led([step, { ...step, delayMs: 5000 }, step, step, { ...step, kind: 'runNow' }], true);
+    expect(led.orders().ready).toEqual([1, 3, 2, 4]);
+  });
+
   it('wake the claims that wait for their queue', () => {
     const step = { kind: 'enqueue', job: 0, priority: 0, delayMs: 0, name: 'a' } as const;
     const { table } = new Led([step], true);

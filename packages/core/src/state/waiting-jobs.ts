@@ -27,11 +27,24 @@ export class WaitingJobs {
     this.#unordered = true;
   }
 
-  /** @param laneOf of a job by its slot */
-  order(laneOf: (slot: number) => Lane): void {
-    const { slotsEnd } = this.#columns;
+  /**
+   * @param rising all slots by the ids of their jobs, which is the order in which most are claimed; NONE may stand between them
+   * @param laneOf of a job by its slot
+   */
+  order(rising: Iterable<Uint32Array>, laneOf: (slot: number) => Lane): void {
     this.#unordered = false;
-    for (let slot = 0; slot < slotsEnd; slot++) this.#placeIfWaiting(slot, laneOf);
+    for (const slots of rising) this.#placeAll(slots, laneOf);
+  }
+
+  #placeAll(slots: Uint32Array, laneOf: (slot: number) => Lane): void {
+    for (let from = 0; from < slots.length; ) {
+      const slot = slots[from++]!;
+      if (slot === NONE) continue;
+      this.#placeIfWaiting(slot, laneOf);
+      const end = endOfFollowers(this.#columns, slot, slots, from);
+      if (end > from && laneOf(slot).ready.pushBehind(slot, slots, from, end)) from = end;
+      while (from < end) this.#placeIfWaiting(slots[from++]!, laneOf);
+    }
   }
 
   /** Does nothing for a job that does not wait. */
@@ -106,4 +119,22 @@ export class WaitingJobs {
     lane.addReady(slot);
     this.wake(lane.queue);
   }
+}
+
+/** How far the jobs from `from` on, whose ids rise, are ready, have the shape and priority of the leader, and each rank behind the one before. */
+function endOfFollowers(columns: JobColumns, leader: number, slots: Uint32Array, from: number): number {
+  const { state, shape, priority, rankAtMs } = columns;
+  const { ready } = STATE;
+  if (state[leader] !== ready) return from;
+  const leaderShape = shape[leader];
+  const leaderPriority = priority[leader];
+  let lastMs = rankAtMs[leader]!;
+  let end = from;
+  for (; end < slots.length; end++) {
+    const slot = slots[end]!;
+    if (slot === NONE || shape[slot] !== leaderShape || state[slot] !== ready) break;
+    if (priority[slot] !== leaderPriority || rankAtMs[slot]! < lastMs) break;
+    lastMs = rankAtMs[slot]!;
+  }
+  return end;
 }

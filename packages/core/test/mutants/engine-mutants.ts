@@ -25,6 +25,17 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     caughtBy: enqueues('answers when the records are durable, and not before'),
   },
   {
+    name: 'run-takes-old-id',
+    mistake: 'An id that does not grow is taken if it stands in a run of enqueues.',
+    file: 'packages/core/src/state/enqueue-run.ts',
+    text: ' || ownId <= lastId',
+    replacement: '',
+    caughtBy: {
+      file: `${ENGINE}/replay-runs.test.ts`,
+      title: 'are taken or refused as they are one by one, whichever bit of them is another',
+    },
+  },
+  {
     name: 'visible-before-durable',
     mistake: 'A job can be claimed before it is durable.',
     file: `${ENGINE}/enqueues.ts`,

@@ -28,10 +28,21 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     caughtBy: segmentedLog('writes the padding of a frame that just fits the buffer which a large one left behind'),
   },
   {
+    name: 'prefetch-not-summed',
+    mistake: 'Frames that were read ahead are summed by neither thread.',
+    file: `${LOG}/piece-filler.ts`,
+    text: 'if (crc32c(buffer, start, start + header.recordsBytes, 0, view) !== header.recordsCrc) break;',
+    replacement: '',
+    caughtBy: {
+      file: 'packages/core/test/log/prefetch.test.ts',
+      title: 'gets the same verdict with a flipped bit or a cut at any byte',
+    },
+  },
+  {
     name: 'frame-sum-skipped',
     mistake: 'The checksum over the records of a frame is not compared.',
     file: `${LOG}/frame-reader.ts`,
-    text: "if (crc32c(window.buffer, start, end) !== header.recordsCrc) return 'records do not match their checksum';",
+    text: "if (!matches) return 'records do not match their checksum';",
     replacement: '',
     caughtBy: flippedBits,
   },
@@ -77,7 +88,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     name: 'record-length-trusted',
     mistake: 'A record may be longer than its frame.',
     file: `${LOG}/record-codec.ts`,
-    text: "if (cursor.recordBytes > end - at) return { at, problem: 'a record is longer than its frame' };",
+    text: ' || this.recordBytes > room',
     replacement: '',
     caughtBy: {
       file: `${LOG}/record-codec.test.ts`,

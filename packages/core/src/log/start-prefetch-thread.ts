@@ -1,0 +1,34 @@
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import { PieceRing, ringMemory } from './piece-ring.js';
+import { Prefetch, type StartPrefetch } from './prefetch.js';
+import type { PrefetchThreadData } from './prefetch-thread.js';
+import { SEGMENT_HEADER_BYTES } from './segment-header.js';
+
+const MIB = 1024 * 1024;
+/** A shorter log is read before another thread has made up for its start. */
+const LOG_BYTES_MIN = 192 * MIB;
+const RING = { pieces: 6, pieceBytes: MIB };
+const PATIENCE_MS = 2000;
+
+/** The thread ends by itself. If it cannot start, or dies, the open only takes longer. */
+export const startPrefetchThread: StartPrefetch = (segments) => {
+  const bytes = segments.reduce((sum, { size }) => sum + size, 0);
+  if (bytes < LOG_BYTES_MIN || availableParallelism() < 2) return undefined;
+  const memory = ringMemory(RING);
+  const files = segments.map(({ file }) => file);
+  const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
+  try {
+    // By way of the parent folder: this code is also part of the bundle in host/.
+    new Worker(new URL('../log/prefetch-thread.js', import.meta.url), {
+      workerData,
+      execArgv: [],
+      name: 'holdfast-prefetch',
+    })
+      .on('error', () => {})
+      .unref();
+  } catch {
+    return undefined;
+  }
+  return new Prefetch(new PieceRing(memory), PATIENCE_MS);
+};

@@ -1,0 +1,129 @@
+import { areOnlyExtras } from './enqueue-options.js';
+import { behindNames, OPTIONS_BYTES_AT, PRIORITY_AT, SHAPE_AT } from './enqueue-record.js';
+import type { RecordPlace } from './forgotten-record.js';
+import type { NewRows } from './job-columns.js';
+import { STATE } from './job-state.js';
+import type { JobTable } from './job-table.js';
+import type { RecordBody } from './record-body.js';
+
+/** Few enough to stay in the processor's nearest caches. */
+const RUN_JOBS = 1024;
+const WORD = 2 ** 32;
+/** The high half of a number below 2^53 has no more. */
+const HIGH_BITS = 21;
+
+/**
+ * ENQUEUE records of one frame that follow each other, applied together: as `enqueue` and `publish` of the table would apply each, but one
+ * structure after the other, and with one count for jobs that are alike. Most of a long log is such runs.
+ *
+ * A run refuses nothing. It ends before whatever is not ordinary, and leaves that to the table: a key, an expiry, a new shape, anything wrong.
+ * Only for a replay, which leaves waiting jobs unordered.
+ */
+export class EnqueueRun implements NewRows {
+  /** For the caller to fill: where the bodies of the records begin, and where that of one more would. */
+  readonly offsets = new Int32Array(RUN_JOBS + 1);
+  count = 0;
+  readonly slot = new Uint32Array(RUN_JOBS);
+  readonly id = new Float64Array(RUN_JOBS);
+  readonly state = new Uint8Array(RUN_JOBS);
+  readonly shape = new Uint32Array(RUN_JOBS);
+  readonly priority = new Uint32Array(RUN_JOBS);
+  readonly enqueuedAtMs = new Float64Array(RUN_JOBS);
+  readonly runAtMs = new Float64Array(RUN_JOBS);
+  readonly rankAtMs = new Float64Array(RUN_JOBS);
+  readonly location = new Float64Array(RUN_JOBS);
+  readonly recordBytes = new Uint32Array(RUN_JOBS);
+  readonly payloadBytes = new Uint32Array(RUN_JOBS);
+  readonly #table: JobTable;
+
+  constructor(table: JobTable) {
+    this.#table = table;
+  }
+
+  /**
+   * Applies the records whose offsets stand from `from` to `end`, as far as they are ordinary.
+   * @param record any of the frame
+   * @returns how many
+   */
+  apply(record: RecordBody & RecordPlace, from: number, end: number): number {
+    const { offsets } = this;
+    const table = this.#table;
+    const count = this.#readNumbers(record, from, this.#readShapes(record, from, end - from));
+    if (count === 0) return 0;
+    this.count = count;
+    for (let index = 0; index < count; ) index = this.#arriveAlike(index);
+    table.columns.addRows(this);
+    table.ids.insertRows(this);
+    table.homes.add(this.location[0]!, offsets[from + count]! - offsets[from]!);
+    table.nextId = this.id[count - 1]! + 1;
+    table.shownBelowId = Math.max(table.shownBelowId, table.nextId);
+    return count;
+  }
+
+  /** Shapes and sizes. @returns how many records are whole, of known shapes, and without an option that the table keeps */
+  #readShapes(record: RecordBody & RecordPlace, from: number, most: number): number {
+    const { buffer, view } = record;
+    const { offsets, shape, recordBytes, payloadBytes } = this;
+    const { shapes } = this.#table;
+    const headerBytes = record.recordBytes - record.bodyBytes;
+    for (let index = 0; index < most; index++) {
+      const offset = offsets[from + index]!;
+      const end = offsets[from + index + 1]! - headerBytes;
+      const optionsAt = behindNames(buffer, offset, end);
+      if (optionsAt > end) return index;
+      const payloadAt = optionsAt + view.getUint16(offset + OPTIONS_BYTES_AT, true);
+      if (payloadAt > end || (payloadAt > optionsAt && !areOnlyExtras(view, optionsAt, payloadAt))) return index;
+      const shapeAt = offset + SHAPE_AT;
+      const known = shapes.known(view, shapeAt, optionsAt - shapeAt);
+      if (known === undefined) return index;
+      shape[index] = known.index;
+      recordBytes[index] = headerBytes + end - offset;
+      payloadBytes[index] = end - payloadAt;
+    }
+    return most;
+  }
+
+  /** @returns how many records have exact numbers and rising ids */
+  #readNumbers(record: RecordBody & RecordPlace, from: number, most: number): number {
+    const { view } = record;
+    const { offsets, id, enqueuedAtMs, runAtMs, priority, location } = this;
+    const origin = record.location - record.offset;
+    let lastId = this.#table.nextId - 1;
+    for (let index = 0; index < most; index++) {
+      const offset = offsets[from + index]!;
+      const idHigh = view.getInt32(offset + 4, true);
+      const enqueuedHigh = view.getInt32(offset + 12, true);
+      const runHigh = view.getInt32(offset + 20, true);
+      const ownId = idHigh * WORD + view.getUint32(offset, true);
+      if ((idHigh | enqueuedHigh | runHigh) >>> HIGH_BITS !== 0 || ownId <= lastId) return index;
+      lastId = ownId;
+      id[index] = ownId;
+      enqueuedAtMs[index] = enqueuedHigh * WORD + view.getUint32(offset + 8, true);
+      runAtMs[index] = runHigh * WORD + view.getUint32(offset + 16, true);
+      priority[index] = view.getUint32(offset + PRIORITY_AT, true);
+      location[index] = origin + offset;
+    }
+    return most;
+  }
+
+  /** State, rank and counts of the job at `from`, and of those behind it with its shape and times. @returns where they end */
+  #arriveAlike(from: number): number {
+    const { count, shape, enqueuedAtMs, runAtMs, rankAtMs, state } = this;
+    const shapeIndex = shape[from]!;
+    const atMs = enqueuedAtMs[from]!;
+    const dueMs = runAtMs[from]!;
+    const arrivesAs = dueMs > atMs ? STATE.scheduled : STATE.ready;
+    const rankMs = dueMs > atMs ? dueMs : this.#table.ranks.next(atMs);
+    let end = from;
+    for (; end < count && shape[end] === shapeIndex && enqueuedAtMs[end] === atMs && runAtMs[end] === dueMs; end++) {
+      state[end] = arrivesAs;
+      rankAtMs[end] = rankMs;
+    }
+    const { shapes } = this.#table;
+    const { lane } = shapes.at(shapeIndex);
+    shapes.addJobs(shapes.at(shapeIndex), end - from);
+    lane.count(arrivesAs, end - from);
+    lane.queue.throughput.countEnqueued(atMs, end - from);
+    return end;
+  }
+}

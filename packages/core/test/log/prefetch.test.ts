@@ -1,0 +1,157 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { LogCorruptError } from '@holdfast/contract';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { FileSystem } from '../../src/log/file-system.js';
+import { crc32c, examineLog, NodeFileSystem, SEGMENT_HEADER_BYTES, SegmentedLog } from '../../src/log/index.js';
+import { type FilledSegments, fillPieces } from '../../src/log/piece-filler.js';
+import { PieceRing, ringMemory } from '../../src/log/piece-ring.js';
+import { Prefetch, type StartPrefetch } from '../../src/log/prefetch.js';
+import type { PrefetchThreadData } from '../../src/log/prefetch-thread.js';
+import { SeededRandom } from '../sim/seeded-random.js';
+import { SimDisk } from '../sim/sim-disk.js';
+import { SimFileSystem } from '../sim/sim-file-system.js';
+import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js';
+
+const PIECE_BYTES = 512;
+
+/** Of a killed process. Several frames fit into a piece, but the one with this number fits into none. */
+function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSample {
+  const fileSystem = new SimFileSystem(new SimDisk(), new SeededRandom(7));
+  const options = { directory: DIRECTORY, fileSystem, random: fileSystem.random, segmentBytes };
+  const log = SegmentedLog.open({ ...options, now: () => 1, monotonicMs: () => 1 }, { record() {}, nextId: () => 1 });
+  for (let index = 0; index < frames; index++) {
+    const { buffer, offset, bodyBytes } = log.reserve(1, index === oversize ? PIECE_BYTES : 1 + ((index * 53) % 170));
+    buffer.fill(index + 1, offset, offset + bodyBytes);
+    log.write(1);
+    log.syncNow();
+  }
+  return describeLog(fileSystem, DIRECTORY);
+}
+
+/** What an open would learn, and how many of the records came in pieces. */
+function examine(fileSystem: FileSystem, start?: StartPrefetch, directory = DIRECTORY) {
+  let records = '';
+  let prefetched = 0;
+  try {
+    const found = examineLog(
+      fileSystem,
+      directory,
+      {
+        record({ buffer, offset, bodyBytes, location }) {
+          records += ` ${location}:${crc32c(buffer, offset, offset + bodyBytes)}`;
+          if (buffer.buffer instanceof SharedArrayBuffer) prefetched++;
+        },
+      },
+      start,
+    );
+    const ends = found.segments.map(({ end, dataEnd, lastSeq, lastCrc }) => [end, dataEnd, lastSeq, lastCrc]);
+    return { verdict: `${ends}${records}`, prefetched };
+  } catch (error) {
+    if (!(error instanceof LogCorruptError)) throw error;
+    return { verdict: `${error.message}${records}`, prefetched };
+  }
+}
+
+describe('a log that was read ahead', () => {
+  const sample = makeSample(20, 1500, 12);
+  const systemOf = (changed = {}) => new SimFileSystem(diskOf(sample, changed), new SeededRandom(1));
+  const newRing = () => new PieceRing(ringMemory({ pieces: 24, pieceBytes: PIECE_BYTES }));
+  const filled =
+    (open: FilledSegments['open']): StartPrefetch =>
+    (segments) => {
+      const ring = newRing();
+      fillPieces(ring, { files: segments.map(({ file }) => file), framesAt: SEGMENT_HEADER_BYTES, open });
+      return new Prefetch(ring, 0);
+    };
+
+  function expectSameVerdict(system: FileSystem, start = filled((file) => system.open(file, 'read'))): number {
+    const { verdict, prefetched } = examine(system, start);
+    expect(verdict).toBe(examine(system).verdict);
+    return prefetched;
+  }
+
+  it('gives the same records, also around a frame that no piece holds', () => {
+    const prefetched = expectSameVerdict(systemOf());
+    expect(prefetched).toBeGreaterThan(12);
+    expect(prefetched).toBeLessThan(sample.records);
+  });
+
+  it('gets the same verdict with a flipped bit or a cut at any byte', () => {
+    for (const { name, bytes, frames } of sample.files) {
+      for (let at = SEGMENT_HEADER_BYTES; at < (frames.at(-1)?.end ?? 0); at++) {
+        expectSameVerdict(systemOf({ [name]: bytes.with(at, bytes[at]! ^ (1 << (at % 8))) }));
+        expectSameVerdict(systemOf({ [name]: bytes.slice(0, at) }));
+      }
+    }
+  });
+
+  it.each(['fails', 'is short'])('is read to its end when any read of the other thread %s', (fault) => {
+    for (let faulty = 0; faulty < 12; faulty++) {
+      const system = systemOf();
+      let reads = 0;
+      const open = (path: string) => {
+        const file = system.open(path, 'read');
+        const read = (into: Uint8Array, position: number) => {
+          if (reads++ !== faulty) return file.read(into, position);
+          if (fault === 'fails') throw new Error('EIO');
+          return file.read(into.subarray(0, 100), position);
+        };
+        return { read, close: () => file.close() };
+      };
+      expect(expectSameVerdict(system, filled(open))).toBeGreaterThan(0);
+    }
+  });
+
+  it('does not wait for a thread that never starts', () => {
+    expectSameVerdict(systemOf(), () => new Prefetch(newRing(), Number.POSITIVE_INFINITY));
+  });
+
+  it('gives up a thread that has begun segments and delivers nothing', () => {
+    const ring = newRing();
+    ring.beginNextSegment();
+    ring.beginNextSegment();
+    expectSameVerdict(systemOf(), () => new Prefetch(ring, 1));
+  });
+});
+
+describe('the thread that reads ahead', () => {
+  const sample = makeSample(3000, 50_000);
+
+  /** With so few pieces that each thread waits for the other all the time. */
+  function startBeside(damagedAt?: number) {
+    const directory = mkdtempSync(join(tmpdir(), 'holdfast-prefetch-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const files = sample.files.map(({ name, bytes }) => {
+      writeFileSync(join(directory, name), damagedAt === undefined ? bytes : bytes.with(damagedAt, ~bytes[damagedAt]!));
+      return join(directory, name);
+    });
+    const memory = ringMemory({ pieces: 2, pieceBytes: PIECE_BYTES });
+    const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
+    const exit = once(
+      new Worker(new URL('../../dist/log/prefetch-thread.js', import.meta.url), { workerData }),
+      'exit',
+    );
+    const ring = new PieceRing(memory);
+    expect(ring.oldest(30_000)).toBeDefined();
+    const ahead = examine(new NodeFileSystem(), () => new Prefetch(ring, 30_000), directory);
+    return { ahead, alone: examine(new NodeFileSystem(), undefined, directory), exit };
+  }
+
+  it('hands over the frames as they are in the files, and ends', async () => {
+    const { ahead, alone, exit } = startBeside();
+    expect(ahead.verdict).toBe(alone.verdict);
+    expect(ahead.prefetched).toBeGreaterThan(200);
+    expect(await exit).toEqual([0]);
+  });
+
+  it('ends when the log is refused before its pieces were taken', async () => {
+    const { ahead, alone, exit } = startBeside(3000);
+    expect(ahead.verdict).toContain('0000000001.segment');
+    expect(ahead.verdict).toBe(alone.verdict);
+    expect(await exit).toEqual([0]);
+  });
+});
