@@ -15,6 +15,8 @@ export interface EngineOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly retention: Retention;
+  /** 32 bits that nobody outside knows, for the hashes of dedupe keys. Nothing that is stored or answered depends on them. */
+  readonly keySeed?: number;
   /** Of the store that was open here before and is opened again: no other is taken for it, and none is made. */
   readonly formerStoreTag?: string | undefined;
   /** Jobs that one step of compaction writes again at most: for tests, and 0 (no compaction) for measuring. */

@@ -78,7 +78,7 @@ export class LogEngine {
    */
   static open(options: EngineOptions): LogEngine {
     const { clock, fileSystem, random } = options;
-    const table = new JobTable(options.retention);
+    const table = new JobTable(options.retention, options.keySeed);
     const log = SegmentedLog.open(
       {
         ...options.log,

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
 import { LogEngine } from '../engine/log-engine.js';
@@ -35,6 +36,7 @@ new EngineHost({
       fileSystem: new NodeFileSystem(),
       clock: systemClock,
       random: systemRandom,
+      keySeed: randomInt(2 ** 32) | 0,
       retention: data.retention,
       formerStoreTag: data.formerStoreTag,
       ...hooks,

@@ -50,7 +50,7 @@ export class JobTable {
   /** Every id in the table is below it. */
   nextId = 1;
   readonly requests = new RequestTable(undefined, this.kept.facts);
-  readonly keys = new KeyTable(this.columns, this.kept.facts);
+  readonly keys: KeyTable;
   readonly ranks = new RankOrder();
   readonly tokens = new TokenOrder();
   readonly ends = new EndOrder();
@@ -58,7 +58,8 @@ export class JobTable {
   /** Every job that can be seen, or could be, has a lower id. */
   shownBelowId = 1;
 
-  constructor(retention: Retention) {
+  constructor(retention: Retention, keySeed = 0) {
+    this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
     this.shapes = new ShapeTable(this.columns, retention);
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
@@ -375,10 +376,9 @@ export class JobTable {
 
   /** Applies one item of REMOVE. */
   remove(slot: number): void {
-    const { columns } = this;
     this.#refuse(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);
-    const state = columns.state[slot]!;
+    const state = this.columns.state[slot]!;
     this.keys.free(slot);
     this.#leave(slot, state, lane);
     this.#forget(slot);

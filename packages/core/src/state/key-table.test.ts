@@ -49,8 +49,9 @@ type Step = readonly [what: number, pick: number, forMs: number];
 /** A table and what should be in it, through the same steps. */
 class Twin {
   readonly state = new Uint8Array(SLOTS).fill(STATE.free);
+  readonly id = new Float64Array(SLOTS);
   readonly facts = new SegmentBytes();
-  readonly table = new KeyTable({ state: this.state }, this.facts);
+  readonly table = new KeyTable(this, this.facts);
   readonly naive = new NaiveKeys();
   nowMs = 1;
   #nextId = 1;
@@ -83,6 +84,7 @@ class Twin {
     const id = this.#nextId++;
     const untilMs = forMs === 0 ? 0 : this.nowMs + forMs;
     const job: Job = { slot, id, key, untilMs, state: STATE.ready, isLast: false, isForgotten: false };
+    this.id[slot] = id;
     this.table.take(slot, { id, enqueuedAtMs: this.nowMs, dedupe: { key, forMs } }, QUEUE);
     this.naive.jobs.push(job);
     this.naive.last(key, undefined);
@@ -140,17 +142,19 @@ describe('KeyTable', () => {
   it('gives up the windows of forgotten jobs when they are over, a few at each completion', () => {
     const state = new Uint8Array(1).fill(STATE.leased);
     const facts = new SegmentBytes();
-    const table = new KeyTable({ state }, facts);
+    const ids = new Float64Array(1);
+    const table = new KeyTable({ state, id: ids }, facts);
     const complete = (id: number, nowMs: number) => {
+      ids[0] = id;
       table.take(0, { id, enqueuedAtMs: nowMs, dedupe: { key: `${1e6 + id}`, forMs: 1000 } }, QUEUE);
       table.completed(0, nowMs);
       table.forgotten(0, WORD);
     };
     const many = 5000;
-    for (let id = 0; id < many; id++) complete(id, 1);
+    for (let id = 1; id <= many; id++) complete(id, 1);
     const each = facts.total / many;
     const later = 10 * HOUR_MS;
-    for (let id = many; id < 2 * many; id++) {
+    for (let id = many + 1; id <= 2 * many; id++) {
       const before = facts.total;
       complete(id, later);
       expect(before - facts.total).toBeLessThanOrEqual(8 * each);

@@ -1,8 +1,10 @@
-import { NONE } from './job-columns.js';
+import { type JobColumns, NONE } from './job-columns.js';
 import { STATE } from './job-state.js';
+import { KeyIndex, NO_KEY, unlink } from './key-index.js';
 import { RecordError } from './record-body.js';
 import { windowBytes } from './remembered-record.js';
 import { SegmentBytes } from './segment-bytes.js';
+import { SparseColumn } from './sparse-column.js';
 
 /** What a job says about its key. */
 export interface KeyFields {
@@ -17,29 +19,12 @@ interface KeyedFields {
   readonly dedupe?: KeyFields | undefined;
 }
 
-/** A live job that takes a key, or a completed one that is still in the table. */
-interface Holder {
-  readonly slot: number;
-  readonly id: number;
-  readonly entry: Entry;
-  readonly untilMs: number;
-}
-
 /** A completed job that takes a key until its window is over. */
 export interface Window {
   readonly queue: string;
   readonly key: string;
   readonly id: number;
   readonly untilMs: number;
-}
-
-interface Entry {
-  readonly queue: string;
-  readonly key: string;
-  /** By id: the oldest first. */
-  live: readonly Holder[];
-  /** The location is 0 as long as the table knows the job. */
-  done: { readonly window: Window; readonly location: number } | undefined;
 }
 
 /** Who takes a key: a live job, or a completed one in its window, which the table may not know any more. */
@@ -55,122 +40,127 @@ const SWEEP_MIN = 1024;
 const SWEEP_AT_ONCE = 8;
 /** A window that is over by this much stays so, however the clock is set. */
 const CLOCK_SET_MS_MAX = 3_600_000;
-const NO_HOLDERS: readonly Holder[] = [];
 
 /**
  * Which jobs take the keys of their queues. Everything here follows from the records of the jobs that have a key; no other job is ever
- * looked up.
+ * looked up. A key is used by each of its holders (live jobs, and completed ones that are still in the table) and by its window.
  */
 export class KeyTable {
-  readonly #states: { readonly state: Uint8Array };
+  readonly #jobs: Pick<JobColumns, 'state' | 'id'>;
   readonly #facts: SegmentBytes;
-  readonly #queues = new Map<string, Map<string, Entry>>();
-  readonly #holders = new Map<number, Holder>();
-  /** By slot: 1 where the job is a holder. Empty until the first job has a key. */
-  #marks = new Uint8Array(0);
+  readonly #index: KeyIndex;
+  /** By slot: the key of a holder, and when its window will end. */
+  readonly #keys = new SparseColumn('words');
+  readonly #untilMs = new SparseColumn('doubles');
+  /** The live holders of a key are a chain by falling id. Each is named by its slot + 1. */
+  readonly #youngest = new SparseColumn('words');
+  readonly #older = new SparseColumn('words');
+  /** By key: its window. The id is 0 without one; the location is 0 as long as the table knows the job. */
+  readonly #windowId = new SparseColumn('doubles');
+  readonly #windowUntilMs = new SparseColumn('doubles');
+  readonly #windowLocation = new SparseColumn('doubles');
   #windows = 0;
   #sweepAt = SWEEP_MIN;
-  /** The keys that a sweep has still to look at. */
-  #unswept: Iterator<Entry> | undefined;
+  /** The last key that a sweep has looked at; NO_KEY between sweeps. */
+  #swept = NO_KEY;
 
-  /** @param facts counts the windows of forgotten jobs where they are said */
-  constructor(states: { readonly state: Uint8Array }, facts = new SegmentBytes()) {
-    this.#states = states;
+  /** @param facts counts the windows of forgotten jobs where they are said @param seed see KeyIndex */
+  constructor(jobs: Pick<JobColumns, 'state' | 'id'>, facts = new SegmentBytes(), seed = 0) {
+    this.#jobs = jobs;
     this.#facts = facts;
-  }
-
-  /** Whether the job is live and takes its key, or has completed and took it once. */
-  holds(slot: number): boolean {
-    return slot < this.#marks.length && this.#marks[slot] === 1;
+    this.#index = new KeyIndex(seed);
   }
 
   /** Whether the job takes its key now: another one may have taken it since the window of a completed one was over, or beside it. */
   takes(slot: number): boolean {
-    if (!this.holds(slot)) return false;
-    const { entry, id } = this.#holders.get(slot)!;
-    return this.#states.state[slot] !== STATE.completed || entry.done?.window.id === id;
+    const key = this.#keys.at(slot);
+    return key !== NO_KEY && (this.#jobs.state[slot] !== STATE.completed || this.#hasWindow(slot, key));
   }
 
   /** The key that a job takes. */
   keyOf(slot: number): string | undefined {
-    return this.#holders.get(slot)?.entry.key;
+    const key = this.#keys.at(slot);
+    return key === NO_KEY ? undefined : this.#index.textOf(key);
   }
 
   /**
    * Who takes the key at this time: the youngest job that waits, else the youngest that is leased, else one that has completed.
    * @param isOver whether the job of a slot is only there because nobody has cancelled it yet
    */
-  taken(queue: string, key: string, nowMs: number, isOver: (slot: number) => boolean): Taken | undefined {
-    const entry = this.#queues.get(queue)?.get(key);
-    if (entry === undefined) return undefined;
-    const { state } = this.#states;
-    const live = entry.live.filter(({ slot }) => !isOver(slot));
-    const holder = live.findLast(({ slot }) => state[slot] !== STATE.leased) ?? live.at(-1);
-    if (holder !== undefined) return { id: holder.id, slot: holder.slot, state: state[holder.slot]! };
-    const window = entry.done?.window;
-    if (window === undefined || window.untilMs <= nowMs) return undefined;
-    return { id: window.id, slot: NONE, state: STATE.completed };
+  taken(queue: string, text: string, nowMs: number, isOver: (slot: number) => boolean): Taken | undefined {
+    const key = this.#index.find(queue, text);
+    if (key === NO_KEY) return undefined;
+    let leased: Taken | undefined;
+    for (let holder = this.#youngest.at(key); holder !== 0; holder = this.#older.at(holder)) {
+      const slot = holder - 1;
+      if (isOver(slot)) continue;
+      const taken = { id: this.#jobs.id[slot]!, slot, state: this.#jobs.state[slot]! };
+      if (taken.state !== STATE.leased) return taken;
+      leased ??= taken;
+    }
+    const id = this.#windowId.at(key);
+    if (leased !== undefined || id === 0 || this.#windowUntilMs.at(key) <= nowMs) return leased;
+    return { id, slot: NONE, state: STATE.completed };
   }
 
   /** A live job takes its key. A window of the key is over then. @throws RecordError if it has none */
   take(slot: number, fields: KeyedFields, queue: string): void {
     this.hold(slot, fields, queue);
-    this.#setDone(this.#holders.get(slot)!.entry, undefined);
+    this.#endWindow(this.#keys.at(slot));
   }
 
   /** As `take`, of a job that took its key before: the window of an older one, which was leased then, may stand since. */
   hold(slot: number, fields: KeyedFields, queue: string): void {
-    const { key, id, untilMs } = windowOf(fields, queue);
-    const entry = this.#entry(queue, key);
-    const holder = { slot, id, entry, untilMs };
-    // A list of just its length: one that is spread into has room for seventeen more, for each key.
-    entry.live = entry.live.toSpliced(entry.live.findLastIndex((other) => other.id < id) + 1, 0, holder);
-    this.#holders.set(slot, holder);
-    this.#mark(slot);
+    const window = windowOf(fields, queue);
+    const key = this.#index.use(queue, window.key);
+    this.#keys.set(slot, key);
+    this.#untilMs.set(slot, window.untilMs);
+    let younger = 0;
+    let older = this.#youngest.at(key);
+    for (; older !== 0 && this.#jobs.id[older - 1]! > window.id; older = this.#older.at(older)) younger = older;
+    this.#older.set(slot + 1, older);
+    if (younger === 0) this.#youngest.set(key, slot + 1);
+    else this.#older.set(younger, slot + 1);
   }
 
   /** The job is dead, cancelled, removed or another one: it takes no key any more. */
   free(slot: number): void {
-    if (!this.holds(slot)) return;
-    const holder = this.#drop(slot);
-    if (holder === undefined) return;
-    const { entry, id } = holder;
-    if (entry.done?.window.id === id) this.#setDone(entry, undefined);
-    this.#tidy(entry);
+    const key = this.#keys.at(slot);
+    if (key === NO_KEY) return;
+    if (this.#hasWindow(slot, key)) this.#endWindow(key);
+    this.#drop(slot, key);
   }
 
   /** The job has completed: it takes its key until its window is over. */
   completed(slot: number, atMs: number): void {
-    if (!this.holds(slot)) return;
-    const holder = this.#holders.get(slot);
-    if (holder === undefined) return;
-    const { entry, id, untilMs } = holder;
+    const key = this.#keys.at(slot);
+    if (key === NO_KEY) return;
+    const untilMs = this.#untilMs.at(slot);
     if (untilMs <= atMs) {
       this.free(slot);
       return;
     }
-    entry.live = entry.live.filter((other) => other !== holder);
-    this.#setDone(entry, { window: { queue: entry.queue, key: entry.key, id, untilMs }, location: 0 });
-    if (this.#unswept !== undefined || this.#windows > this.#sweepAt) this.#sweep(atMs);
+    unlink(slot + 1, this.#youngest, key, this.#older);
+    this.#beginWindow(key, this.#jobs.id[slot]!, untilMs);
+    if (this.#swept !== NO_KEY || this.#windows > this.#sweepAt) this.#sweep(atMs);
   }
 
   /** The table forgets the job, whose last record is at this location. */
   forgotten(slot: number, location: number): void {
-    if (!this.holds(slot)) return;
-    const holder = this.#drop(slot);
-    if (holder === undefined) return;
-    const { entry, id } = holder;
-    if (entry.done?.window.id === id) this.#setDone(entry, { window: entry.done.window, location });
-    this.#tidy(entry);
+    const key = this.#keys.at(slot);
+    if (key === NO_KEY) return;
+    if (this.#hasWindow(slot, key)) this.#locateWindow(key, location);
+    this.#drop(slot, key);
   }
 
-  /** Applies what a record says of a completed job, which the table knows (slot) or does not (NONE). */
+  /** Applies what a record says of a completed job, which the table knows (slot) or does not (NONE). @throws RecordError */
   restore(window: Window, location: number, slot = NONE): void {
-    const entry = this.#entry(window.queue, window.key);
-    this.#setDone(entry, { window, location });
-    if (slot === NONE) return;
-    this.#holders.set(slot, { slot, id: window.id, entry, untilMs: window.untilMs });
-    this.#mark(slot);
+    if (window.id === 0) throw new RecordError('says that a key is taken by job 0');
+    const key = this.#index.use(window.queue, window.key);
+    this.#beginWindow(key, window.id, window.untilMs);
+    this.#locateWindow(key, location);
+    if (slot === NONE) this.#index.release(key);
+    else this.#keys.set(slot, key);
   }
 
   /** As `restore`, from the record of the job. @throws RecordError if it has no key */
@@ -185,102 +175,84 @@ export class KeyTable {
   *in(segment: number, nowMs: number, atOnce: number): Generator<readonly Window[]> {
     if (this.#windows === 0) return;
     let found: Window[] = [];
-    let looked = 0;
-    for (const entries of this.#queues.values()) {
-      for (const entry of entries.values()) {
-        const { done } = entry;
-        const isSaid = isSaidBefore(done, segment);
-        if (isSaid && isOver(done.window, nowMs)) this.#endWindow(entry);
-        else if (isSaid) found.push(done.window);
-        if (++looked % atOnce > 0) continue;
-        yield found;
-        found = [];
-      }
+    for (let key = 1; key < this.#index.end; key++) {
+      const location = this.#windowLocation.at(key);
+      const isSaid = location !== 0 && Math.floor(location / WORD) <= segment;
+      if (isSaid && this.#isLongOver(key, nowMs)) this.#endWindow(key);
+      else if (isSaid) found.push(this.#window(key));
+      if (key % atOnce > 0) continue;
+      yield found;
+      found = [];
     }
     yield found;
   }
 
   /** They are written again there. */
   moved(windows: readonly Window[], location: number): void {
-    for (const { queue, key } of windows) {
-      const entry = this.#queues.get(queue)?.get(key);
-      if (entry?.done !== undefined) this.#setDone(entry, { window: entry.done.window, location });
+    for (const window of windows) {
+      const key = this.#index.find(window.queue, window.key);
+      if (this.#windowId.at(key) !== 0) this.#locateWindow(key, location);
     }
   }
 
-  #entry(queue: string, key: string): Entry {
-    let entries = this.#queues.get(queue);
-    if (entries === undefined) {
-      entries = new Map();
-      this.#queues.set(queue, entries);
-    }
-    let entry = entries.get(key);
-    if (entry === undefined) {
-      entry = { queue, key, live: NO_HOLDERS, done: undefined };
-      entries.set(key, entry);
-    }
-    return entry;
+  #drop(slot: number, key: number): void {
+    unlink(slot + 1, this.#youngest, key, this.#older);
+    this.#keys.set(slot, NO_KEY);
+    this.#index.release(key);
   }
 
-  #setDone(entry: Entry, done: Entry['done']): void {
-    const before = entry.done;
-    this.#windows += (done === undefined ? 0 : 1) - (before === undefined ? 0 : 1);
-    if (before !== undefined && before.location > 0) this.#facts.remove(before.location, windowBytes(before.window));
-    if (done !== undefined && done.location > 0) this.#facts.add(done.location, windowBytes(done.window));
-    entry.done = done;
+  #hasWindow(slot: number, key: number): boolean {
+    return this.#windowId.at(key) === this.#jobs.id[slot];
   }
 
-  #endWindow(entry: Entry): void {
-    this.#setDone(entry, undefined);
-    this.#tidy(entry);
+  #window(key: number): Window {
+    const index = this.#index;
+    const untilMs = this.#windowUntilMs.at(key);
+    return { queue: index.queueOf(key), key: index.textOf(key), id: this.#windowId.at(key), untilMs };
   }
 
-  #drop(slot: number): Holder | undefined {
-    const holder = this.#holders.get(slot);
-    if (holder === undefined) return undefined;
-    this.#holders.delete(slot);
-    this.#marks[slot] = 0;
-    holder.entry.live = holder.entry.live.filter((other) => other !== holder);
-    return holder;
+  /** In the place of a former one. */
+  #beginWindow(key: number, id: number, untilMs: number): void {
+    this.#index.useAgain(key);
+    this.#endWindow(key);
+    this.#windows++;
+    this.#windowId.set(key, id);
+    this.#windowUntilMs.set(key, untilMs);
   }
 
-  /** A completed job still has its entry when all others of the key are gone. By then there may be a new one in its place. */
-  #tidy(entry: Entry): void {
-    const { queue, key, live, done } = entry;
-    if (live.length > 0 || done !== undefined) return;
-    const entries = this.#queues.get(queue);
-    if (entries?.get(key) !== entry) return;
-    entries.delete(key);
-    if (entries.size === 0) this.#queues.delete(queue);
+  #locateWindow(key: number, location: number): void {
+    const before = this.#windowLocation.at(key);
+    if (before === location) return;
+    const bytes = windowBytes(this.#window(key));
+    if (before > 0) this.#facts.remove(before, bytes);
+    if (location > 0) this.#facts.add(location, bytes);
+    this.#windowLocation.set(key, location);
   }
 
-  #mark(slot: number): void {
-    if (slot >= this.#marks.length) {
-      const marks = new Uint8Array(Math.max(1024, 2 * this.#marks.length, slot + 1));
-      marks.set(this.#marks);
-      this.#marks = marks;
-    }
-    this.#marks[slot] = 1;
+  /** Does nothing for a key without one. */
+  #endWindow(key: number): void {
+    if (this.#windowId.at(key) === 0) return;
+    this.#locateWindow(key, 0);
+    this.#windowId.set(key, 0);
+    this.#windows--;
+    this.#index.release(key);
+  }
+
+  #isLongOver(key: number, nowMs: number): boolean {
+    return this.#windowUntilMs.at(key) + CLOCK_SET_MS_MAX <= nowMs;
   }
 
   /** Windows end by themselves; those of forgotten jobs cost memory until this has come to them. */
   #sweep(nowMs: number): void {
-    this.#unswept ??= this.#entries();
     for (let looked = 0; looked < SWEEP_AT_ONCE; looked++) {
-      const { value: entry, done: isAtEnd } = this.#unswept.next();
-      if (isAtEnd) {
-        this.#unswept = undefined;
+      const key = ++this.#swept;
+      if (key >= this.#index.end) {
+        this.#swept = NO_KEY;
         this.#sweepAt = Math.max(SWEEP_MIN, 2 * this.#windows);
         return;
       }
-      const { done } = entry;
-      if (done !== undefined && done.location !== 0 && isOver(done.window, nowMs)) this.#endWindow(entry);
+      if (this.#windowLocation.at(key) !== 0 && this.#isLongOver(key, nowMs)) this.#endWindow(key);
     }
-  }
-
-  /** Keys may come and go meanwhile. */
-  *#entries(): Generator<Entry, undefined> {
-    for (const entries of this.#queues.values()) yield* entries.values();
   }
 }
 
@@ -288,13 +260,4 @@ function windowOf({ id, enqueuedAtMs, dedupe }: KeyedFields, queue: string): Win
   if (dedupe === undefined) throw new RecordError(`says that job ${id} takes a key, which it does not have`);
   const { key, forMs } = dedupe;
   return { queue, key, id, untilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs };
-}
-
-/** A window of a job that the table does not know any more, whose last word lies in this segment or before it. */
-function isSaidBefore(done: Entry['done'], segment: number): done is NonNullable<Entry['done']> {
-  return done !== undefined && done.location !== 0 && Math.floor(done.location / WORD) <= segment;
-}
-
-function isOver({ untilMs }: Window, nowMs: number): boolean {
-  return untilMs + CLOCK_SET_MS_MAX <= nowMs;
 }

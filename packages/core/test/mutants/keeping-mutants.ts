@@ -272,8 +272,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'overdue-takes-key',
     mistake: 'A job that should have expired takes its key, and is cancelled after it was named to a duplicate.',
     file: `${STATE}/key-table.ts`,
-    text: 'const live = entry.live.filter(({ slot }) => !isOver(slot));',
-    replacement: 'const { live } = entry;',
+    text: 'if (isOver(slot)) continue;',
+    replacement: '',
     caughtBy: dedupe('is none of a job that should have been cancelled for its age, though nobody has done it yet'),
   },
   {
@@ -290,8 +290,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'forgotten-frees-key',
     mistake: 'A completed job that is forgotten frees its key, though a younger one has taken it since.',
     file: `${STATE}/key-table.ts`,
-    text: 'if (entries?.get(key) !== entry) return;',
-    replacement: 'if (entries === undefined) return;',
+    text: 'unlink(slot + 1, this.#youngest, key, this.#older);\n    this.#keys.set(slot, NO_KEY);',
+    replacement: 'this.#youngest.set(key, 0); this.#keys.set(slot, NO_KEY);',
     caughtBy: dedupe('a key stays taken when a completed job that had it before is forgotten'),
   },
   {
