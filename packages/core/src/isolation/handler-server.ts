@@ -112,10 +112,8 @@ class Attempt {
     return {
       ...context,
       signal: this.#controller.signal,
-      progress: (value) => {
-        checkedProgress(value);
-        this.#tell({ kind: 'progress', run, value });
-      },
+      // What was checked crosses: a clone may differ, and would be refused where no handler catches it.
+      progress: (value) => this.#tell({ kind: 'progress', run, value: JSON.parse(checkedProgress(value)) }),
       log: (line) => this.#tell({ kind: 'log', run, line: String(line) }),
       extend: (leaseMs) =>
         new Promise((resolve, reject) => {

@@ -1,3 +1,4 @@
+import { serialize } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
@@ -65,8 +66,9 @@ function tellUncaught(error: unknown): void {
   tell({ kind: 'uncaught', run: 0, thrown: toThrown(error) });
 }
 
+/** A result goes as bytes: what the channel itself cannot read is thrown in the parent, where nobody can catch it. */
 function tell(message: FromIsolate): void {
-  process.send?.(message);
+  process.send?.(message.kind === 'returned' ? { ...message, value: serialize(message.value) } : message);
 }
 
 /** A handler that blocks this thread hears no `disconnect`: then another thread notices that the parent is gone. Resolves once that runs. */

@@ -1,7 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { deserialize } from 'node:v8';
+import { toJobError } from '../queue/outcome.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
-import { isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
+import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown.js';
 
 const ENTRY = fileURLToPath(new URL('./isolate-entry.js', import.meta.url));
@@ -20,7 +22,7 @@ export function processIsolates(module: string): StartIsolate {
     child.on('message', (message: unknown) => {
       if (!isFromIsolate(message)) return;
       if (message.kind === 'uncaught') uncaught = message.thrown;
-      hear(message);
+      hear(message.kind === 'returned' ? readResult(message) : message);
     });
     const isolate: Isolate = {
       gone: goneOf(child).then((end) => (uncaught === undefined ? end : { ...end, uncaught })),
@@ -32,6 +34,15 @@ export function processIsolates(module: string): StartIsolate {
     };
     return isolate;
   };
+}
+
+/** Reading takes more stack than writing, so a result may come that is too deep. */
+function readResult({ run, value }: Extract<FromIsolate, { kind: 'returned' }>): FromIsolate {
+  try {
+    return { kind: 'returned', run, value: deserialize(value as Uint8Array) };
+  } catch (error) {
+    return { kind: 'lostResult', run, why: toJobError(error).message };
+  }
 }
 
 /** Those of Node that a child may have too. */

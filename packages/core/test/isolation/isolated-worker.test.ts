@@ -225,6 +225,16 @@ describe('handlers in a thread', LONG, () => {
 });
 
 describe('handlers in a process', LONG, () => {
+  it('do not end the application with a result that can be written, but is too deep to be read', async () => {
+    const { run } = await rigOf('process');
+    for (const levels of [2000, 2500, 3000]) expect(await run('chain', levels)).toMatchObject({ state: 'completed' });
+  });
+
+  it('do not end the application with progress whose clone would be refused', async () => {
+    const { run } = await rigOf('process');
+    expect((await run('summedUpProgress')).last).toMatchObject({ outcome: 'completed', progress: '"much"' });
+  });
+
   it.each(['SIGKILL', 'SIGSEGV'])('killed by %s cost their own attempt alone', async (signal) => {
     const { run } = await rigOf('process');
     const killed = await run('signal', signal);

@@ -75,6 +75,18 @@ export default {
     return list;
   },
 
+  /** To read objects in objects takes more stack than to write them. */
+  chain({ payload }) {
+    let link = {};
+    for (let level = 0; level < payload; level++) link = { link };
+    return link;
+  },
+
+  /** Short as JSON, and too long as a clone, which has no `toJSON`. */
+  summedUpProgress(_, { progress }) {
+    progress(Object.defineProperty({ all: 'x'.repeat(2000) }, 'toJSON', { value: () => 'much' }));
+  },
+
   /** As when a message that came to a thread cannot be read there. */
   unreadable: () => new Promise(() => parentPort?.emit('messageerror', new RangeError('it cannot be read'))),
 
