@@ -25,3 +25,7 @@ it('inherits no debugger, and no code to run in place of its own', () => {
   ];
   expect(inheritedArguments(given)).toEqual(['--import', 'tsx', '--no-warnings']);
 });
+
+it('leaves no port of a debugger behind, which a child would take for its program', () => {
+  expect(inheritedArguments(['--inspect-port', '9230', '--no-warnings'])).toEqual(['--no-warnings']);
+});

@@ -49,14 +49,14 @@ function readResult({ run, value }: Extract<FromIsolate, { kind: 'returned' }>):
 export function inheritedArguments(execArgv: readonly string[]): string[] {
   return execArgv.filter((argument, index) => {
     if (NOT_INHERITED.test(argument)) return false;
-    return !EVALUATION.test(argument) && !EVALUATION.test(execArgv[index - 1] ?? '');
+    return !WITH_VALUE.test(argument) && !WITH_VALUE.test(execArgv[index - 1] ?? '');
   });
 }
 
 /** What a debugger listens on is taken by this process; and what kind of code would be evaluated. */
 const NOT_INHERITED = /^--(inspect|input-type=|eval=|print=)/;
-/** Before the code that a child would run again instead of its own entry, to start children itself. */
-const EVALUATION = /^(-e|--eval|-p|--print|-pe|--input-type)$/;
+/** The word behind these goes with them: a child would run it instead of its own entry. */
+const WITH_VALUE = /^(-e|--eval|-p|--print|-pe|--input-type|--inspect-port|--inspect-publish-uid)$/;
 
 /** Its exit and the end of its messages come in no order. */
 async function goneOf(child: ChildProcess): Promise<IsolateEnd> {
