@@ -72,8 +72,9 @@ export class HandlerIsolate {
     }
   }
 
-  /** Tells it to end. */
+  /** Tells it to end, once: a second time would call `close` of its module again. */
   end(): void {
+    if (!this.#isUsable) return;
     this.#isUsable = false;
     this.stopIdling();
     this.#isolate.post({ kind: 'end' });

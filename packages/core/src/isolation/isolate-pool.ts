@@ -57,6 +57,7 @@ export class IsolatePool {
       return await isolate.run(job, context);
     } finally {
       if (isolate.isUsable) this.#rest(isolate);
+      else void this.#end([isolate]);
     }
   }
 
