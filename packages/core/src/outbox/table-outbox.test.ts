@@ -163,6 +163,20 @@ describe('a table as an outbox', () => {
     expect([released, listeners]).toEqual([[true], []]);
   });
 
+  it('comes to an end with refused rows, though another relay refuses them again at once', async () => {
+    const marked = Array.from({ length: 1500 }, (_, index) => index + 1);
+    const unmarked: unknown[] = [];
+    const query = async (text: string, values: unknown[]) => {
+      if (text.startsWith('UPDATE')) unmarked.push(...values);
+      if (unmarked.length > marked.length) throw new Error('The same rows again.');
+      const after = text.includes('id >') ? Number(values[0]) : 0;
+      return { rows: marked.slice(after, after + Number(values.at(-1))).map((id) => ({ id })) };
+    };
+    const client = { query, on() {}, removeListener() {}, release() {} };
+    await pgOutbox({ connect: async () => client }, { table: 'outbox' }).retryRefused();
+    expect(unmarked).toEqual(marked);
+  });
+
   it('knows the jobs of its type', () => {
     expectTypeOf(outbox.insert<'send'>)
       .parameter(1)

@@ -109,8 +109,13 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     });
   }
 
+  /** Each piece begins behind the last: another relay may have refused those rows again already. */
   async retryRefused(): Promise<void> {
-    while ((await this.#inTransaction((session) => this.#unmark(session))) === UNMARKED_MAX);
+    let ids: readonly number[] = [];
+    do {
+      const afterId = ids.at(-1) ?? 0;
+      ids = await this.#inTransaction((session) => this.#unmark(session, afterId));
+    } while (ids.length === UNMARKED_MAX);
   }
 
   get #select(): string {
@@ -126,15 +131,15 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     await session.rows(`UPDATE ${table} SET refused = ${place(1)} WHERE id = ${place(2)}`, [kept, id]);
   }
 
-  /** By their ids: an update that looks for them would wait for all rows that somebody is carrying. @returns how many they were */
-  async #unmark(session: OutboxSession): Promise<number> {
-    const { table, byId } = this.#database;
-    const marked = `SELECT id FROM ${table} WHERE refused IS NOT NULL ORDER BY id LIMIT ${this.#places(1)}`;
-    const found = (await session.rows(marked, [UNMARKED_MAX])) as Pick<TableRow, 'id'>[];
-    if (found.length === 0) return 0;
+  /** By their ids: an update that looks for them would wait for all rows that somebody is carrying. @returns which they were */
+  async #unmark(session: OutboxSession, afterId: number): Promise<number[]> {
+    const { table, byId, place } = this.#database;
+    const marked = `SELECT id FROM ${table} WHERE refused IS NOT NULL AND id > ${place(1)} ORDER BY id LIMIT ${place(2)}`;
+    const found = (await session.rows(marked, [afterId, UNMARKED_MAX])) as Pick<TableRow, 'id'>[];
+    if (found.length === 0) return [];
     const ids = found.map(({ id }) => Number(id));
     await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#places(ids.length)})`, ids);
-    return found.length;
+    return ids;
   }
 
   async #inTransaction<Answer>(work: (session: OutboxSession) => Promise<Answer>): Promise<Answer> {
