@@ -110,6 +110,7 @@ export interface StoreContents {
   /** Anew from the first one with each call, by their numbers. */
   jobs(): AsyncIterable<readonly WholeJob[]>;
   keys(): AsyncIterable<readonly MovedKey[]>;
+  /** The oldest first. */
   requests(): AsyncIterable<readonly MovedRequest[]>;
   /** Asked when all is copied, before that counts. @throws MoveRefusedError if somebody has worked with the store meanwhile */
   requireUnchanged(): Promise<void>;

@@ -44,8 +44,23 @@ export async function compareStores(
   if (total(counts) !== jobs) throw new CopyDiffersError(`The source counts ${total(counts)} jobs, but holds ${jobs}.`);
   await compareRest('a dedupe key', source.keys(), copy.keys(), ({ untilMs }) => untilMs > nowMs + SOON_MS);
   const since = nowMs - STORE_LIMITS.requestKeptMs + SOON_MS;
-  await compareRest('a request id', source.requests(), copy.requests(), ({ atMs }) => atMs > since);
+  const kept = await requestsWithinBounds(source);
+  await compareRest('a request id', source.requests(), copy.requests(), ({ id, atMs }) => atMs > since && kept.has(id));
   return { counts, jobs, cutHistories };
+}
+
+/** Ids of the newest ones. A database holds more until its next sweep; a log forgets those as soon as it is read. */
+async function requestsWithinBounds(store: StoreContents): Promise<Set<string>> {
+  const all: [id: string, jobs: number][] = [];
+  for await (const requests of store.requests()) for (const { id, answers } of requests) all.push([id, answers.length]);
+  const kept = new Set<string>();
+  let jobsKept = 0;
+  for (const [id, jobs] of all.slice(-STORE_LIMITS.requestsKept).reverse()) {
+    jobsKept += jobs;
+    if (jobsKept > STORE_LIMITS.requestJobsKept) break;
+    kept.add(id);
+  }
+  return kept;
 }
 
 export function total(counts: JobCounts): number {
