@@ -68,6 +68,7 @@ export type {
   ActOutcome,
   JobFilter,
   JobsInState,
+  NamedJobs,
   Page,
   PageRequest,
   PageScan,

@@ -77,7 +77,13 @@ export interface PageScan {
  * act is under way are not among them, and one that left it before its turn is skipped. Or a piece of all that match a filter as of a
  * plan.
  */
-export type Selection = { readonly ids: readonly JobId[] } | { readonly all: JobsInState } | PlannedPiece;
+export type Selection = NamedJobs | { readonly all: JobsInState } | PlannedPiece;
+
+export interface NamedJobs {
+  readonly ids: readonly JobId[];
+  /** From `plan`: a job that has come or changed its state since is skipped, and counted under the state that it has now. */
+  readonly asOf?: string;
+}
 
 export interface JobsInState {
   readonly state: JobState;
@@ -104,7 +110,7 @@ export type PlanRequest = { readonly ids: readonly JobId[] } | { readonly all: J
 
 /** What an act on these jobs would meet, and the moment for which that holds. */
 export interface SelectionPlan {
-  /** For `PlannedPiece`. Opaque; valid as long as the store exists. */
+  /** For a `Selection`. Opaque; valid as long as the store exists. */
   readonly asOf: string;
   readonly matched: Total;
   /** `missing`: of ids that the store does not know. */

@@ -95,7 +95,7 @@ export interface JobStore<Transaction = never> {
   deadGroups?(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage>;
 
   /**
-   * Counts what an act on these jobs would meet, and names the moment for which that holds: `asOf`, for a `PlannedPiece`. A filter that
+   * Counts what an act on these jobs would meet, and names the moment for which that holds: `asOf`, for a `Selection`. A filter that
    * counters do not answer looks at `scanMax` jobs at most (default: all of them), in slices between other calls. Changes nothing.
    */
   plan?(jobs: PlanRequest, options?: { readonly scanMax?: number }): Promise<SelectionPlan>;

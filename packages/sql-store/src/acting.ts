@@ -116,12 +116,12 @@ export class Acting {
   /** A job that is named twice counts once. */
   async #selected(selection: Selection): Promise<Selected> {
     const { browsing, names, planning } = this.#parts;
-    if ('asOf' in selection) return planning.piece(selection);
-    if ('all' in selection) {
-      const snapshot = await planning.snapshot();
-      return { numbers: await browsing.numbers(selection.all, snapshot), snapshot };
+    if ('ids' in selection) {
+      const numbers = [...new Set(selection.ids)].map((id) => names.number(id));
+      return { numbers, snapshot: selection.asOf === undefined ? null : await planning.snapshotAt(selection.asOf) };
     }
-    const ids = [...new Set(selection.ids)];
-    return { numbers: ids.map((id) => names.number(id)), snapshot: null };
+    if ('asOf' in selection) return planning.piece(selection);
+    const snapshot = await planning.snapshot();
+    return { numbers: await browsing.numbers(selection.all, snapshot), snapshot };
   }
 }

@@ -71,19 +71,26 @@ export class Planning {
     return row?.snapshot ?? '';
   }
 
-  /** @throws InvalidArgumentError, CursorInvalidError */
-  async piece({ all, asOf, limit, cursor }: PlannedPiece): Promise<Piece> {
-    const { database, names, browsing, place } = this.#parts;
+  /** What it showed when a plan was made. @throws InvalidArgumentError */
+  async snapshotAt(asOf: string): Promise<string> {
+    const { database, place } = this.#parts;
     const moment = snapshotOf(asOf, place);
     const [row] = moment === undefined ? [] : await database.run('hasBeen', [moment.end]);
     if (moment === undefined || row?.has_been !== true) {
       throw new InvalidArgumentError('selection.asOf', asOf, 'what plan gave');
     }
+    return moment.text;
+  }
+
+  /** @throws InvalidArgumentError, CursorInvalidError */
+  async piece({ all, asOf, limit, cursor }: PlannedPiece): Promise<Piece> {
+    const { names, browsing } = this.#parts;
+    const snapshot = await this.snapshotAt(asOf);
     const below = cursor === undefined ? null : names.cursor(cursor);
     const numbers: number[] = [];
     const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: PIECE_MS_MAX };
-    const { next } = await browsing.find(all, moment.text, below, bounds, ({ number }) => numbers.push(number));
-    return { numbers, snapshot: moment.text, ...(next === undefined ? {} : { next: names.id(next) }) };
+    const { next } = await browsing.find(all, snapshot, below, bounds, ({ number }) => numbers.push(number));
+    return { numbers, snapshot, ...(next === undefined ? {} : { next: names.id(next) }) };
   }
 
   async #planIds(ids: readonly JobId[]): Promise<SelectionPlan> {

@@ -1,7 +1,15 @@
 import type { DeadGroupFilter } from '../dead-group.js';
 import { InvalidArgumentError } from '../errors.js';
 import { JOB_STATES } from '../job.js';
-import type { JobFilter, PageRequest, PayloadField, PlannedPiece, PlanRequest, Selection } from '../job-selection.js';
+import type {
+  JobFilter,
+  NamedJobs,
+  PageRequest,
+  PayloadField,
+  PlannedPiece,
+  PlanRequest,
+  Selection,
+} from '../job-selection.js';
 import { checkItems, checkText, checkWhole } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 
@@ -68,7 +76,7 @@ export function checkedSelection(selection: Selection): Selection {
   if (typeof selection !== 'object' || selection === null) {
     throw new InvalidArgumentError('selection', selection, '{ ids } or { all }');
   }
-  if ('ids' in selection) return { ids: checkedIds(selection.ids) };
+  if ('ids' in selection) return checkedNamed(selection);
   const { all } = selection;
   if (typeof all !== 'object' || all === null) {
     throw new InvalidArgumentError('selection', selection, '{ ids } or { all }');
@@ -85,6 +93,12 @@ export function checkedSelection(selection: Selection): Selection {
       ...(name === undefined ? {} : { name }),
     },
   };
+}
+
+function checkedNamed({ ids, asOf }: NamedJobs): NamedJobs {
+  if (asOf === undefined) return { ids: checkedIds(ids) };
+  checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
+  return { ids: checkedIds(ids), asOf };
 }
 
 function checkedPiece({ all, asOf, limit, cursor }: PlannedPiece): PlannedPiece {

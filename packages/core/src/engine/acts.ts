@@ -4,6 +4,7 @@ import {
   type Clock,
   HoldfastError,
   type JobState,
+  type NamedJobs,
   type PlannedPiece,
   type Selection,
 } from '@holdfast/contract';
@@ -17,6 +18,7 @@ import {
   encodeActItem,
   queueBytes,
 } from '../state/act-records.js';
+import { type AsOf, unchangedSince } from '../state/as-of.js';
 import { NONE } from '../state/job-columns.js';
 import { countJobs } from '../state/job-scan.js';
 import { EVENT, refuses, STATE, stateName, stateNumber } from '../state/job-state.js';
@@ -57,6 +59,8 @@ class ActCall implements DurableCall {
   choice: JobChoice | undefined;
   /** The one that the jobs have to be in; `undefined` where they were named. */
   readonly state: number | undefined;
+  /** Named jobs that have changed since are skipped. */
+  asOf: AsOf | undefined;
   /** Where the next piece of a planned act begins. */
   nextPiece: string | undefined;
   next = 0;
@@ -110,8 +114,8 @@ export class Acts {
   }
 
   start(act: JobAct, selection: Selection, by: ActedBy, done: Done<ActOutcome>): void {
-    if ('ids' in selection) this.#pending.push(this.#byId(act, selection.ids, by, done));
-    else if ('asOf' in selection) this.#startPiece(act, selection, by, done);
+    if ('ids' in selection) this.#admit(() => this.#byId(act, selection, by, done), done);
+    else if ('asOf' in selection) this.#admit(() => this.#piece(act, selection, by, done), done);
     else this.#pending.push(this.#all(act, selection.all, by, done));
     this.#work();
   }
@@ -133,18 +137,24 @@ export class Acts {
     return this.#pending.splice(0);
   }
 
-  #byId(act: JobAct, texts: readonly string[], by: ActedBy, done: Done<ActOutcome>): ActCall {
+  #byId(act: JobAct, { ids: texts, asOf }: NamedJobs, by: ActedBy, done: Done<ActOutcome>): ActCall {
     const ids = [...new Set(texts)].map((text) => parseId(this.#parts.storeTag, text) ?? 0);
-    return new ActCall(act, by, ids, undefined, done);
+    const call = new ActCall(act, by, ids, undefined, done);
+    if (asOf !== undefined) call.asOf = this.#parts.search.asOf(asOf);
+    return call;
+  }
+
+  #piece(act: JobAct, piece: PlannedPiece, by: ActedBy, done: Done<ActOutcome>): ActCall {
+    const { ids, next } = this.#parts.search.piece(piece);
+    const call = new ActCall(act, by, ids, stateNumber(piece.all.state), done);
+    call.nextPiece = next;
+    return call;
   }
 
   /** A cursor or a plan that is none concerns its caller alone. */
-  #startPiece(act: JobAct, piece: PlannedPiece, by: ActedBy, done: Done<ActOutcome>): void {
+  #admit(makeCall: () => ActCall, done: Done<ActOutcome>): void {
     try {
-      const { ids, next } = this.#parts.search.piece(piece);
-      const call = new ActCall(act, by, ids, stateNumber(piece.all.state), done);
-      call.nextPiece = next;
-      this.#pending.push(call);
+      this.#pending.push(makeCall());
     } catch (error) {
       if (!(error instanceof HoldfastError)) throw error;
       this.#parts.commits.answerWritten({ finish: (failure) => done(failure ?? error, undefined) });
@@ -203,6 +213,7 @@ export class Acts {
       const state = slot === NONE ? undefined : table.columns.state[slot]!;
       if (state === undefined) call.skip('missing', 1);
       else if (refuses(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
+      else if (call.asOf !== undefined && !unchangedSince(table, slot, call.asOf)) call.skip(stateName(state), 1);
       else if (call.act.kind === 'transfer' && this.#isIn(slot, call.act.queue)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }

@@ -80,7 +80,7 @@ export class JobSearch {
   /** What one slice counts of a plan. @throws InvalidArgumentError, CursorInvalidError */
   plan({ planned, asOf: text, cursor, jobsMax }: EnginePlan): PlanPart {
     const { table } = this.#parts;
-    const asOf = text === undefined ? this.#now() : this.#asOf(text);
+    const asOf = text === undefined ? this.#now() : this.asOf(text);
     if ('ids' in planned) return this.#planIds(planned.ids, asOf);
     const wanted = this.#tests.scanFilter(planned.all, asOf);
     if (text === undefined && !isSearch(planned.all)) {
@@ -100,7 +100,7 @@ export class JobSearch {
   /** Jobs that match and have not changed since the plan. @throws InvalidArgumentError, CursorInvalidError */
   piece({ all, asOf, limit, cursor }: PlannedPiece): FoundPiece {
     const { table, storeTag } = this.#parts;
-    const wanted = this.#tests.scanFilter(all, this.#asOf(asOf));
+    const wanted = this.#tests.scanFilter(all, this.asOf(asOf));
     const { slots, nextBelowId } = scanJobs(
       table,
       wanted,
@@ -119,7 +119,8 @@ export class JobSearch {
     return { atMs: clock.now(), belowId: table.shownBelowId, location: log.nextLocation };
   }
 
-  #asOf(text: string): AsOf {
+  /** The moment of a plan. @throws InvalidArgumentError */
+  asOf(text: string): AsOf {
     const asOf = parseAsOf(text);
     if (asOf !== undefined && asOf.location <= this.#parts.log.nextLocation) return asOf;
     throw new InvalidArgumentError('selection.asOf', text, 'what plan gave');

@@ -28,14 +28,15 @@ export function parseAsOf(text: string): AsOf | undefined {
 }
 
 /**
- * Whether a job has been in its state ever since. The records tell, but for two things that only the clock can: that a job became due, and
- * that one changed which compaction has written again since.
+ * Whether a job has been in its state ever since. The records tell, but for three things that only the clock can: that a job became due,
+ * that a lease is older than its notes, and that a job changed which compaction has written again since.
  */
 export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boolean {
   const { columns } = table;
   if (columns.id[slot]! >= asOf.belowId) return false;
   const state = columns.state[slot]!;
   if (state >= STATE.completed) return table.endedOrderOf(slot) < asOf.location;
+  if (state === STATE.leased && columns.updatedAtMsOf(slot) < asOf.atMs) return true;
   const history = columns.history[slot]!;
   const enqueued = columns.enqueueLocation[slot]!;
   const isMoved = history === enqueued;

@@ -4,7 +4,11 @@ import type { MemoryJob } from './memory-job.js';
 import type { SelectedJobs } from './selected-jobs.js';
 
 /** Does an act to those of the jobs whose state allows it; counts the rest. */
-export function actOnSelected({ jobs, next }: SelectedJobs, wanted: JobAct, act: (job: MemoryJob) => void): ActOutcome {
+export function actOnSelected(
+  { jobs, next, changeMax }: SelectedJobs,
+  wanted: JobAct,
+  act: (job: MemoryJob) => void,
+): ActOutcome {
   const skipped: Partial<Record<JobState | 'missing', number>> = {};
   const skip = (why: JobState | 'missing') => {
     skipped[why] = (skipped[why] ?? 0) + 1;
@@ -12,6 +16,7 @@ export function actOnSelected({ jobs, next }: SelectedJobs, wanted: JobAct, act:
   let done = 0;
   for (const job of jobs) {
     if (job === undefined) skip('missing');
+    else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
     else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isThere(job, wanted)) skip(job.state);
     else {
       act(job);

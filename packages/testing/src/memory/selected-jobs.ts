@@ -18,13 +18,18 @@ const SAMPLES_MAX = 5;
 export interface SelectedJobs {
   /** `undefined`: an id that the store does not know. */
   readonly jobs: readonly (MemoryJob | undefined)[];
+  /** A job with a later change is skipped. */
+  readonly changeMax?: number;
   /** Of a piece that is not the last one. */
   readonly next?: string;
 }
 
 /** The jobs of a selection, in order of their enqueue or as they were named; those of a piece newest first. */
 export function selectedJobs(book: JobBook, selection: Selection, tag: string): SelectedJobs {
-  if ('ids' in selection) return { jobs: [...new Set(selection.ids)].map((id) => book.find(id)) };
+  if ('ids' in selection) {
+    const jobs = [...new Set(selection.ids)].map((id) => book.find(id));
+    return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(book, selection.asOf) };
+  }
   if ('asOf' in selection) return pieceOf(book, selection, tag);
   return { jobs: book.jobs.filter((job) => jobMatches(job, selection.all)) };
 }
@@ -50,12 +55,17 @@ export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POS
 }
 
 function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedPiece, tag: string): SelectedJobs {
-  const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
-  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'what plan gave');
+  const change = changeAt(book, asOf);
   const unchanged = book.jobs.filter(({ changeNumber }) => changeNumber <= change);
   const page = { limit, scanMax: Number.POSITIVE_INFINITY, ...(cursor === undefined ? {} : { cursor }) };
   const { jobs, next } = findJobs(unchanged, all, page, tag);
   return { jobs, ...(next === undefined ? {} : { next }) };
+}
+
+function changeAt(book: JobBook, asOf: string): number {
+  const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
+  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'what plan gave');
+  return change;
 }
 
 function tally<Key>(keys: readonly Key[]): Map<Key, number> {

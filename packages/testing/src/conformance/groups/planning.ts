@@ -126,6 +126,31 @@ export const planningRules: Rules = {
     for (const id of [due, replaced, after]) expect(await bench.state(id)).toBe('ready');
   },
 
+  async 'skips named jobs that have changed since the plan, also into the state that they had'(bench) {
+    const [same, again] = [await bench.dead(), await bench.dead()];
+    const { asOf } = await planned(bench, { ids: [same, again] });
+    await bench.store.redrive({ ids: [again] }, BY);
+    const leased = await bench.store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
+    for (const job of leased) await bench.fail(job, 'dead');
+    const ids = [same, again, await bench.add()];
+    await expect(bench.store.remove({ ids, asOf: 'x' }, BY)).rejects.toThrow(InvalidArgumentError);
+    expect(await bench.store.remove({ ids, asOf }, BY)).toEqual({
+      matched: 3,
+      done: 1,
+      skipped: { dead: 1, ready: 1 },
+    });
+    expect(await bench.state(again)).toBe('dead');
+  },
+
+  async 'takes a running job for unchanged that has only told of its progress'(bench) {
+    const { id, token } = await bench.leased();
+    const due = await bench.add({ delayMs: 20 });
+    await bench.eventually(async () => expect(await bench.state(due)).toBe('ready'));
+    const { asOf } = await planned(bench, { all: { state: 'leased' } });
+    await bench.note([{ id, token, progress: '0.5' }]);
+    expect(await bench.store.cancel({ all: { state: 'leased' }, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
+  },
+
   async 'holds across a restart'(bench) {
     const ids = await deadJobs(bench, 3);
     const { asOf } = await planned(bench, { all: { state: 'dead' } });
