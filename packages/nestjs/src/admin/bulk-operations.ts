@@ -137,7 +137,7 @@ export class BulkOperations {
   }
 
   /** @throws Refusal where it is unknown or over */
-  async wish(id: JobId, wish: Wish): Promise<BulkOperation> {
+  async wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
     const before = await this.find(id);
     if (before === undefined) throw noSuchOperation();
     const { status } = shown(before);
@@ -145,6 +145,13 @@ export class BulkOperations {
     if (before.wish === 'abort' && wish !== 'abort') {
       throw new Refusal(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
     }
+    const act = `bulk ${wish === 'run' ? 'resume' : wish}`;
+    const passOn = () => this.#passOn(before, wish);
+    return this.#activity.record(by, act, { operation: id }, passOn, () => undefined);
+  }
+
+  async #passOn(before: KnownOperation, wish: Wish): Promise<BulkOperation> {
+    const { id } = before;
     await this.#keep(WISHES_QUEUE, before.note.wishKey, { wish }, 'replace');
     // Whoever runs it looks at the wish after it has written its last word; so one of the two sees the other.
     const after = (await this.find(id)) ?? before;

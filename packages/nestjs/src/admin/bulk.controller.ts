@@ -129,7 +129,8 @@ export class BulkController {
   }
 
   async #wish(request: AdminRequest, response: unknown, wish: Wish): Promise<void> {
-    const operation = await this.#operations.wish(String(request.params.id), wish);
+    const by = actingPerson(this.#access.identityOf(request));
+    const operation = await this.#operations.wish(String(request.params.id), wish, by);
     this.#runner.wake();
     this.#reply.json<BulkOperationAnswer>(response, { operation });
   }

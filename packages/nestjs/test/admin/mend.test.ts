@@ -346,7 +346,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const { operations } = await get<BulkOperationsAnswer>('bulk/operations');
     expect(operations.map(({ id }) => id)).toEqual([first.operation.id]);
     const { entries } = await get<ActivityAnswer>('activity');
-    expect(entries.map(({ act }) => act)).toEqual(['bulk remove']);
+    expect(entries.map(({ act }) => act)).toEqual(['bulk abort', 'bulk remove']);
     expect(await count('dead')).toBe(2);
 
     const other = await posted<BulkOperationAnswer>('bulk/operations', { ...body, requestId: 'r-2' }, 202);

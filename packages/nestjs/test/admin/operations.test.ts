@@ -1,0 +1,54 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { BulkOperation } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
+import { startAdminApp } from './admin-app.js';
+
+const API = '/admin/queues/api/v1';
+const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const JOB = { queue: 'mail', name: 'send', payload: '{"diagnosis":"flu"}' };
+
+/** A removal waits for an hour here. */
+async function rigOf(more: HoldfastAdminSettings = {}) {
+  const directory = await mkdtemp(join(tmpdir(), 'holdfast-operations-'));
+  const store = await openLogStore({ directory });
+  const person = { role: 'admin' as const, actor: 'ada' };
+  const settings = { authorize: () => ({ ...person }), undoWindowMs: 3_600_000, ...more };
+  const app = await startAdminApp('express', { settings, store });
+  onTestFinished(async () => {
+    await app.close();
+    await store.close();
+    await rm(directory, { recursive: true, force: true });
+  });
+  const get = async (path: string) => (await app.http.get(`${API}/${path}`)).body;
+  const post = async (path: string, body = {}) => (await app.http.post(`${API}/${path}`).set(OWN).send(body)).body;
+  const ids = (await store.enqueue([JOB, JOB])).map(({ id }) => id);
+  const plan = async (kind: string, named = ids): Promise<string> =>
+    (await post('bulk/plans', { act: { kind }, selection: { ids: named } })).planId;
+  const begin = async (planId: string, ratePerSecond = 10_000): Promise<string> =>
+    (await post('bulk/operations', { planId, ratePerSecond, reason: 'old' })).operation.id;
+  const done = (id: string): Promise<BulkOperation> =>
+    vi.waitFor(async () => {
+      const { operation } = await get(`bulk/operations/${id}`);
+      expect(operation.status).toBe('done');
+      return operation;
+    }, 20_000);
+  return { store, person, ids, get, post, plan, begin, done };
+}
+
+it('notes who pauses, resumes and aborts an operation, but nothing that it refuses', async () => {
+  const { person, get, post, plan, begin } = await rigOf();
+  const operation = await begin(await plan('remove'));
+  person.actor = 'bob';
+  for (const wish of ['pause', 'resume', 'abort', 'resume']) await post(`bulk/operations/${operation}/${wish}`);
+  const byBob = { actor: 'bob', role: 'admin', status: 'done', target: { operation } };
+  expect((await get('activity')).entries).toMatchObject([
+    { act: 'bulk abort', ...byBob },
+    { act: 'bulk resume', ...byBob },
+    { act: 'bulk pause', ...byBob },
+    { act: 'bulk remove', actor: 'ada' },
+  ]);
+});
