@@ -162,7 +162,7 @@ export class BulkRunner implements OnApplicationBootstrap, BeforeApplicationShut
     const jobs = await Promise.all(selection.ids.map((id) => this.#store.job(id)));
     const ids = selection.ids.filter((_, index) => !isDoneBy(note, jobs[index]));
     const done = selection.ids.length - ids.length;
-    return ids.length === 0 ? { done } : { done, left: { ids } };
+    return ids.length === 0 ? { done } : { done, left: { ...selection, ids } };
   }
 
   /** Whoever looks next sees it, also where it failed midway. */
@@ -211,8 +211,8 @@ function pieceOf(
   const { selection } = note;
   if ('ids' in selection) {
     const missing = new Set(note.missing);
-    const ids = selection.ids.filter((id) => !missing.has(id)).slice(step, step + limit);
-    return ids.length === 0 ? undefined : { selection: { ids }, steps: ids.length };
+    const ids = [...new Set(selection.ids)].filter((id) => !missing.has(id)).slice(step, step + limit);
+    return ids.length === 0 ? undefined : { selection: { ids, asOf: note.asOf }, steps: ids.length };
   }
   const state = fittingStates(note)[step];
   if (state === undefined) return undefined;

@@ -52,3 +52,16 @@ it('notes who pauses, resumes and aborts an operation, but nothing that it refus
     { act: 'bulk remove', actor: 'ada' },
   ]);
 });
+
+it('leaves a job alone that a plan names, but that has begun to run since', async () => {
+  const { store, plan, begin, done } = await rigOf();
+  const planId = await plan('cancel');
+  await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
+  expect(await done(await begin(planId))).toMatchObject({ planned: 2, done: 1, skipped: { leased: 1 } });
+});
+
+it('counts a job once that a plan names twice, also in two steps', async () => {
+  const { ids, plan, begin, done } = await rigOf();
+  const operation = await done(await begin(await plan('cancel', [...ids, ...ids]), 10));
+  expect([operation.planned, operation.done, operation.skipped]).toEqual([2, 2, {}]);
+});
