@@ -266,7 +266,7 @@ export interface BulkOperationAnswer extends ServerTime {
   readonly operation: BulkOperation;
 }
 
-/** GET bulk/operations, newest first */
+/** GET bulk/operations: the last 100 and all that are not over, newest first */
 export interface BulkOperationsAnswer extends ServerTime {
   readonly operations: readonly BulkOperation[];
 }

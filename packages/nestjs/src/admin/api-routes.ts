@@ -121,7 +121,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
     answer: 'BulkOperationAnswer',
     status: 202,
   },
-  look('bulk/operations', 'The last bulk operations', 'BulkOperationsAnswer'),
+  look('bulk/operations', 'The last bulk operations, and all that are not over', 'BulkOperationsAnswer'),
   look('bulk/operations/:id', 'One bulk operation', 'BulkOperationAnswer'),
   wish('pause'),
   wish('resume'),

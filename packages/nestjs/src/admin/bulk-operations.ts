@@ -25,6 +25,8 @@ export const RUNS_QUEUE = 'holdfast.operation-runs';
 const KEPT_MS = 30 * 86_400_000;
 const SPARE_MS = 60_000;
 const LISTED_MAX = 100;
+/** The name of a note until its operation is over: by it the store finds these few among all. */
+const UNFINISHED = 'unfinished';
 
 export type Wish = 'run' | 'pause' | 'abort';
 
@@ -105,7 +107,7 @@ export class BulkOperations {
       ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
       ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
     };
-    const { id, outcome } = await this.#keep(NOTES_QUEUE, key, note, 'keep');
+    const { id, outcome } = await this.#keep(NOTES_QUEUE, key, note, 'keep', UNFINISHED);
     if (outcome === 'duplicate') return this.#again(id, note);
     await this.#run(id, waitMs);
     return shown({ id, note, wish: 'run' });
@@ -121,11 +123,25 @@ export class BulkOperations {
     return shown(known);
   }
 
-  /** Newest first. */
+  /** The last ones, and all older ones that are not over. Newest first. */
   async list(): Promise<BulkOperation[]> {
+    const unfinished = await this.#unfinished();
     const page = await this.#store.browse({ queue: NOTES_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
-    const known = await Promise.all(page.rows.map(({ id }) => this.find(id)));
+    const ids = new Set([...page.rows.map(({ id }) => id), ...unfinished]);
+    const known = await Promise.all([...ids].map((id) => this.find(id)));
     return known.flatMap((operation) => (operation === undefined ? [] : [shown(operation)]));
+  }
+
+  async #unfinished(): Promise<JobId[]> {
+    const filter = { queue: NOTES_QUEUE, state: 'scheduled', name: UNFINISHED } as const;
+    const ids: JobId[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await this.#store.browse(filter, { limit: LISTED_MAX, ...(cursor === undefined ? {} : { cursor }) });
+      ids.push(...page.rows.map(({ id }) => id));
+      cursor = page.next;
+    } while (cursor !== undefined);
+    return ids;
   }
 
   async find(id: JobId): Promise<KnownOperation | undefined> {
@@ -161,7 +177,7 @@ export class BulkOperations {
 
   async save(id: JobId, note: OperationNote): Promise<OperationNote> {
     const saved = { ...note, updatedAtMs: this.#clock.now() };
-    const kept = await this.#keep(NOTES_QUEUE, note.key, saved, 'replace');
+    const kept = await this.#keep(NOTES_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
     if (kept.id !== id) throw new Error(`The note of operation ${id} has become ${kept.id}.`);
     return saved;
   }
@@ -197,11 +213,17 @@ export class BulkOperations {
     await this.#store.enqueue([{ ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) }]);
   }
 
-  async #keep(queue: string, key: string, value: object, onConflict: 'keep' | 'replace'): Promise<Enqueued> {
+  async #keep(
+    queue: string,
+    key: string,
+    value: object,
+    onConflict: 'keep' | 'replace',
+    name = 'note',
+  ): Promise<Enqueued> {
     const [kept] = await this.#store.enqueue([
       {
         queue,
-        name: 'note',
+        name,
         payload: JSON.stringify(value),
         delayMs: KEPT_MS - SPARE_MS,
         expiresInMs: KEPT_MS,

@@ -65,3 +65,18 @@ it('counts a job once that a plan names twice, also in two steps', async () => {
   const operation = await done(await begin(await plan('cancel', [...ids, ...ids]), 10));
   expect([operation.planned, operation.done, operation.skipped]).toEqual([2, 2, {}]);
 });
+
+it('lists an operation that is not over, however many have come after it', async () => {
+  const { person, get, plan, begin, done } = await rigOf();
+  const waiting = await begin(await plan('remove'));
+  const planId = await plan('cancel');
+  await done(await begin(planId));
+  const later: string[] = [];
+  while (later.length < 100) {
+    // One person may not ask for so many at once.
+    person.actor = `person ${later.length}`;
+    later.unshift(await begin(planId));
+  }
+  const operations: BulkOperation[] = (await get('bulk/operations')).operations;
+  expect(operations.map(({ id }) => id)).toEqual([...later, waiting]);
+}, 60_000);
