@@ -47,7 +47,7 @@ export interface HoldfastAdminSettings {
   readonly redactByDefault?: boolean;
   /** Further places in payloads and results that are not shown: `user.email`, `lines.*.card`. */
   readonly redactPaths?: readonly string[];
-  /** Gives the copy of a job that its detail page may show. If it throws, nothing of the job is sent. */
+  /** Gives the copy of a job that its detail page may show. If it throws, nothing of the job is sent. With it, no payload can be searched. */
   redact?(job: JobDetail): JobDetail;
 }
 

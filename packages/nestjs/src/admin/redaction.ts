@@ -41,8 +41,9 @@ export class Redaction {
     this.#paths = (options.redactPaths ?? []).map((path) => path.split('.'));
   }
 
-  /** Whether what stands there is not shown: then it cannot be searched either. */
+  /** Whether what stands there may be hidden: then it cannot be searched either. A function may hide anything, in each job something else. */
   hides(path: string): boolean {
+    if (this.#options.redact !== undefined) return true;
     const names = path.split('.');
     return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
   }
@@ -142,5 +143,5 @@ export class Redaction {
 /** A search would tell what is not shown. @throws Refusal */
 export function refuseHidden(redaction: Redaction, path: string, field: string): void {
   if (!redaction.hides(path)) return;
-  throw new Refusal(400, 'FIELD_REDACTED', `${field} leads to what is not shown, so it is not searched either.`, field);
+  throw new Refusal(400, 'FIELD_REDACTED', `${field} leads to what may be redacted, so it is not searched.`, field);
 }

@@ -80,3 +80,12 @@ it('lists an operation that is not over, however many have come after it', async
   const operations: BulkOperation[] = (await get('bulk/operations')).operations;
   expect(operations.map(({ id }) => id)).toEqual([...later, waiting]);
 }, 60_000);
+
+it('searches no payload where a function decides what is shown of it', async () => {
+  const { get, post } = await rigOf({ redact: (job) => ({ ...job, payload: '{}' }) });
+  const refused = { status: 400, code: 'FIELD_REDACTED' };
+  expect(await get('jobs?payloadPath=diagnosis&payloadValue=flu')).toMatchObject(refused);
+  const selection = { filter: { payload: { path: 'diagnosis', value: 'flu' } } };
+  expect(await post('bulk/plans', { act: { kind: 'cancel' }, selection })).toMatchObject(refused);
+  expect((await get('jobs?name=send')).rows).toHaveLength(2);
+});
