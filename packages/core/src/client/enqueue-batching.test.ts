@@ -30,6 +30,17 @@ it('weighs nothing of a call that was refused', () => {
   expect(batching.weight).toBe(2 * weight);
 });
 
+it.each([{ headers: { ['n'.repeat(100)]: 'v'.repeat(100) } }, { dedupe: { key: 'k'.repeat(200) } }])(
+  'weighs headers and keys as it weighs payloads (%#)',
+  (beside) => {
+    const batching = new EnqueueBatching(() => 'abcde');
+    batching.append(JOB, 0);
+    const plain = batching.weight;
+    batching.append({ ...JOB, ...beside }, 0);
+    expect(batching.weight).toBe(2 * plain + 200);
+  },
+);
+
 describe('a job', () => {
   it('gets the defaults of the contract', () => {
     expect(jobsOf(JOB)[0]?.shape).toEqual({

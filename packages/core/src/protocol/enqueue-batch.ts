@@ -40,8 +40,14 @@ export class EnqueueBatchWriter {
     dedupe: CheckedDedupe | undefined,
   ): void {
     const place = this.count;
-    if (dedupe !== undefined) this.#dedupes[place] = dedupe;
-    if (extras !== undefined) this.#extras[place] = extras;
+    if (dedupe !== undefined) {
+      this.#dedupes[place] = dedupe;
+      this.#weight += dedupe.key.length;
+    }
+    if (extras !== undefined) {
+      this.#extras[place] = extras;
+      this.#weight += headersWeight(extras);
+    }
     this.#delaysMs.put(place, delayMs);
     this.#runAtsMs.put(place, runAtMs);
     this.#expiresInMs.put(place, expiresInMs);
@@ -82,6 +88,12 @@ export class EnqueueBatchWriter {
     this.#weight = 0;
     return batch;
   }
+}
+
+function headersWeight({ headers }: JobExtras): number {
+  let weight = 0;
+  for (const name in headers) weight += name.length + headers[name]!.length;
+  return weight;
 }
 
 /** @param intern turns shapes that came with this message into those that the engine knows already */
