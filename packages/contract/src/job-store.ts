@@ -46,6 +46,7 @@ export interface JobStore<Transaction = never> {
    * @throws InvalidJobError (rejected) before anything is written, naming the job's index and field.
    * @throws RequestMismatchError (rejected) if the request id stands for other jobs.
    * @throws StoreFullError (rejected) while the disk has no room.
+   * @throws StoreFailedError (rejected) from a log store while too many enqueues wait for its disk: await earlier ones.
    * @throws StoreClosedError (rejected), StoreFailedError (unknown): safe to repeat if the call had a request id.
    */
   enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]>;

@@ -17,6 +17,9 @@ export const LIMITS = {
   /** An idle log proves its last commit after this long. */
   idleFrameMs: 100,
   payloadCacheBytes: 16 * 1024 * 1024,
+  /** While so many jobs, or jobs of so many bytes, wait for the answer to their enqueue, further enqueues are refused. */
+  backlogJobsMax: 1_000_000,
+  backlogBytesMax: 256 * 1024 * 1024,
   /** Epochs: 21 bits; tokens of one epoch: 32 bits. Together they stay exact in a double. */
   epochMax: 2 ** 21 - 1,
   tokensPerEpochMax: 2 ** 32 - 1,

@@ -77,6 +77,7 @@ import type { CallNames } from '../protocol/turn-messages.js';
 import { directoryPath } from './directory-path.js';
 import { EngineKeeper } from './engine-keeper.js';
 import type { EngineProcess } from './engine-process.js';
+import { EnqueueBacklog } from './enqueue-backlog.js';
 import { EnqueueBatching } from './enqueue-batching.js';
 import type { HealthListener } from './health-report.js';
 import type { LogStore } from './log-store.js';
@@ -144,8 +145,9 @@ export class LogStoreClient implements LogStore {
     this.#acks = new MergedCalls(this.#calls, 'ack', new AckBatching(storeTag));
     this.#fails = new MergedCalls(this.#calls, 'fail', new FailBatching(storeTag));
     this.#releases = new MergedCalls(this.#calls, 'release', new ReleaseBatching(storeTag));
-    this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag));
-    this.#repeatable = new RepeatableEnqueues(this.#calls, this.#enqueues, storeTag);
+    const backlog = new EnqueueBacklog();
+    this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
+    this.#repeatable = new RepeatableEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
     this.#keeper = new EngineKeeper<JobCalls>({
       ...options,
       startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),

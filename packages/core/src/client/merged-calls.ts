@@ -1,5 +1,6 @@
 import type { HoldfastError } from '@holdfast/contract';
 import type { CallNames, CallTable } from '../protocol/turn-messages.js';
+import type { EnqueueBacklog } from './enqueue-backlog.js';
 import type { CallSource, PendingCall, PortClient } from './port-client.js';
 
 /** Makes one call of many: collects items, and tells from the one answer what became of each. */
@@ -40,21 +41,26 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
   readonly #client: PortClient<Calls>;
   readonly #method: Name;
   readonly #batching: Batching<Item, Calls[Name]['args'], Calls[Name]['answer'], Result>;
+  readonly #backlog: EnqueueBacklog | undefined;
   #callers = new Callers<Result>();
 
   constructor(
     client: PortClient<Calls>,
     method: Name,
     batching: Batching<Item, Calls[Name]['args'], Calls[Name]['answer'], Result>,
+    backlog?: EnqueueBacklog,
   ) {
     this.#client = client;
     this.#method = method;
     this.#batching = batching;
+    this.#backlog = backlog;
     client.addSource(this);
   }
 
   /** All items or, where one of them is refused, none. Resolves with a result for each, in order. */
   add(items: readonly Item[]): Promise<Result[]> {
+    const refusal = this.#backlog?.refusal;
+    if (refusal !== undefined) return Promise.reject(refusal);
     const batching = this.#batching;
     try {
       appendAll(batching, items);
@@ -72,11 +78,13 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
     if (this.#batching.count === 0) return;
     const callers = this.#callers;
     this.#callers = new Callers();
-    const weight = this.#batching.weight;
+    const { count, weight } = this.#batching;
     const { args, transfer } = this.#batching.take();
+    this.#backlog?.add(count, weight);
     const pending: PendingCall = {
       outcomeWhenLost: 'unknown',
       settled: (error, answer: Calls[Name]['answer']) => {
+        this.#backlog?.remove(count, weight);
         if (error !== undefined) callers.reject(error);
         else callers.resolve((index) => this.#batching.result(answer, index));
       },

@@ -1,6 +1,7 @@
 import type { Enqueued, NewJob } from '@holdfast/contract';
 import { requestFingerprint } from '@holdfast/contract/rules';
 import type { EnqueuedBatch, JobCalls } from '../protocol/job-calls.js';
+import type { EnqueueBacklog } from './enqueue-backlog.js';
 import { EnqueueBatching } from './enqueue-batching.js';
 import { appendAll } from './merged-calls.js';
 import type { CallSource, PortClient } from './port-client.js';
@@ -9,17 +10,21 @@ import type { CallSource, PortClient } from './port-client.js';
 export class RepeatableEnqueues {
   readonly #calls: PortClient<JobCalls>;
   readonly #before: CallSource;
+  readonly #backlog: EnqueueBacklog;
   readonly #batching: EnqueueBatching;
 
   /** @param before what was enqueued there earlier in the same turn crosses first */
-  constructor(calls: PortClient<JobCalls>, before: CallSource, storeTag: () => string) {
+  constructor(calls: PortClient<JobCalls>, before: CallSource, backlog: EnqueueBacklog, storeTag: () => string) {
     this.#calls = calls;
     this.#before = before;
+    this.#backlog = backlog;
     this.#batching = new EnqueueBatching(storeTag);
   }
 
-  /** @throws InvalidArgumentError, InvalidJobError */
+  /** @throws InvalidArgumentError, InvalidJobError, StoreFailedError */
   add(jobs: readonly NewJob[], requestId: string): Promise<Enqueued[]> | Enqueued[] {
+    const { refusal } = this.#backlog;
+    if (refusal !== undefined) throw refusal;
     const batching = this.#batching;
     appendAll(batching, jobs);
     // The caller may change its list before the answer comes.
@@ -28,8 +33,10 @@ export class RepeatableEnqueues {
     const { args, transfer } = batching.take();
     const request = { id: requestId, fingerprint: requestFingerprint(jobs) };
     this.#before.handOver();
+    this.#backlog.add(count, weight);
     return new Promise((resolve, reject) => {
       const settled = (error: Error | undefined, answer: unknown) => {
+        this.#backlog.remove(count, weight);
         if (error !== undefined) reject(error);
         else resolve(Array.from({ length: count }, (_, index) => batching.result(answer as EnqueuedBatch, index)));
       };
