@@ -63,4 +63,4 @@ export {
   checkedSelection,
 } from './selection-checks.js';
 export { checkAck, checkedThen, checkLease, checkResult, shortened } from './settle-checks.js';
-export { payloadBytes, payloadProblem, textProblem } from './text-problem.js';
+export { isDetached, payloadBytes, payloadProblem, textProblem } from './text-problem.js';

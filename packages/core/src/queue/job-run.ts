@@ -7,6 +7,7 @@ import {
   PayloadUnsupportedError,
   type SettleAnswer,
 } from '@holdfast/contract';
+import { isDetached } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import type { Writable } from '../writable.js';
 import type { CancelledRuns } from './cancelled-runs.js';
@@ -119,7 +120,8 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     const result = parts.codec.encode(returned, 'result');
     checkResult(result);
-    return { kind: 'completed', result };
+    // A copy: the ack waits for others, and the codec may reuse or detach its buffer meanwhile.
+    return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
     parts.tellError(error, 'result', leased);
     return { kind: 'completed' };
@@ -130,6 +132,9 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
 function checkResult(result: Payload): void {
   if (typeof result !== 'string' && !(result instanceof Uint8Array)) {
     throw new InvalidArgumentError('result', result, 'a string or a Uint8Array, as the codec makes it');
+  }
+  if (typeof result !== 'string' && isDetached(result)) {
+    throw new InvalidArgumentError('result', result, 'bytes whose buffer is not detached');
   }
   if (result.length * 3 > LIMITS.resultBytesMax) checkSize(Buffer.byteLength(result));
   if (typeof result === 'string' && !result.isWellFormed()) {

@@ -36,6 +36,28 @@ describe('results', () => {
     expect(await queue.counts()).toMatchObject({ completed: 100, leased: 0 });
   });
 
+  it('whose bytes are detached, at once or by the next encoding, hold up no other job', async () => {
+    // As a codec in WebAssembly, whose views are detached when its memory grows.
+    let bytes = Uint8Array.of(7);
+    const encode = (name: unknown) => {
+      const former = bytes;
+      bytes = structuredClone(former, { transfer: [former.buffer] });
+      return name === 'detached' ? former : bytes;
+    };
+    startWorker(({ name }: { name: string }) => name, { codec: { encode, decode: (payload) => payload } });
+    const jobs = await store.enqueue(
+      ['first', 'detached', 'last'].map((name) => ({ queue: 'mail', name, payload: '' })),
+    );
+    await settled();
+    expect(errors).toEqual([['result', expect.stringContaining('detached')]]);
+    const ended = await Promise.all(jobs.map(({ id }) => store.job(id)));
+    expect(ended.map((job) => [job?.state, job?.result?.[0]])).toEqual([
+      ['completed', 7],
+      ['completed', undefined],
+      ['completed', 7],
+    ]);
+  });
+
   it('that a codec makes and no store can keep are left out, and the jobs that end with theirs are completed too', async () => {
     const plain: PayloadCodec = { encode: (value) => value as string, decode: (payload) => payload };
     const queue = new Queue('mail', { store, codec: plain });
