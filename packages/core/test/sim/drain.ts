@@ -1,9 +1,11 @@
 import { parseToken } from '../../src/identity.js';
+import { KEYED_QUEUE } from './key-ledger.js';
 import { noteSilentEnds } from './silent-ends.js';
 import { QUEUES, type SimClients } from './sim-clients.js';
 import type { SimProcess } from './sim-process.js';
 
 const ROUNDS_MAX = 400;
+const KEYED_ROUNDS = 5;
 const REST_ROUNDS = 8;
 /** Compaction is through long before. */
 const REST_ROUNDS_MAX = 2000;
@@ -16,6 +18,7 @@ export function drain(process: SimProcess, clients: SimClients): void {
   const { checks } = ledger;
   for (const queue of QUEUES) clients.pauseOrResume(process, queue, false);
   turn(process);
+  if (world.settings.hasKeys) drainKeyed(process, clients);
   const unended = () =>
     [...ledger.jobs.values()].filter(({ now }) => now.state === 'waiting' || now.state === 'leased');
   let left = unended();
@@ -39,6 +42,15 @@ export function drain(process: SimProcess, clients: SimClients): void {
       `${left.length} jobs do not end: ${left[0]?.id} is ${left[0]?.now.state}, ${process.readJob(left[0]!.id)?.state}`,
   );
   checkRest(process);
+}
+
+function drainKeyed(process: SimProcess, { keyed }: SimClients): void {
+  let left: number[] = [];
+  for (let round = 0; round < KEYED_ROUNDS; round++) {
+    left = keyed.workOff(process);
+    turn(process);
+  }
+  process.ledger.checks.that(23, left.length === 0, () => `the jobs ${left.join(', ')} with keys do not end`);
 }
 
 function turn(process: SimProcess): void {
@@ -74,7 +86,10 @@ function checkRest(process: SimProcess): void {
 
 /** The store shows the leases that were handed out and have not ended, and no others. */
 export function checkLeases({ engine, ledger }: SimProcess): void {
-  const shown = engine.leases(1000).map(({ token }) => parseToken(token));
+  const shown = engine
+    .leases(1000)
+    .filter(({ queue }) => queue !== KEYED_QUEUE)
+    .map(({ token }) => parseToken(token));
   const known = ledger.leased.filter(({ openCalls }) => openCalls.length === 0).map(({ token }) => token);
   const missing = known.filter((token) => !shown.includes(token));
   ledger.checks.that(16, missing.length === 0, () => `the leases ${missing.join(', ')} are gone before their end`);

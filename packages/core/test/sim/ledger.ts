@@ -1,4 +1,5 @@
 import type { Checks } from './invariants.js';
+import { KeyLedger } from './key-ledger.js';
 import { type JobSpec, KnownJob, type OpenCall } from './known-job.js';
 
 /** An enqueue that was not answered: its jobs appear together, once, or never. */
@@ -23,6 +24,7 @@ export interface KnownRequest {
 /** All that was asked of a store and answered by it, over all its processes: what the promises are measured by. */
 export class Ledger {
   readonly checks: Checks;
+  readonly keys: KeyLedger;
   readonly jobs = new Map<number, KnownJob>();
   readonly openEnqueues = new Set<OpenEnqueue>();
   /** The latest ones. */
@@ -42,12 +44,13 @@ export class Ledger {
   /** All up to this commit is on the disk, as far as was told. */
   durableSeq = 0;
 
-  constructor(checks: Checks) {
+  constructor(checks: Checks, keys = new KeyLedger(checks)) {
     this.checks = checks;
+    this.keys = keys;
   }
 
   copy(): Ledger {
-    const copy = new Ledger(this.checks);
+    const copy = new Ledger(this.checks, this.keys.copy());
     for (const [id, job] of this.jobs) copy.jobs.set(id, job.copy());
     for (const open of this.openEnqueues) copy.openEnqueues.add({ ...open });
     copy.requests = this.requests.map((request) => ({ ...request }));

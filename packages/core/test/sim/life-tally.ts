@@ -3,6 +3,8 @@ import type { SimProcess } from './sim-process.js';
 /** What happened to the processes of lives. */
 export class LifeTally {
   lives = 0;
+  withKeys = 0;
+  withLargePayloads = 0;
   processes = 0;
   calls = 0;
   expired = 0;

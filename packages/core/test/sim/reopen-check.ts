@@ -1,3 +1,4 @@
+import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
 import type { JobSpec, KnownJob, OpenCall, Stand } from './known-job.js';
 import type { Ledger, OpenEnqueue } from './ledger.js';
 import { UNREADABLE } from './silent-ends.js';
@@ -32,7 +33,13 @@ export function checkReopened(ledger: Ledger, found: Reopened): Map<number, Open
     checkJob(ledger, job, found);
   }
   for (const queue of new Set([...ledger.paused.keys(), ...view.pauses.keys()])) checkPause(ledger, queue, found);
+  ledger.keys.checkReopened(liveKeyed(found));
   return checkUnknown(ledger, found);
+}
+
+function liveKeyed({ view, payloadOf }: Reopened): FoundKeyed[] {
+  const live = [...view.jobs.values()].filter(({ queue, state }) => queue === KEYED_QUEUE && state === 'waiting');
+  return live.map(({ id }) => ({ id, payload: payloadOf(id) }));
 }
 
 function checkPause({ checks, paused }: Ledger, queue: string, { view, latestWallMs }: Reopened): void {
@@ -126,7 +133,7 @@ function checkUnknown(ledger: Ledger, { view, payloadOf, latestWallMs }: Reopene
   const met = new Map<number, OpenEnqueue>();
   const seen = new Set<string>();
   for (const [id, row] of view.jobs) {
-    if (ledger.jobs.has(id)) continue;
+    if (ledger.jobs.has(id) || row.queue === KEYED_QUEUE) continue;
     const payload = payloadOf(id);
     checks.that(21, !never.has(payload), () => `job ${id} (${payload}) was rejected, or had not been there before`);
     checks.that(21, !seen.has(payload), () => `payload ${payload} is there twice`);
@@ -162,6 +169,7 @@ export function adoptReopened(ledger: Ledger, found: Reopened): void {
     job.answered = false;
   }
   for (const job of ledger.jobs.values()) adoptJob(job, view.jobs.get(job.id), seq);
+  ledger.keys.adoptReopened(liveKeyed(found));
   ledger.closeOpenEnqueues();
   ledger.paused.clear();
   for (const [queue, { untilMs }] of view.pauses) ledger.paused.set(queue, { untilMs });

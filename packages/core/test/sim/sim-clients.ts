@@ -12,11 +12,13 @@ import type {
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { delivered } from './delivery-check.js';
+import { KeyedClients } from './keyed-clients.js';
 import type { JobSpec, KnownJob } from './known-job.js';
 import type { KnownRequest, Ledger } from './ledger.js';
 import type { SeededRandom } from './seeded-random.js';
 import { acted, BACKOFF_MS, type SettleCall, settled } from './settle-check.js';
 import type { SimProcess } from './sim-process.js';
+import type { SimWorld, WorldSettings } from './sim-world.js';
 
 export const QUEUES = ['mail', 'sms'] as const;
 const NAMES = ['send', 'log'] as const;
@@ -37,25 +39,34 @@ interface Handle {
 /** Producers, consumers and an operator, who live longer than any process of the store: they keep their old tokens and try them. */
 export class SimClients {
   readonly random: SeededRandom;
+  readonly keyed: KeyedClients;
+  readonly #settings: WorldSettings;
   readonly #handles: Handle[] = [];
   #waiting: PendingClaim[] = [];
   readonly #prefix: string;
   #payloads = 0;
 
   /** @param prefix of their payloads: no two clients of a store have the same */
-  constructor(random: SeededRandom, prefix = '') {
+  constructor({ random, settings }: SimWorld, prefix = '') {
     this.random = random;
+    this.keyed = new KeyedClients(random, () => this.#payload());
+    this.#settings = settings;
     this.#prefix = prefix;
   }
 
   /** A process has ended, and with it what waited there. */
   processEnded(): void {
     this.#waiting = [];
+    this.keyed.processEnded();
   }
 
   /** One call of somebody. */
   call(process: SimProcess): void {
     const { random } = this;
+    if (this.#settings.hasKeys && random.chance(0.4)) {
+      this.keyed.call(process);
+      return;
+    }
     const which = random.below(22);
     if (which < 6) this.enqueue(process);
     else if (which < 11) this.claim(process);
@@ -87,12 +98,21 @@ export class SimClients {
       return;
     }
     const specs = Array.from({ length: count }, () => this.#spec(process));
+    this.#enqueue(process, specs);
+  }
+
+  enqueueOfLength(process: SimProcess, length: number): void {
+    this.#enqueue(process, [{ ...this.#plainSpec(process), payload: this.#payload(length) }]);
+  }
+
+  #enqueue(process: SimProcess, specs: readonly JobSpec[]): void {
+    const { ledger, world } = process;
     const open = ledger.enqueueBegins(specs);
     const done = process.answer<EnqueueAnswer>(
       ({ firstId }) => ledger.enqueueAnswered(open, firstId, ledger.durableSeq),
       ({ outcome }) => ledger.enqueueFailed(open, outcome),
     );
-    process.engine.enqueue(inColumns(jobsOf(specs, nowMs)), done);
+    process.engine.enqueue(inColumns(jobsOf(specs, world.clock.now())), done);
   }
 
   /** Makes a request, or makes it again: it is carried out once. */
@@ -338,9 +358,15 @@ export class SimClients {
   }
 
   /** No two are alike, and now and then one is long. */
-  #payload(): string {
-    const length = this.random.chance(0.1) ? 700 : this.random.below(60);
+  #payload(length = this.#payloadLength()): string {
     return `"${this.#prefix}${this.#payloads++} ${'p'.repeat(length)}"`;
+  }
+
+  #payloadLength(): number {
+    const { random } = this;
+    const { largeBytes } = this.#settings;
+    if (largeBytes !== undefined && random.chance(0.08)) return largeBytes + random.below(16);
+    return random.chance(0.1) ? 700 : random.below(60);
   }
 }
 

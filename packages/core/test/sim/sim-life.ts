@@ -15,6 +15,10 @@ import { SimProcess } from './sim-process.js';
 import { type Loss, SimWorld, type WorldSettings } from './sim-world.js';
 
 const PROCESSES = 5;
+/** Where payloads are large, since each crash state copies and reads them. */
+const LARGE_PROCESSES = 2;
+/** Beyond these the engine takes other ways: buffers grow, frames and syncs count as large, reads and compaction go in pieces. */
+const THRESHOLDS_KIB = [16, 64, 128, 256];
 const TURNS = 24;
 const HOUR_MS = 3_600_000;
 /** Calls that are made to a store that has failed. */
@@ -47,13 +51,17 @@ export class SimLife {
     this.world = new SimWorld(seed, settingsOf(new SeededRandom(seed)), checks);
     this.#tally = tally;
     this.#ledger = new Ledger(checks);
-    this.#clients = new SimClients(this.world.random);
+    this.#clients = new SimClients(this.world);
     this.#states = new CrashStates(states, depth, liveOn);
   }
 
   run(): void {
     this.#tally.lives++;
-    for (let count = 0; count < PROCESSES; count++) this.#live(true);
+    const { hasKeys, largeBytes } = this.world.settings;
+    if (hasKeys) this.#tally.withKeys++;
+    if (largeBytes !== undefined) this.#tally.withLargePayloads++;
+    const processes = largeBytes === undefined ? PROCESSES : LARGE_PROCESSES;
+    for (let count = 0; count < processes; count++) this.#live(true);
     this.#live(false);
   }
 
@@ -63,6 +71,7 @@ export class SimLife {
     for (let tries = 0; process === undefined; tries++) process = this.#open(isRough && tries < 3);
     const opened = process;
     this.#unlessEnded(opened.files, () => {
+      if (isRough) this.#stretchBuffers(opened);
       if (isRough) for (let turn = 0; turn < TURNS && opened.fatal === undefined; turn++) this.#turn(opened);
       else this.#drain(opened);
     });
@@ -158,6 +167,16 @@ export class SimLife {
       this.#process.diskFailed = true;
   }
 
+  /** Large jobs in frames of their own, each a little longer: one just fits, or just does not, where the one before has been. */
+  #stretchBuffers(process: SimProcess): void {
+    const { largeBytes } = this.world.settings;
+    if (largeBytes === undefined) return;
+    for (let step = 0; step < 3 && process.fatal === undefined; step++) {
+      this.#clients.enqueueOfLength(process, largeBytes + 4 * step);
+      process.endTurn();
+    }
+  }
+
   #turn(process: SimProcess): void {
     const { random } = this.world;
     const clients = this.#clients;
@@ -204,6 +223,8 @@ export class SimLife {
   #leave(process: SimProcess): void {
     const { random } = this.world;
     const { files } = process;
+    const isExplained = process.fatal === undefined || files.ended || this.#faults > 0;
+    this.world.checks.that(23, isExplained, () => `the store fails on a healthy disk: ${process.fatal?.message}`);
     if (process.fatal !== undefined) this.#probe(process);
     this.#tally.noteEnd(process);
     this.transcript = (this.transcript * 31 + process.transcript) >>> 0;
@@ -252,7 +273,7 @@ export class SimLife {
 function liveOn(world: SimWorld, ledger: Ledger, loss: Loss): void {
   const process = new SimProcess(world, ledger, new SimFileSystem(world.disk, world.random));
   adoptReopened(ledger, lookAt(process.engine, world, loss));
-  const clients = new SimClients(world.random, 'later ');
+  const clients = new SimClients(world, 'later ');
   for (let turn = 0; turn < 5; turn++) {
     clients.call(process);
     process.endTurn();
@@ -264,11 +285,15 @@ function liveOn(world: SimWorld, ledger: Ledger, loss: Loss): void {
 }
 
 function settingsOf(random: SeededRandom): WorldSettings {
-  return {
+  const small = {
     segmentBytes: random.pick([700, 1500, 4000, 64 * 1024]),
     compactionStepJobs: random.pick([1, 3]),
     completedKept: random.pick([2, 5, 50]),
+    hasKeys: random.chance(0.5),
+    largeBytes: undefined,
   };
+  if (!random.chance(0.12)) return small;
+  return { ...small, segmentBytes: random.pick([64, 512]) * 1024, largeBytes: random.pick(THRESHOLDS_KIB) * 1024 + 1 };
 }
 
 function planOf(random: SeededRandom): FaultPlan | undefined {

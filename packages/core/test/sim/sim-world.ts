@@ -16,6 +16,10 @@ export interface WorldSettings {
   readonly segmentBytes: number;
   readonly compactionStepJobs: number;
   readonly completedKept: number;
+  /** A part of the calls is about jobs with dedupe keys. */
+  readonly hasKeys: boolean;
+  /** Some payloads are about so long; `undefined` where all are small. */
+  readonly largeBytes: number | undefined;
 }
 
 /** A machine: its disk, its clock, its chance. Processes come and go on it. */
