@@ -17,10 +17,17 @@ import {
   refuses,
 } from '@holdfast/core/records';
 import { leftOut } from './damaged-record.js';
+import type { EndOrders } from './end-orders.js';
 import type { Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
 
 type ActKind = keyof typeof ACT_PARTS;
+
+interface ActedJob {
+  readonly id: number;
+  /** NONE for the end of a job whose ENQUEUE was retired. */
+  readonly slot: number;
+}
 
 const KINDS = new Map<number, ActKind>([
   [RECORD.cancel, 'cancel'],
@@ -36,11 +43,13 @@ export class ActWriter {
   readonly #table: JobTable;
   readonly #sink: RecordSink;
   readonly #loss: Loss;
+  readonly #orders: EndOrders;
 
-  constructor(table: JobTable, sink: RecordSink, loss: Loss) {
+  constructor(table: JobTable, sink: RecordSink, loss: Loss, orders: EndOrders) {
     this.#table = table;
     this.#sink = sink;
     this.#loss = loss;
+    this.#orders = orders;
   }
 
   /** @returns when it was, or `undefined` for a record that is none of these. @throws RecordError */
@@ -53,16 +62,27 @@ export class ActWriter {
   }
 
   removeForgotten(slot: number, atMs: number): void {
+    const id = this.#table.columns.id[slot]!;
     const by = { actor: 'holdfast repair', reason: 'It had been forgotten.' };
-    this.#write('remove', { atMs, priority: 0, from: '', to: '', count: 1, ...by }, [slot]);
+    this.#write('remove', { atMs, priority: 0, from: '', to: '', count: 1, ...by }, [{ id, slot }]);
   }
 
   #act(record: LogRecord, kind: ActKind): number {
     const { items, ...head } = decodeAct(record, ACT_PARTS[kind]);
-    const slots = items.map(({ id }) => this.#fitting(record, kind, id)).filter((slot) => slot !== NONE);
-    if (kind === 'transfer') this.#transfer(head, slots);
-    else if (slots.length > 0) this.#write(kind, head, slots);
+    const isEnd = kind === 'cancel' || kind === 'expire';
+    const jobs = items
+      .map(({ id }, place) => ({ id, slot: this.#fitting(record, kind, id), order: record.location + place }))
+      .filter(({ id, slot }) => slot !== NONE || (isEnd && this.#isRetired(id)));
+    if (kind === 'transfer') this.#transfer(head, jobs);
+    else if (jobs.length > 0) {
+      const location = this.#write(kind, head, jobs);
+      if (isEnd) for (const [place, { order }] of jobs.entries()) this.#orders.written(order, location + place);
+    }
     return head.atMs;
+  }
+
+  #isRetired(id: number): boolean {
+    return id < this.#loss.retiredBelowId && this.#table.ids.find(id) === NONE;
   }
 
   #fitting(record: LogRecord, kind: ActKind, id: number): number {
@@ -79,29 +99,32 @@ export class ActWriter {
   }
 
   /** Each from where it is: a job whose earlier TRANSFER is lost is in another queue than the record says. */
-  #transfer(head: ActHead, slots: readonly number[]): void {
-    const queueOf = (slot: number) => this.#table.shapeOf(slot).queue;
-    for (const from of new Set(slots.map(queueOf))) {
-      const there = slots.filter((slot) => queueOf(slot) === from);
+  #transfer(head: ActHead, jobs: readonly ActedJob[]): void {
+    const queueOf = ({ slot }: ActedJob) => this.#table.shapeOf(slot).queue;
+    for (const from of new Set(jobs.map(queueOf))) {
+      const there = jobs.filter((job) => queueOf(job) === from);
       if (from !== head.to) this.#write('transfer', { ...head, from }, there);
     }
   }
 
-  #write(kind: ActKind, head: ActHead, slots: readonly number[]): void {
+  /** @returns the location of the record */
+  #write(kind: ActKind, head: ActHead, jobs: readonly ActedJob[]): number {
     const table = this.#table;
     const parts = ACT_PARTS[kind];
     const act = actBytes(head.actor, head.reason);
     const queues = queueBytes(head.from, head.to);
-    const made = this.#sink.reserve(RECORD[kind], actBodyBytes(parts, act, slots.length, queues), 0);
+    const made = this.#sink.reserve(RECORD[kind], actBodyBytes(parts, act, jobs.length, queues), 0);
     const { location } = made;
-    const writer = encodeActHead(made, parts, { ...head, count: slots.length }, act, queues);
-    for (const slot of slots) encodeActItem(writer, parts, table.columns.id[slot]!, table.columns.history[slot]!);
-    for (const slot of slots) {
-      if (kind === 'reprioritise') table.reprioritise(slot, head.priority, location);
+    const writer = encodeActHead(made, parts, { ...head, count: jobs.length }, act, queues);
+    for (const { id, slot } of jobs) encodeActItem(writer, parts, id, slot === NONE ? 0 : table.columns.history[slot]!);
+    for (const { slot } of jobs) {
+      if (slot === NONE) table.ends.next(location);
+      else if (kind === 'reprioritise') table.reprioritise(slot, head.priority, location);
       else if (kind === 'transfer') table.transfer(slot, head.from, head.to, location);
       else if (kind === 'remove') table.remove(slot);
       else table[kind](slot, head.atMs, location);
     }
+    return location;
   }
 
   #pause(record: LogRecord): number {

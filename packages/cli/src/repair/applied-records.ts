@@ -10,6 +10,7 @@ import {
   encodeAttemptHead,
   encodeAttemptItem,
   encodeDead,
+  encodeForgotten,
   encodeNote,
   encodeRedrive,
   encodeRetry,
@@ -18,6 +19,7 @@ import {
   type ForgottenDead,
   type JobTable,
   type MoveFields,
+  NONE,
   type NoteFields,
   noteBodyBytes,
   noteContents,
@@ -26,11 +28,15 @@ import {
   redriveBodyBytes,
   retryBodyBytes,
   type Shape,
+  STATE,
 } from '@holdfast/core/records';
+import type { EndOrders } from './end-orders.js';
 import type { RecordSink } from './record-sink.js';
 
 /** Where `previous` is in an item of ACK. */
 const ACK_PREVIOUS_AT = 16;
+/** Where `endedOrder` is in a MOVE. */
+const MOVE_ORDER_AT = 64;
 /** How a lease ended is unknown: this stands in the history instead of an error. */
 const UNKNOWN_END = errorBytes({
   class: 'HistoryLost',
@@ -46,7 +52,10 @@ export interface LeasedItem {
 }
 
 export interface AckedItem {
+  /** NONE for a job whose ENQUEUE was retired. */
   readonly slot: number;
+  /** Its `endedOrder` in the source. */
+  readonly order: number;
   readonly token: number;
   /** The item as it was written. */
   readonly bytes: Uint8Array;
@@ -60,16 +69,18 @@ export interface AttemptFacts {
 
 /**
  * Writes records and applies each to a table of jobs, as the engine will when it opens the log, so that the table always says what was
- * written. Whoever calls has made sure that the table takes the record. `previous` is set anew, because records move.
+ * written. Whoever calls has made sure that the table takes the record. `previous` and `endedOrder` are set anew, because records move.
  */
 export class AppliedRecords {
   readonly #sink: RecordSink;
   readonly #table: JobTable;
+  readonly #orders: EndOrders;
   readonly #worker = new TextDecoder();
 
-  constructor(sink: RecordSink, table: JobTable) {
+  constructor(sink: RecordSink, table: JobTable, orders: EndOrders) {
     this.#sink = sink;
     this.#table = table;
+    this.#orders = orders;
   }
 
   enqueue(record: LogRecord, fields: EnqueueFields, shape: Shape): void {
@@ -80,11 +91,20 @@ export class AppliedRecords {
   /** Of a job that the table does not hold. */
   move(record: LogRecord, fields: EnqueueFields, shape: Shape, moved: MoveFields): void {
     const made = this.#copy(record);
-    this.#table.recreate(fields, shape, moved, made.location, made.recordBytes);
+    // A death keeps its order, as FORGOTTEN_DEAD does.
+    const endedOrder = moved.state === STATE.dead ? moved.endedOrder : this.#orders.translated(moved.endedOrder);
+    made.view.setBigUint64(made.offset + MOVE_ORDER_AT, BigInt(endedOrder), true);
+    this.#table.recreate(fields, shape, { ...moved, endedOrder }, made.location, made.recordBytes);
   }
 
-  forgotten(record: LogRecord, queue: string, forgotten: Forgotten): void {
-    this.#table.forgotten(queue, forgotten, this.#copy(record));
+  forgotten(record: LogRecord, queue: string, read: Forgotten): void {
+    const forgotten = {
+      completedBelow: this.#orders.translated(read.completedBelow),
+      cancelledBelow: this.#orders.translated(read.cancelledBelow),
+    };
+    const made = this.#copy(record);
+    encodeForgotten(made, forgotten, Buffer.from(queue));
+    this.#table.forgotten(queue, forgotten, made);
   }
 
   replace(record: LogRecord, slot: number, fields: EnqueueFields, shape: Shape): void {
@@ -133,10 +153,14 @@ export class AppliedRecords {
     let at = encodeAckHead(made, atMs, items.length);
     for (const item of items) {
       made.buffer.set(item.bytes, at);
-      made.view.setBigUint64(at + ACK_PREVIOUS_AT, BigInt(this.#table.columns.history[item.slot]!), true);
+      made.view.setBigUint64(at + ACK_PREVIOUS_AT, this.#previous(item.slot), true);
       at += item.bytes.length;
     }
-    for (const { slot, token } of items) this.#table.ack(slot, token, atMs, made.location);
+    for (const [place, { slot, token, order }] of items.entries()) {
+      this.#orders.written(order, made.location + place);
+      if (slot === NONE) this.#table.ends.next(made.location);
+      else this.#table.ack(slot, token, atMs, made.location);
+    }
   }
 
   retry(record: LogRecord, slot: number, token: number, atMs: number, runAtMs: number): void {
@@ -147,8 +171,11 @@ export class AppliedRecords {
     this.#table.dead(slot, token, atMs, this.#copyAfter(record, slot, 24).location);
   }
 
+  /** @param slot NONE for a job whose ENQUEUE was retired */
   withdraw(record: LogRecord, slot: number, token: number, atMs: number): void {
-    this.#table.withdraw(slot, token, atMs, this.#copyAfter(record, slot, 24).location);
+    const { location } = this.#copyAfter(record, slot, 24);
+    this.#orders.written(record.location, location);
+    if (slot !== NONE) this.#table.withdraw(slot, token, atMs, location);
   }
 
   release(record: LogRecord, slot: number, token: number, atMs: number, runAtMs: number): void {
@@ -201,9 +228,12 @@ export class AppliedRecords {
 
   #copyAfter(record: LogRecord, slot: number, previousAt: number): LogRecord {
     const made = this.#copy(record);
-    const previous = BigInt(this.#table.columns.history[slot]!);
-    made.view.setBigUint64(made.offset + previousAt, previous, true);
+    made.view.setBigUint64(made.offset + previousAt, this.#previous(slot), true);
     return made;
+  }
+
+  #previous(slot: number): bigint {
+    return slot === NONE ? 0n : BigInt(this.#table.columns.history[slot]!);
   }
 
   #copy({ kind, flags, buffer, offset, bodyBytes }: LogRecord): LogRecord {

@@ -32,6 +32,7 @@ import {
 import { ActWriter } from './act-writer.js';
 import { type AckedItem, AppliedRecords, type AttemptFacts, type LeasedItem } from './applied-records.js';
 import { decoding, leftOut } from './damaged-record.js';
+import { EndOrders } from './end-orders.js';
 import type { OrphanedLease } from './lease-survey.js';
 import type { LastKnown, Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
@@ -63,8 +64,9 @@ export class HistoryWriter {
 
   constructor(table: JobTable, sink: RecordSink, loss: Loss, orphans: readonly OrphanedLease[]) {
     this.#table = table;
-    this.#write = new AppliedRecords(sink, table);
-    this.#acts = new ActWriter(table, sink, loss);
+    const orders = new EndOrders();
+    this.#write = new AppliedRecords(sink, table, orders);
+    this.#acts = new ActWriter(table, sink, loss, orders);
     this.#loss = loss;
     this.#orphans = orphans;
   }
@@ -115,7 +117,7 @@ export class HistoryWriter {
     [RECORD.withdraw]: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'completed');
-      if (slot !== NONE) this.#write.withdraw(record, slot, token, atMs);
+      if (slot !== NONE || this.#isRetired(id)) this.#write.withdraw(record, slot, token, atMs);
     },
     [RECORD.release]: (record) => {
       const { id, token, atMs, runAtMs } = decodeRelease(record);
@@ -239,7 +241,8 @@ export class HistoryWriter {
       decodeAckItem(reader, item, false);
       const slot = this.#leased(record, item, atMs, 'completed');
       const bytes = record.buffer.subarray(from, end - reader.left);
-      if (slot !== NONE) acked.set(slot, { slot, token: item.token, bytes });
+      if (acked.has(item.id) || (slot === NONE && !this.#isRetired(item.id))) continue;
+      acked.set(item.id, { slot, order: record.location + index, token: item.token, bytes });
     }
     if (acked.size > 0) this.#write.acks(atMs, [...acked.values()]);
   }
@@ -307,6 +310,10 @@ export class HistoryWriter {
     const slot = this.#table.ids.find(id);
     if (slot === NONE) this.#loss.unknownJob(id, lastKnown);
     return slot;
+  }
+
+  #isRetired(id: number): boolean {
+    return id < this.#loss.retiredBelowId && this.#table.ids.find(id) === NONE;
   }
 
   #stateOf(slot: number): number {
