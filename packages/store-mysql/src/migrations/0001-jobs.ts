@@ -24,7 +24,8 @@ export const JOBS: readonly string[] = [
   one tinyint primary key, store_id char(32) not null, created_at_ms bigint not null, opened tinyint not null,
   processes int not null`,
   ),
-  'insert ignore into hf.meta values (1, md5(concat(uuid(), rand(), connection_id())), %now, 0, 0)',
+  // MySQL 9.6 has no `md5`, and MariaDB 10.6 no `random_bytes`.
+  'insert ignore into hf.meta values (1, left(sha2(concat(uuid(), rand(), connection_id()), 256), 32), %now, 0, 0)',
   table(
     'queue',
     `
