@@ -3,7 +3,8 @@ import { SqlText, sql } from '../sql-text.js';
 import type { Work } from '../work.js';
 import { slices } from './places.js';
 
-const TEXT = 'varchar(255) character set utf8mb4';
+/** Early versions of MySQL 8.0 refuse to compare the tables' collation with the default one. MariaDB, which lacks it, skips a comment for MySQL 8. */
+const TEXT = 'varchar(255) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */';
 
 /** The columns of each primary key, with their types. */
 const KEYS = {
