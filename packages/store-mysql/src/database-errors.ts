@@ -9,8 +9,8 @@ const DISK_FULL: readonly unknown[] = [1021, 1114];
 const REPEATABLE: readonly unknown[] = [1213, 1205, 1020];
 /** The user lacks a right: on the database, on a table, or another one. */
 const DENIED: readonly unknown[] = [1044, 1142, 1227];
-/** The server ends the connection with these: it shuts down, or somebody has killed it. The last one is MariaDB's word for it. */
-const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927];
+/** The server ends the connection with these: it shuts down, somebody has killed it (1927 on MariaDB), or it was idle for too long (4031 on MySQL). */
+const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927, 4031];
 
 interface ServerError {
   readonly errno: number;
