@@ -107,3 +107,16 @@ it('gives up a connection that was silent for half a minute, tells it, and makes
   expect(link.made).toBe(2);
   await session.close();
 });
+
+it('tells of each ping that was answered, and of no other', async () => {
+  vi.useFakeTimers();
+  const link = new SilentLink();
+  const pinged = vi.fn();
+  const session = new Session({ link, heard: () => {}, cancelled: () => {}, reached: () => {}, pinged }, 1);
+  await session.connect();
+  await vi.advanceTimersByTimeAsync(20_000);
+  link.isSilent = true;
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(pinged).toHaveBeenCalledTimes(2);
+  await session.close();
+});

@@ -23,6 +23,8 @@ export interface SessionOptions {
   /** Other processes ended these leases by an act of an operator. */
   readonly cancelled: (leases: readonly LeaseKey[]) => void;
   readonly reached: (error: unknown) => void;
+  /** The server has answered a ping. */
+  readonly pinged?: () => void;
 }
 
 /**
@@ -125,7 +127,7 @@ export class Session {
   /** The last ping of a silence is given up with it. */
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
-    const ping = () => void answeredIn((PINGS - 1) * everyMs, connection.ping()).catch(lost);
+    const ping = () => void answeredIn((PINGS - 1) * everyMs, connection.ping()).then(this.#options.pinged, lost);
     return setInterval(ping, everyMs).unref();
   }
 

@@ -6,6 +6,7 @@ export class StoreCondition {
   #problem: string | undefined;
   #closed = false;
   #reopened = 0;
+  #isChecking = false;
 
   /** @param detailOf says in words what an error of the driver means */
   constructor(detailOf: (error: unknown) => string) {
@@ -17,6 +18,17 @@ export class StoreCondition {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
     this.#problem = error === undefined ? undefined : this.#detailOf(error);
   };
+
+  /**
+   * A call may time out after the database is back. In an idle process it would remain the last one, and the store failed.
+   * @param call tells `reached` how it went, as every call does
+   */
+  async checkAgain(call: () => Promise<unknown>): Promise<void> {
+    if (this.#problem === undefined || this.#closed || this.#isChecking) return;
+    this.#isChecking = true;
+    await call().catch(() => {});
+    this.#isChecking = false;
+  }
 
   closed(): void {
     this.#closed = true;

@@ -167,6 +167,7 @@ export class StoreRun<Transaction> {
             {
               link,
               reached: condition.reached,
+              pinged: () => void condition.checkAgain(() => database.run('time', [])),
               heard: (ids) => this.#heard(ids),
               cancelled: (leases) => this.#tellCancelled(leases),
             },
