@@ -3,6 +3,8 @@ import { type Bench, CLAIM, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 const BY = { actor: 'olga' };
+/** A database takes seconds to cancel thousands of jobs, and the contract sets no limit for that. */
+const BULK_MS = 30_000;
 
 /** Kinds of what was seen, without the counts of enqueued jobs, which come when the store likes. */
 function kindsOf(seen: readonly { readonly kind: string }[]): string[] {
@@ -104,7 +106,7 @@ export const eventRules: Rules = {
     void bench.store.cancel({ ids: jobs.map(({ id }) => id) }, BY).then((outcome) => {
       done = outcome.done;
     });
-    await bench.eventually(async () => expect(done).toBe(5000));
+    await bench.eventually(async () => expect(done).toBe(5000), BULK_MS);
     const again = bench.listen({ after: present(first.seen[0]).cursor });
     await bench.eventually(async () => expect(again.seen.length).toBeGreaterThan(4000));
     expect(again.seen[0]?.kind).toBe('gap');
