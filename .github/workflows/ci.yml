@@ -40,19 +40,19 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        image: ['mysql:8.0.19', 'mysql:8.4', 'mysql:9.6', 'mariadb:10.11']
+        image: ["mysql:8.0.19", "mysql:8.4", "mysql:9.6", "mariadb:10.11"]
     services:
       database:
         image: ${{ matrix.image }}
         env:
-          MYSQL_ALLOW_EMPTY_PASSWORD: 'yes'
-        ports: ['3307:3306']
+          MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+        ports: ["3307:3306"]
         # Over TCP, because the server that sets up the data directory already answers on the socket.
         options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     env:
       # A server that is named and does not answer fails the run, instead of skipping its tests.
       HOLDFAST_TEST_MYSQL_URL: mysql://root@127.0.0.1:3307/
-      HOLDFAST_SEED: '20261129'
+      HOLDFAST_SEED: "20261129"
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
