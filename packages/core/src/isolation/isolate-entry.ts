@@ -33,6 +33,8 @@ function startInThread(): void {
 
 function startInProcess(): void {
   const [, , module = '', parent] = process.argv;
+  // A terminal and systemd send these to all processes of a service. How long a job may go on then is for its worker to say.
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, (message) => {
     listen();
     tell(message);

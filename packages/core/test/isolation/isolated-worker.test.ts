@@ -235,6 +235,11 @@ describe('handlers in a process', LONG, () => {
     expect((await run('summedUpProgress')).last).toMatchObject({ outcome: 'completed', progress: '"much"' });
   });
 
+  it.each(['SIGINT', 'SIGTERM'])('go on after %s, which a whole service gets as it is stopped', async (signal) => {
+    const { run } = await rigOf('process');
+    expect(await run('outlastSignal', signal)).toMatchObject({ state: 'completed', attempts: 1 });
+  });
+
   it.each(['SIGKILL', 'SIGSEGV'])('killed by %s cost their own attempt alone', async (signal) => {
     const { run } = await rigOf('process');
     const killed = await run('signal', signal);

@@ -44,6 +44,11 @@ export default {
 
   signal: ({ payload }) => new Promise(() => process.kill(process.pid, payload)),
 
+  outlastSignal: ({ payload }) => {
+    process.kill(process.pid, payload);
+    return new Promise((resolve) => setTimeout(resolve, 20));
+  },
+
   uncaught: () =>
     new Promise(() => {
       setTimeout(() => {
