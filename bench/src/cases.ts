@@ -9,7 +9,7 @@ import { eventLoop } from './cases/event-loop.js';
 import { idle } from './cases/idle.js';
 import { enqueueWithOptions, enqueueWithRequestIds } from './cases/job-options.js';
 import { lightLoad } from './cases/light-load.js';
-import { recovery, recoveryOfBacklog } from './cases/recovery.js';
+import { recovery, recoveryOfBacklog, recoveryOfMix } from './cases/recovery.js';
 import { sequentialEnqueue } from './cases/sequential-enqueue.js';
 
 export const CASES: readonly BenchCase[] = [
@@ -27,5 +27,6 @@ export const CASES: readonly BenchCase[] = [
   idle,
   recovery,
   recoveryOfBacklog,
+  recoveryOfMix,
   compaction,
 ];

@@ -17,7 +17,6 @@ export const METRICS = {
   megabytesPerSecond: { title: 'MB/s', format: count },
   bareMegabytesPerSecond: { title: 'MB/s of a bare loop', format: count },
   /** What a replay would reach whose decoding and deciding took no time at all. */
-  ceilingMegabytesPerSecond: { title: 'MB/s of that loop if it also touches the memory of the index', format: count },
   coldMegabytesPerSecond: { title: 'MB/s from the disk', format: count },
   coldBareMegabytesPerSecond: { title: 'MB/s of a bare loop from the disk', format: count },
 } as const;

@@ -1,17 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLogStore } from '@holdfast/core';
+import { openLogStore, Queue } from '@holdfast/core';
 import { crc32c } from '@holdfast/core/log';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../goals.js';
-import { drainAll, enqueueInBulk } from '../measure.js';
+import { drainAll, enqueueInBulk, enqueueInFlight } from '../measure.js';
+import type { Order } from '../order.js';
 import { median } from '../statistics.js';
 
 const PIECE_BYTES = 512 * 1024;
 const OPENS = 3;
-/** As `npm run bench:scale` finds it. */
-const INDEX_BYTES_PER_JOB = 86;
+const QUEUES = ['mail', 'orders', 'thumbnails'];
+const NAMES = ['place', 'send-receipt', 'refund', 'archive'];
 
 /** A log of jobs, half of which are done, is opened again, beside a loop that only reads its files and sums all bytes. */
 export const recovery: BenchCase = {
@@ -58,7 +59,7 @@ export const recoveryOfBacklog: BenchCase = {
     await enqueueInBulk(peer, jobs);
     await peer.close();
     const log = join(directory, 'log');
-    const cached = { ...(await measureOpens(log)), ceilingMegabytesPerSecond: measureCeiling(log, jobs) };
+    const cached = await measureOpens(log);
     if (!dropFromCache(log)) return cached;
     const cold = await measureOpens(log, dropFromCache);
     return {
@@ -66,6 +67,31 @@ export const recoveryOfBacklog: BenchCase = {
       coldMegabytesPerSecond: cold.megabytesPerSecond,
       coldBareMegabytesPerSecond: cold.bareMegabytesPerSecond,
     };
+  },
+};
+
+/** No job is like the one before it, so an open can take no two together. */
+export const recoveryOfMix: BenchCase = {
+  name: 'recovery-mixed',
+  title: 'open a log of waiting jobs of twelve kinds in turn',
+  peers: ['holdfast'],
+  jobs: 2_000_000,
+  goals: [
+    {
+      title: 'recovery of mixed jobs / bare read + CRC',
+      atLeast: 1 / 3,
+      figure: own('megabytesPerSecond', 'bareMegabytesPerSecond'),
+    },
+  ],
+  async run({ directory, jobs }) {
+    const log = join(directory, 'log');
+    const store = await openLogStore({ directory: log });
+    const queues = QUEUES.map((name) => new Queue<Record<string, Order>>(name, { store }));
+    let number = 0;
+    const enqueue = (order: Order) => queues[++number % queues.length]!.enqueue(NAMES[number % NAMES.length]!, order);
+    await enqueueInFlight({ enqueue }, jobs);
+    await store.close();
+    return measureOpens(log);
   },
 };
 
@@ -85,14 +111,6 @@ async function measureOpens(log: string, beforeEach?: (log: string) => void) {
   return { megabytesPerSecond: median(speeds), bareMegabytesPerSecond: median(bareSpeeds) };
 }
 
-function measureCeiling(log: string, jobs: number): number {
-  const { result, microseconds } = timed(() => {
-    new Uint8Array(jobs * INDEX_BYTES_PER_JOB).fill(1);
-    return readAndSum(log);
-  });
-  return result / microseconds;
-}
-
 /** Needs no rights, but the `dd` of GNU. @returns whether it could */
 function dropFromCache(log: string): boolean {
   return readdirSync(log).every(
@@ -110,7 +128,7 @@ function timed<Result>(work: () => Result): { readonly result: Result; readonly 
 function readAndSum(log: string): number {
   const piece = new Uint8Array(PIECE_BYTES);
   let bytes = 0;
-  for (const name of readdirSync(log)) {
+  for (const name of readdirSync(log).filter((entry) => entry.endsWith('.segment'))) {
     const file = openSync(join(log, name), 'r');
     for (let read = readSync(file, piece); read > 0; read = readSync(file, piece)) {
       crc32c(piece, 0, read);
