@@ -23,11 +23,11 @@ const EXTRAS = { extras: { timeoutMs: 9, headers: { trace: 'abc' } } };
 
 /** So many jobs that are alike. */
 const anyGroup = fc.record({
-  jobs: fc.constantFrom(1, 1, 2, 3, 40, 300, 1100),
+  jobs: fc.constantFrom<number>(1, 1, 2, 3, 40, 300, 1100),
   idStep: fc.constantFrom(1, 1, 1, 100, 2 ** 31),
   shape: fc.nat({ max: TEMPLATES.length - 1 }),
   atMs: fc.constantFrom(NOW_MS, NOW_MS + 1, NOW_MS + 20_000, NOW_MS - 5000),
-  delayMs: fc.constantFrom(0, 0, 7, 100_000),
+  delayMs: fc.constantFrom<number>(0, 0, 7, 100_000),
   priority: fc.nat({ max: 2 }),
   firstPayloadBytes: fc.constantFrom(0, 5, 65_534, 65_535),
   options: fc.constantFrom<RecordOptions>(
@@ -151,9 +151,9 @@ describe('enqueues that are replayed in runs', () => {
   it('are taken or refused as they are one by one, whichever bit of them is another', () => {
     const { bytes, count } = framesOf([
       [
-        { ...PLAIN, jobs: 3 },
+        { ...PLAIN, jobs: 5 },
         { ...PLAIN, options: EXTRAS },
-        { ...PLAIN, shape: 4, jobs: 3 },
+        { ...PLAIN, shape: 4, jobs: 5 },
       ],
     ])[0]!;
     for (let bit = 0; bit < bytes.length * 8; bit++) {

@@ -4,6 +4,7 @@ import type { Prefetch } from './prefetch.js';
 
 /** Small enough to stay in the processor's cache while it is read and summed. */
 const WINDOW_BYTES = 512 * 1024;
+const CACHE_LINE_BYTES = 64;
 const START_BYTES = 16 * 1024;
 
 /**
@@ -15,6 +16,7 @@ export class ReadWindow {
   buffer: Uint8Array = this.#own;
   view: DataView = new DataView(this.#own.buffer);
   bytesRead = 0;
+  warmedBits = 0;
   readonly #prefetch: Prefetch | undefined;
   #file: LogFile | undefined;
   #start = 0;
@@ -48,6 +50,18 @@ export class ReadWindow {
     if (piece !== undefined && position + bytes <= piece.end) return this.#show(piece, position);
     this.#moveTo(position, bytes);
     return bytes <= this.#length ? 0 : -1;
+  }
+
+  /**
+   * Reads a byte of each line of the processor's cache in a range of `buffer`. Another core wrote them, and this asks it for many at once, where
+   * a walk from record to record would wait for each.
+   */
+  warm(start: number, end: number): void {
+    const { buffer } = this;
+    let bits = 0;
+    for (let at = start; at < end; at += CACHE_LINE_BYTES) bits |= buffer[at]!;
+    // Kept, or the compiler would leave the loop out.
+    this.warmedBits = bits;
   }
 
   #show(piece: Piece, position: number): number {

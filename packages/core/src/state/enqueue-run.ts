@@ -79,8 +79,28 @@ export class EnqueueRun implements NewRows {
       shape[index] = known.index;
       recordBytes[index] = headerBytes + end - offset;
       payloadBytes[index] = end - payloadAt;
+      const isRepeated = index > 0 && shape[index - 1] === known.index && payloadAt === optionsAt;
+      if (isRepeated) index = this.#readAlike(view, from, index, most, optionsAt - offset);
     }
     return most;
+  }
+
+  /** The same for the records behind a leader without options, as long as they repeat its bytes from priority to names. @returns the last */
+  #readAlike(view: DataView, from: number, leader: number, most: number, namesEnd: number): number {
+    const { offsets, shape, recordBytes, payloadBytes } = this;
+    const model = offsets[from + leader]!;
+    const shapeIndex = shape[leader]!;
+    const besidePayload = recordBytes[leader]! - payloadBytes[leader]!;
+    let index = leader + 1;
+    for (; index < most; index++) {
+      const offset = offsets[from + index]!;
+      const bytes = offsets[from + index + 1]! - offset;
+      if (bytes < besidePayload || !repeats(view, model + SHAPE_AT, offset + SHAPE_AT, namesEnd - SHAPE_AT)) break;
+      shape[index] = shapeIndex;
+      recordBytes[index] = bytes;
+      payloadBytes[index] = bytes - besidePayload;
+    }
+    return index - 1;
   }
 
   /** @returns how many records have exact numbers and rising ids */
@@ -126,4 +146,18 @@ export class EnqueueRun implements NewRows {
     lane.queue.throughput.countEnqueued(atMs, end - from);
     return end;
   }
+}
+
+/**
+ * True only if two ranges of at least eight bytes are the same. Doubles are the widest that V8 compares at once, and equal ones have equal bits, but for
+ * the two zeros. Those and NaN count as different, which only costs time.
+ */
+function repeats(view: DataView, model: number, other: number, length: number): boolean {
+  for (let at = length - 8; at > 0; at -= 8) if (!sameEight(view, model + at, other + at)) return false;
+  return sameEight(view, model, other);
+}
+
+function sameEight(view: DataView, one: number, other: number): boolean {
+  const value = view.getFloat64(one, true);
+  return value === view.getFloat64(other, true) && value !== 0;
 }
