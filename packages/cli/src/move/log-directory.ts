@@ -5,8 +5,9 @@ import { StoreLockedError } from '@holdfast/contract';
 import { type MovableStore, MoveRefusedError, type StoreContents } from '@holdfast/contract/moving';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { examineLog, keepOwnersOut, LOCK_NAME, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
-import { JobTable, Replay } from '@holdfast/core/records';
+import { Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
+import { newJobTable } from '../new-job-table.js';
 import { LogSink } from '../repair/record-sink.js';
 import { LogTarget } from '../repair/target.js';
 import { openSource } from '../source/open-source.js';
@@ -125,7 +126,7 @@ export class LogDirectory implements MovableStore {
     const { progress } = this.#context;
     const nothingElse = { count: keep, ageMs: null, bytes: null };
     const dead = { count: STORE_LIMITS.retentionCountMax, ageMs: null, bytes: null };
-    const table = new JobTable({ completed: nothingElse, cancelled: nothingElse, dead, queues: {} });
+    const table = newJobTable({ completed: nothingElse, cancelled: nothingElse, dead, queues: {} });
     const replay = new Replay(table);
     let read = 0;
     const found = examineLog(snapshot, snapshot.directory, {

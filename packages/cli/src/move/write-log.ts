@@ -8,7 +8,6 @@ import {
   encodeRequests,
   encodeWindows,
   forgottenBodyBytes,
-  JobTable,
   moveBodyBytes,
   OUTCOMES,
   parseId,
@@ -20,6 +19,7 @@ import {
   storeTag,
   windowsBodyBytes,
 } from '@holdfast/core/records';
+import { newJobTable } from '../new-job-table.js';
 import type { RecordSink } from '../repair/record-sink.js';
 import { jobMove } from './job-move.js';
 
@@ -29,7 +29,7 @@ const KEYS_A_RECORD = 500;
 export async function writeLog(contents: StoreContents, sink: RecordSink): Promise<void> {
   for (const queue of await contents.queues()) writeQueue(queue, sink);
   // Holds no job: only what jobs of one kind share.
-  const { shapes } = new JobTable(DEFAULT_RETENTION);
+  const { shapes } = newJobTable(DEFAULT_RETENTION);
   const windows: MovedKey[] = [];
   for await (const jobs of contents.jobs()) {
     for (const job of jobs) {

@@ -3,10 +3,10 @@ import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { keepOwnersOut, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
-import { JobTable } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import type { RepairCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { newJobTable } from '../new-job-table.js';
 import { type LogSurvey, surveyLog } from '../salvage/log-survey.js';
 import type { TornEnd } from '../salvage/segment-walk.js';
 import { openSource } from '../source/open-source.js';
@@ -145,7 +145,7 @@ function retiredBelowId({ segments, newest }: LogSurvey): number {
 }
 
 function writeHistory(survey: LogSurvey, sink: RecordSink, orphans: readonly OrphanedLease[], progress: Progress) {
-  const table = new JobTable(KEEP_ALL);
+  const table = newJobTable(KEEP_ALL);
   const loss = new Loss();
   loss.retiredBelowId = retiredBelowId(survey);
   const writer = new HistoryWriter(table, sink, loss, orphans);

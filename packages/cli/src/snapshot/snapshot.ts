@@ -10,10 +10,11 @@ import {
   NodeFileSystem,
   type SegmentHeader,
 } from '@holdfast/core/log';
-import { JobTable, Replay } from '@holdfast/core/records';
+import { Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import type { SnapshotCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
+import { newJobTable } from '../new-job-table.js';
 import { requireEmptyTarget } from '../repair/target.js';
 import { openSource } from '../source/open-source.js';
 import { counted } from '../terminal/figures.js';
@@ -42,7 +43,7 @@ export async function snapshot(command: SnapshotCommand, context: CommandContext
 
 /** @throws LogCorruptError if the log is damaged: nothing is copied then */
 function copyLog(source: LogSnapshot, target: string, { progress, now }: CommandContext): LogBackup {
-  const replay = new Replay(new JobTable(DEFAULT_RETENTION));
+  const replay = new Replay(newJobTable(DEFAULT_RETENTION));
   const { bytes: all } = source;
   let read = 0;
   const found = examineLog(source, source.directory, {

@@ -1,9 +1,10 @@
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { examineLog, type LogSnapshot } from '@holdfast/core/log';
-import { JobTable, Replay } from '@holdfast/core/records';
+import { Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import type { VerifyCommand } from '../command-line.js';
 import type { ExitCode } from '../exit-code.js';
+import { newJobTable } from '../new-job-table.js';
 import { findLiveOwner, type LiveOwner, openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
 import { countJobs, type JobFigures } from './job-figures.js';
@@ -40,7 +41,7 @@ export async function verify(command: VerifyCommand, context: CommandContext): P
 
 /** Reads all of a log and replays it into a table of jobs, as an open does. */
 export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention = DEFAULT_RETENTION): Verification {
-  const table = new JobTable(retention);
+  const table = newJobTable(retention);
   const replay = new Replay(table);
   const { directory, bytes } = snapshot;
   let readBefore = 0;

@@ -34,6 +34,8 @@ import { Replay } from './replay.js';
 export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly clock: Clock;
   readonly retention: ConstructorParameters<typeof JobTable>[0];
+  /** As of an engine. */
+  readonly keySeed?: number;
   /** Of the store that was shown before: another one is refused. */
   readonly formerStoreTag?: string | undefined;
 }
@@ -50,7 +52,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   /** Replays the log. Synchronous. @throws LogCorruptError, LogVersionError, StoreOpenError */
   static open(options: LogViewOptions): LogView {
     const { clock, directory, fileSystem, formerStoreTag, retention } = options;
-    const table = new JobTable(retention);
+    const table = new JobTable(retention, options.keySeed);
     const log = FrozenLog.read({ directory, fileSystem, monotonicMs: () => clock.monotonicMs() }, new Replay(table));
     if (formerStoreTag !== undefined && storeTag(log.storeId) !== formerStoreTag) {
       throw new StoreOpenError(directory, 'it holds another store than it did before. Start anew to see that one.');

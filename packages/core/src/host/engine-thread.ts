@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto';
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
 import { LogEngine } from '../engine/log-engine.js';
@@ -6,7 +5,7 @@ import { NodeFileSystem } from '../log/node-file-system.js';
 import { startPrefetchThread } from '../log/start-prefetch-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { systemClock } from '../system-clock.js';
-import { systemRandom } from '../system-random.js';
+import { newKeySeed, systemRandom } from '../system-random.js';
 import { EngineHost } from './engine-host.js';
 
 /** What the application's thread gives to the thread of its engine. */
@@ -36,7 +35,7 @@ new EngineHost({
       fileSystem: new NodeFileSystem(),
       clock: systemClock,
       random: systemRandom,
-      keySeed: randomInt(2 ** 32) | 0,
+      keySeed: newKeySeed(),
       retention: data.retention,
       formerStoreTag: data.formerStoreTag,
       ...hooks,

@@ -5,6 +5,7 @@ import { LogSnapshot } from '../log/log-snapshot.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { systemClock } from '../system-clock.js';
+import { newKeySeed } from '../system-random.js';
 import { EngineHost } from './engine-host.js';
 
 /** What the application's thread gives to the thread that shows it a log. */
@@ -23,7 +24,7 @@ new EngineHost({
   clock: systemClock,
   openEngine: () => {
     const fileSystem = LogSnapshot.take(new NodeFileSystem(), options.directory);
-    return LogView.open({ ...options, fileSystem, clock: systemClock });
+    return LogView.open({ ...options, fileSystem, clock: systemClock, keySeed: newKeySeed() });
   },
   // Its files are closed with it.
   onEnd: () => process.exit(),

@@ -23,17 +23,16 @@ export function fillPieces(ring: PieceRing, { files, framesAt, open }: FilledSeg
   }
 }
 
-/** Up to the first thing that is no frame. Closes the file. */
+/** Up to the first thing that is no frame, or too large for a piece. Closes the file. */
 function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: PieceRing): void {
   try {
     let position = framesAt;
     for (let piece = ring.vacant(); piece !== undefined; piece = ring.vacant()) {
       const length = file.read(piece.buffer, position);
       const summed = summedBytes(piece, length);
-      if (summed > 0) ring.publish(position, position + summed);
-      const passed = summed > 0 ? summed : oversizeBytes(piece, length);
-      if (passed === 0) return;
-      position += passed;
+      if (summed === 0) return;
+      ring.publish(position, position + summed);
+      position += summed;
     }
   } finally {
     file.close();
@@ -53,11 +52,4 @@ function summedBytes({ buffer, view }: Piece, length: number): number {
     at = next;
   }
   return at;
-}
-
-/** The size of its first frame if no piece can hold that, else 0. */
-function oversizeBytes({ buffer, view }: Piece, length: number): number {
-  const header = length < FRAME_HEADER_BYTES ? undefined : decodeFrameHeader(buffer, view, 0);
-  const bytes = header === undefined ? 0 : frameBytes(header.recordsBytes);
-  return bytes > buffer.length ? bytes : 0;
 }

@@ -21,6 +21,7 @@ export class ReadWindow {
   #file: LogFile | undefined;
   #start = 0;
   #length = 0;
+  #showsPiece = false;
 
   constructor(prefetch?: Prefetch) {
     this.#prefetch = prefetch;
@@ -28,7 +29,7 @@ export class ReadWindow {
 
   /** The frames that it shows are known to match their checksums. */
   get isSummed(): boolean {
-    return this.buffer !== this.#own;
+    return this.#showsPiece;
   }
 
   /** Goes to the beginning of a file of this size. */
@@ -54,7 +55,7 @@ export class ReadWindow {
 
   /**
    * Reads a byte of each line of the processor's cache in a range of `buffer`. Another core wrote them, and this asks it for many at once, where
-   * a walk from record to record would wait for each.
+   * a walk from record to record would wait for each (`npm run bench -- --only recovery-backlog`).
    */
   warm(start: number, end: number): void {
     const { buffer } = this;
@@ -66,6 +67,7 @@ export class ReadWindow {
 
   #show(piece: Piece, position: number): number {
     this.bytesRead += piece.end - Math.max(position, this.#start + this.#length);
+    this.#showsPiece = true;
     this.buffer = piece.buffer;
     this.view = piece.view;
     this.#start = piece.start;
@@ -95,6 +97,7 @@ export class ReadWindow {
 
   #showOwn(bytes: number): void {
     if (bytes > this.#own.length) this.#own = new Uint8Array(Math.ceil(bytes / WINDOW_BYTES) * WINDOW_BYTES);
+    this.#showsPiece = false;
     this.buffer = this.#own;
     this.view = new DataView(this.buffer.buffer);
   }

@@ -36,7 +36,8 @@ export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boole
   if (columns.id[slot]! >= asOf.belowId) return false;
   const state = columns.state[slot]!;
   if (state >= STATE.completed) return table.endedOrderOf(slot) < asOf.location;
-  if (state === STATE.leased && columns.updatedAtMsOf(slot) < asOf.atMs) return true;
+  const hasNotes = state === STATE.leased && table.leases.notes(columns.position[slot]!) !== undefined;
+  if (hasNotes && columns.updatedAtMsOf(slot) < asOf.atMs) return true;
   const history = columns.history[slot]!;
   const enqueued = columns.enqueueLocation[slot]!;
   const isMoved = history === enqueued;

@@ -12,7 +12,8 @@ const FIRST_WORDS = 256;
  * Gives each key of a queue a small number for as long as somebody uses it. All of it lies in typed arrays: millions of keys are no work for the
  * garbage collector and do not count against the limit of the heap.
  *
- * It is a hash table with chains that grows by one bucket at a time (linear hashing: Litwin, 1980), so no call waits for all keys to be moved.
+ * It is a hash table with chains that grows by one bucket at a time (linear hashing: Litwin, 1980), so no call waits for all keys to be hashed again.
+ * As with the rows of jobs, room is used again but not given back.
  */
 export class KeyIndex {
   readonly #seed: number;

@@ -1,3 +1,5 @@
+import { invariant } from '../invariant.js';
+
 const BLOCK_BITS = 13;
 /** Slots of one block, 32 KiB: what the runtime keeps beside the memory of a block is little for each of them. */
 export const BLOCK_SLOTS = 1 << BLOCK_BITS;
@@ -84,6 +86,7 @@ export class SlotFifo {
     const block = this.#blockForNext();
     const into = block.slots;
     const shift = (this.#tail & IN_BLOCK) - from;
+    invariant(shift + end <= into.length, 'slots that are pushed together fit into one block');
     for (let index = from; index < end; index++) into[shift + index] = slots[index]!;
     return this.#pushed(block, end - from, slots[end - 1]!);
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { LogCorruptError } from '@holdfast/contract';
@@ -74,7 +74,7 @@ describe('a log that was read ahead', () => {
     return prefetched;
   }
 
-  it('gives the same records, also around a frame that no piece holds', () => {
+  it('gives the same records, also behind a frame that no piece holds', () => {
     const prefetched = expectSameVerdict(systemOf());
     expect(prefetched).toBeGreaterThan(12);
     expect(prefetched).toBeLessThan(sample.records);
@@ -121,14 +121,19 @@ describe('a log that was read ahead', () => {
 describe('the thread that reads ahead', () => {
   const sample = makeSample(3000, 50_000);
 
-  /** With so few pieces that each thread waits for the other all the time. */
-  function startBeside(damagedAt?: number) {
+  function writeSample(damagedAt?: number) {
     const directory = mkdtempSync(join(tmpdir(), 'holdfast-prefetch-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     const files = sample.files.map(({ name, bytes }) => {
       writeFileSync(join(directory, name), damagedAt === undefined ? bytes : bytes.with(damagedAt, ~bytes[damagedAt]!));
       return join(directory, name);
     });
+    return { directory, files };
+  }
+
+  /** With so few pieces that each thread waits for the other all the time. */
+  function startBeside(damagedAt?: number) {
+    const { directory, files } = writeSample(damagedAt);
     const memory = ringMemory({ pieces: 2, pieceBytes: PIECE_BYTES });
     const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
     const exit = once(
@@ -146,6 +151,20 @@ describe('the thread that reads ahead', () => {
     expect(ahead.verdict).toBe(alone.verdict);
     expect(ahead.prefetched).toBeGreaterThan(200);
     expect(await exit).toEqual([0]);
+  });
+
+  it('is started for a long log, and for no short one', async ({ skip }) => {
+    skip(availableParallelism() < 2, 'nothing is read ahead with one processor');
+    const built = new URL('../../dist/log/start-prefetch-thread.js', import.meta.url).href;
+    const { startPrefetchThread }: { startPrefetchThread: StartPrefetch } = await import(built);
+    const file = writeSample().files[0]!;
+    expect(startPrefetchThread([{ file, size: 2 ** 20 }])).toBeUndefined();
+    const started = once(process, 'worker');
+    const prefetch = startPrefetchThread([{ file, size: 2 ** 30 }]);
+    const [worker] = await started;
+    await once(worker, 'exit');
+    prefetch?.beginSegment();
+    expect(prefetch?.pieceAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
   });
 
   it('ends when the log is refused before its pieces were taken', async () => {
