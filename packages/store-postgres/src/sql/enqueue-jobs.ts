@@ -138,11 +138,11 @@ select case when max(number) - min(number) = count(*) - 1 then min(number)::text
   else (select array_agg(number order by number)::text from stored) end as numbers from stored`;
 
 const REPLACED = `$${COLUMNS.length + 1}::int8`;
-const TO_REPLACE = `number = ${REPLACED} and queue_id = (select queue_id from given)`;
+const TO_REPLACE = `number = ${REPLACED} and keyed and queue_id = (select queue_id from given)`;
 
 /**
- * A waiting job becomes another one under its number, the last parameter. Nothing is done or answered if it is not waiting any more, or in another
- * queue. Only its own row may be given.
+ * A waiting job becomes another one under its number, the last parameter. Nothing is done or answered if it is not waiting any more, or has given up
+ * its key: a transfer or a redrive may have brought it back without. Only its own row may be given.
  */
 export const REPLACE = `
 with ${MOMENT}, ${GIVEN},
