@@ -101,7 +101,8 @@ export const replace: Step<'replace'> = {
   async run(work, [[job], number]) {
     const change = await changeOf(work);
     const was = await lockWaiting(work, number);
-    if (was === undefined || was.row.queue_id !== job.queue_id) return [];
+    // A transfer or a redrive may have brought it back without its key.
+    if (was === undefined || Number(was.row.keyed) === 0 || was.row.queue_id !== job.queue_id) return [];
     const row = numbered(job, number, change);
     await deleteWaiting(work, was);
     await rewriteJob(work, row, change);
