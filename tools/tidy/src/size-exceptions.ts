@@ -13,7 +13,7 @@ export const sizeExceptions: readonly SizeException[] = [
     path: 'packages/core/src/state/job-table.ts',
     linesMax: 500,
     reason:
-      'every change of a job is in one class, one method a record, so that the live path and a replay cannot differ',
+      'every change of a job is in one class, one method a record, for the live path and a replay alike (but see enqueue-run.ts)',
   },
   {
     path: 'packages/core/src/engine/log-engine.ts',

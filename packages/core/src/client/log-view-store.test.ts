@@ -14,7 +14,7 @@ function reading(
 ): LogStoreClient {
   const health = (): StoreHealth => ({ status: 'open', detail, reopened: 0 });
   // Only a whole client has its private fields.
-  return { capabilities: {}, health, close, onHealthChange } as unknown as LogStoreClient;
+  return { capabilities: {}, health, close, onHealthChange } as unknown as LogStoreClient; // only what a view calls
 }
 
 it('a reading whose thread is lost while it is closed troubles nobody: the next one is shown by then', async () => {

@@ -34,7 +34,7 @@ export interface MovedEnd {
  * All jobs in memory. The methods that are named like the records (and `due`) are the only code that changes a job; the live path
  * calls them with what it has just written, a replay with what it reads, so both end in the same state. Every change is
  * checked against LIFECYCLE: one that it refuses, or a token that is not the live lease's, is a RecordError and changes
- * nothing.
+ * nothing. Only runs of ordinary ENQUEUEs in a replay take another way: see EnqueueRun.
  */
 export class JobTable {
   readonly columns = new JobColumns();
