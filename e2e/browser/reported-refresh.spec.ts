@@ -133,3 +133,12 @@ function order(page: Page): Promise<(string | null)[]> {
 function scrollsOf(page: Page): Promise<number[]> {
   return page.evaluate(() => [...document.querySelectorAll('main, html')].map((part) => part.scrollTop));
 }
+
+operatedTest('what needs attention keeps the focus while its words change', async ({ page, operated }) => {
+  await operated.bury('mail', [{ class: 'Error', message: 'refused', stack: '' }]);
+  await page.goto(operated.url);
+  const line = page.getByRole('link', { name: /^New error/ });
+  await line.focus();
+  await expect(line).not.toHaveText(await line.innerText());
+  await expect(line).toBeFocused();
+});

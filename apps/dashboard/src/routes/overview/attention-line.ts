@@ -14,6 +14,24 @@ export function attentionLine(item: AttentionItem, nowMs: number): AttentionLine
   return { tone: item.tone, ...wordsOf(item, nowMs) };
 }
 
+/** Tells an item from the others of its list. It stays while ages and counts change, so the link of the item keeps the focus. */
+export function attentionKey(item: AttentionItem): string {
+  switch (item.kind) {
+    case 'newError':
+      return `${item.kind} ${item.error.fingerprint}`;
+    case 'silentWorker':
+      return `${item.kind} ${item.worker}`;
+    case 'nobodyWorks':
+    case 'pausedQueue':
+      return `${item.kind} ${item.queue}`;
+    case 'storeNotOpen':
+    case 'deadJobs':
+    case 'leaseExpiries':
+    case 'reopened':
+      return item.kind;
+  }
+}
+
 function wordsOf(item: AttentionItem, nowMs: number): Omit<AttentionLine, 'tone'> {
   switch (item.kind) {
     // The banner above every page has the detail.

@@ -7,7 +7,7 @@ import { Icon } from '../../components/icon.js';
 import { VisibleText } from '../../components/visible-text.js';
 import { visibleText } from '../../format/hostile-text.js';
 import { useServerNow } from '../../live/server-now.js';
-import { type AttentionLine, attentionLine } from './attention-line.js';
+import { type AttentionLine, attentionKey, attentionLine } from './attention-line.js';
 import styles from './overview.module.css';
 import { overviewText } from './overview-text.js';
 
@@ -45,23 +45,22 @@ export function AttentionList({ answer, failed }: AttentionListProps) {
 function AttentionLines({ answer: { items, total } }: { readonly answer: AttentionAnswer }) {
   const [all, setAll] = useState(false);
   const nowMs = useServerNow();
-  const lines = items.map((item) => attentionLine(item, nowMs));
-  const shown = all ? lines : lines.slice(0, AT_FIRST);
+  const shown = all ? items : items.slice(0, AT_FIRST);
   return (
     <>
       <ul>
-        {shown.map((line) => (
-          <li key={`${line.href} ${line.text}`}>
-            <OneLine line={line} />
+        {shown.map((item) => (
+          <li key={attentionKey(item)}>
+            <OneLine line={attentionLine(item, nowMs)} />
           </li>
         ))}
       </ul>
-      {shown.length < lines.length ? (
+      {shown.length < items.length ? (
         <Button look="quiet" size="small" onClick={() => setAll(true)}>
-          {overviewText.moreAttention(lines.length - shown.length)}
+          {overviewText.moreAttention(items.length - shown.length)}
         </Button>
       ) : (
-        total > lines.length && <p className={styles.quiet}>{overviewText.attentionNotListed(total - lines.length)}</p>
+        total > items.length && <p className={styles.quiet}>{overviewText.attentionNotListed(total - items.length)}</p>
       )}
     </>
   );
