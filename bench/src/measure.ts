@@ -11,18 +11,26 @@ const PER_CALL = 1000;
 /** Warms up with a small run, then measures a full one: how fast, and what it costs. */
 export async function throughput(jobs: number, work: (jobs: number) => Promise<void>): Promise<Metrics> {
   await work(Math.min(WARM_UP_JOBS, jobs));
+  const stop = startMeasuring(jobs);
+  await work(jobs);
+  return stop();
+}
+
+/** @returns what to call when these jobs are done */
+export function startMeasuring(jobs: number): () => Metrics {
   const before = processorTime();
   const startMs = performance.now();
-  await work(jobs);
-  const seconds = (performance.now() - startMs) / 1000;
-  const after = processorTime();
-  const speed = { jobsPerSecond: jobs / seconds };
-  if (before.thread === undefined || after.thread === undefined) return speed;
-  const app = after.thread - before.thread;
-  return {
-    ...speed,
-    appMicroseconds: app / jobs,
-    otherMicroseconds: Math.max(0, after.process - before.process - app) / jobs,
+  return () => {
+    const seconds = (performance.now() - startMs) / 1000;
+    const after = processorTime();
+    const speed = { jobsPerSecond: jobs / seconds };
+    if (before.thread === undefined || after.thread === undefined) return speed;
+    const app = after.thread - before.thread;
+    return {
+      ...speed,
+      appMicroseconds: app / jobs,
+      otherMicroseconds: Math.max(0, after.process - before.process - app) / jobs,
+    };
   };
 }
 
@@ -57,7 +65,12 @@ export async function enqueueInBulk(peer: Peer, jobs: number): Promise<void> {
 }
 
 /** A worker handles as many jobs as wait, with a handler that does nothing. */
-export async function drainAll(peer: Peer, jobs: number, concurrency: number): Promise<void> {
+export async function drainAll(
+  peer: Peer,
+  jobs: number,
+  concurrency: number,
+  onHandled?: (count: number) => void,
+): Promise<void> {
   let handled = 0;
   let finish = () => {};
   const finished = new Promise<void>((resolve) => {
@@ -65,6 +78,7 @@ export async function drainAll(peer: Peer, jobs: number, concurrency: number): P
   });
   const worker = peer.work(concurrency, async () => {
     if (++handled === jobs) finish();
+    onHandled?.(handled);
   });
   await finished;
   await worker.close();

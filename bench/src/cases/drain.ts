@@ -1,6 +1,6 @@
 import type { BenchCase, BenchRun } from '../bench-case.js';
 import { times } from '../goals.js';
-import { drainAll, enqueueInBulk, throughput, WARM_UP_JOBS } from '../measure.js';
+import { drainAll, enqueueInBulk, startMeasuring, WARM_UP_JOBS } from '../measure.js';
 import type { Metrics } from '../metrics.js';
 
 const CONCURRENCY = 100;
@@ -28,10 +28,16 @@ export const drainOnSlowDisk: BenchCase = {
   run: measureDrain,
 };
 
+/** The worker that warms up goes on: to close it and start another would make V8 throw away what it has compiled. */
 async function measureDrain({ open, jobs }: BenchRun): Promise<Metrics> {
   const peer = await open();
   await enqueueInBulk(peer, jobs + SPARE_JOBS);
-  const metrics = await throughput(jobs, (count) => drainAll(peer, count, CONCURRENCY));
+  const warmUp = Math.min(WARM_UP_JOBS, jobs);
+  let stop = startMeasuring(jobs);
+  await drainAll(peer, warmUp + jobs, CONCURRENCY, (count) => {
+    if (count === warmUp) stop = startMeasuring(jobs);
+  });
+  const metrics = stop();
   await peer.close();
   return metrics;
 }
