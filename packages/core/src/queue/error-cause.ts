@@ -27,8 +27,9 @@ export function causesOf(thrown: unknown, countMax: number): readonly unknown[] 
   return causes;
 }
 
+/** Also one of another realm: under Jest, all that Node itself throws. */
 export function isError(thrown: unknown): thrown is Error {
-  return readOr(false, () => thrown instanceof Error);
+  return readOr(false, () => thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]');
 }
 
 /** Anything can be thrown, also what throws when it is looked at: a getter, a proxy. */

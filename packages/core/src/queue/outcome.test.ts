@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { JobAbortedError, JobTimeoutError, type LeasedJob, UnrecoverableError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { type Outcome, outcomeOfThrow, toJobError } from './outcome.js';
@@ -68,6 +69,21 @@ describe('outcomeOfThrow', () => {
       expect(endOf(thrown, shutdown)).toEqual({ kind: 'released' });
     },
   );
+
+  it.each([
+    ['axios', Object.assign(new Error('canceled'), { name: 'CanceledError', code: 'ERR_CANCELED' })],
+    ['a client that wraps it', new Error('no rates', { cause: abortError })],
+    ['two that wrap it', new Error('no price', { cause: new Error('no rates', { cause: shutdown }) })],
+    ['Node under Jest', runInNewContext("Object.assign(new Error('aborted'), { name: 'AbortError' })")],
+  ])('knows an abort as it is told by %s, and only after one', (_, thrown) => {
+    expect(endOf(thrown, shutdown)).toEqual({ kind: 'released' });
+    expect(endOf(thrown)).toMatchObject({ kind: 'failed', next: 'backoff' });
+  });
+
+  it('leaves the last word to a handler that wraps an abort in an answer of its own', () => {
+    const thrown = new UnrecoverableError('may be paid already', { cause: shutdown });
+    expect(endOf(thrown, shutdown)).toMatchObject({ kind: 'failed', next: 'dead' });
+  });
 
   it.each([JobTimeoutError, Error])(
     'ends what stopped for its time limit as timed out, and nothing else: %s',
@@ -142,4 +158,9 @@ describe('toJobError', () => {
     expect(message).toBe('€'.repeat(2730));
     expect(Buffer.byteLength(stack ?? '')).toBeLessThanOrEqual(8192);
   });
+});
+
+it('keeps class and message of an error of another realm, as those of Node are under Jest', () => {
+  const thrown: unknown = runInNewContext("new RangeError('too far')");
+  expect(toJobError(thrown)).toMatchObject({ class: 'RangeError', message: 'too far' });
 });

@@ -58,14 +58,21 @@ export function isUnrecoverable(thrown: unknown): boolean {
 
 /**
  * `fetch` rejects with the signal's reason; timers and streams with an AbortError, mostly with the reason as its cause.
+ * Axios has an error of its own, without a cause.
  */
 function isEchoOf(thrown: unknown, aborted: JobAbortedError): boolean {
-  return thrown === aborted || (thrown instanceof Error && (thrown.cause === aborted || thrown.name === 'AbortError'));
+  if (thrown === aborted) return true;
+  return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
 }
 
 /** Whether a handler gave up because its signal was aborted. */
 export function heeds(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
-  return aborted !== undefined && readOr(false, () => isEchoOf(thrown, aborted));
+  if (aborted === undefined) return false;
+  return readOr(false, () => {
+    // A handler that says that its job must not run again is obeyed, whatever made it say so.
+    if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
+    return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isEchoOf(error, aborted));
+  });
 }
 
 const CAUSES_MAX = 3;
