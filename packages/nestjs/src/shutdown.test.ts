@@ -180,3 +180,33 @@ it('tells the hooks of a job that is handed back, in the scope of that job', asy
   await app.close();
   expect(log.entries).toContain('released with letters');
 });
+
+it('lets the hook of a job that ends during the shutdown do its work before the store closes', async () => {
+  @Processor('mail')
+  class Mourner {
+    constructor(
+      @InjectQueue('mail') private readonly mail: Queue,
+      private readonly log: EventLog,
+    ) {}
+
+    @Process('send')
+    async send() {
+      this.log.add('began');
+      await this.log.seen('ending');
+      throw new Error('no route');
+    }
+
+    @OnJobEvent('dead')
+    async mourn() {
+      await this.mail.enqueue('alert', await this.mail.counts());
+      this.log.add('alerted');
+    }
+  }
+  const { app, log } = await startApp({ ...metadata, providers: [Mourner] });
+  await app.get(getQueueToken('mail')).enqueue('send', null, { maxAttempts: 1 });
+  await log.seen('began');
+  const closed = app.close();
+  log.add('ending');
+  await closed;
+  expect(log.entries).toContain('alerted');
+});

@@ -14,6 +14,9 @@ import { ProcessorExplorer } from './processor-explorer.js';
 import { QueueWorker, type QueueWorkerReport } from './queue-worker.js';
 import { planWorkers } from './worker-plans.js';
 
+/** With the half second after the abort of handlers, within the three seconds that an end takes beyond `graceMs`. */
+const LAST_HOOKS_MS = 2000;
+
 /**
  * The workers of the application, one a queue that has processors. Made while modules are initialized, so that a
  * mistake ends the boot; at work after all of them are, unless `autoStart: false` keeps them back; closed before
@@ -74,6 +77,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
 
   async beforeApplicationShutdown(): Promise<void> {
     await Promise.all(this.#fleet.workers.map((worker) => worker.close()));
+    await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
   }
 
   #connections(): Connection[] {

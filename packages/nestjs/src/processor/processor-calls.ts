@@ -8,6 +8,7 @@ import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
 import { type ProcessorClass } from './processor-class.js';
 import { type ProcessorMethod } from './processor-metadata.js';
+import { RunningHooks } from './running-hooks.js';
 
 /** Calls a method for one attempt. */
 type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown;
@@ -15,6 +16,7 @@ type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown
 /** Makes calls of the methods of processors: as plain as the method allows. */
 @Injectable()
 export class ProcessorCalls {
+  readonly runningHooks = new RunningHooks();
   readonly #modules: ModulesContainer;
   readonly #withGlobals: ExternalContextCreator;
 
@@ -38,8 +40,8 @@ export class ProcessorCalls {
   /** The hook, in the scope of the attempt that it is told of. */
   hook({ processor, name }: ProcessorMethod): (event: unknown, scope: JobScope) => unknown {
     const { instance } = processor;
-    if (instance !== undefined) return (event) => instance[name]!(event);
-    return async (event, scope) => (await processor.instanceFor(scope))[name]!(event);
+    if (instance !== undefined) return (event) => this.runningHooks.watch(instance[name]!(event));
+    return (event, scope) => this.runningHooks.watch(processor.instanceFor(scope).then((made) => made[name]!(event)));
   }
 
   #scopedHandler({ processor, name }: ProcessorMethod, withGlobals: boolean): ScopedHandler {

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { RunningHooks } from './running-hooks.js';
+
+it('ends the wait though one hook fails and another never ends', async () => {
+  const hooks = new RunningHooks();
+  hooks.watch(new Promise(() => {}));
+  const failing = hooks.watch(Promise.reject(new Error('no pager')));
+  await hooks.ended(0);
+  await expect(failing).rejects.toThrow('no pager');
+});
