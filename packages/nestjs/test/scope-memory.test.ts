@@ -1,15 +1,17 @@
+import { createHook } from 'node:async_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Job } from '@holdfast/core';
 import { Injectable, Scope } from '@nestjs/common';
 import { ContextIdFactory } from '@nestjs/core';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { InjectJob } from '../src/decorators/inject.decorators.js';
 import { OnJobEvent } from '../src/decorators/on-job-event.decorator.js';
 import { Process } from '../src/decorators/process.decorator.js';
 import { Processor } from '../src/decorators/processor.decorator.js';
 import { HoldfastModule } from '../src/holdfast.module.js';
 import { getQueueToken } from '../src/holdfast.tokens.js';
+import { JobScope } from '../src/processor/job-scope.js';
 import { EventLog } from './event-log.js';
 import { startApp } from './start-app.js';
 
@@ -75,3 +77,19 @@ it('what is made for a job is gone after it: 10,000 jobs leave no instance behin
     .toBeLessThanOrEqual(10);
   expect(made).toBe(JOBS);
 }, 120_000);
+
+it('tells tools that keep something for each asynchronous resource when that of a job is gone', async () => {
+  const kept = new Set<number>();
+  const tool = createHook({
+    init: (id, type) => type === 'HoldfastJob' && kept.add(id),
+    destroy: (id) => kept.delete(id),
+  }).enable();
+  onTestFinished(() => void tool.disable());
+  new JobScope().enter();
+  expect(kept.size).toBe(1);
+  const keptAfterCollection = () => {
+    collectGarbage();
+    return kept.size;
+  };
+  await expect.poll(keptAfterCollection, { timeout: 10_000 }).toBe(0);
+});

@@ -45,7 +45,7 @@ export class JobScope {
 
   /** Hooks will run in the asynchronous context of this call. */
   enter(): void {
-    this.#entered = new AsyncResource('HoldfastJob', { requireManualDestroy: true });
+    this.#entered = new AsyncResource('HoldfastJob');
   }
 
   run<Result>(hook: () => Result): Result {
