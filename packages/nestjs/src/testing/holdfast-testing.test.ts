@@ -297,6 +297,21 @@ describe('expectEnqueued', () => {
     jobs.expectEnqueued({ payload: { at: expect.any(Date) } });
   });
 
+  it('counts a repeated request once', async () => {
+    const { mail, jobs } = await startTested();
+    await mail.enqueue('send', 'a', { requestId: 'order-1' });
+    await mail.enqueue('send', 'a', { requestId: 'order-1' });
+    jobs.expectEnqueued({ name: 'send' }, { times: 1 });
+  });
+
+  it('knows no request of the test before a reset', async () => {
+    const { mail, jobs } = await startTested();
+    await mail.enqueue('send', 'a', { requestId: 'order-1' });
+    await jobs.reset();
+    await mail.enqueue('send', 'a', { requestId: 'order-1' });
+    expect(await jobs.drain()).toMatchObject({ completed: 1 });
+  });
+
   it('can begin anew', async () => {
     const { mail, jobs } = await startTested();
     await mail.enqueue('send', 'a');

@@ -1,7 +1,14 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobStore, type NewJob } from '@holdfast/contract';
 import { jsonCodec } from '@holdfast/core';
-import { EnqueuedJobs, HeldWorkers, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import {
+  EnqueuedJobs,
+  HeldWorkers,
+  type MemoryStore,
+  memoryStore,
+  SeededRandom,
+  VirtualClock,
+} from '@holdfast/testing';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { type Surroundings } from '../surroundings.js';
@@ -16,10 +23,12 @@ export class TestSurroundings implements Surroundings {
   readonly clock: VirtualClock;
   readonly workers: HeldWorkers;
   readonly enqueued = new EnqueuedJobs();
-  readonly stores: JobStore[] = [];
+  readonly stores: MemoryStore[] = [];
   /** What follows an enqueue where jobs are to be done at once. */
   afterEnqueue: (() => Promise<unknown>) | undefined;
   readonly #inHandler = new AsyncLocalStorage<true>();
+  /** A store in memory answers a repeated request with the very objects of the first time. */
+  readonly #noted = new WeakSet<Enqueued>();
   readonly #inline: boolean;
 
   constructor(@Optional() @Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions = {}) {
@@ -55,8 +64,10 @@ export class TestSurroundings implements Surroundings {
   }
 
   /** What was there already was not enqueued. */
-  #note({ payload, ...job }: NewJob, { id, outcome }: Enqueued, { queues }: Connection): void {
-    if (outcome === 'duplicate') return;
+  #note({ payload, ...job }: NewJob, answer: Enqueued, { queues }: Connection): void {
+    const { id, outcome } = answer;
+    if (outcome === 'duplicate' || this.#noted.has(answer)) return;
+    this.#noted.add(answer);
     const known = queues.names.find((name) => (queues.settings(name)?.queueName ?? name) === job.queue);
     const codec = (known === undefined ? undefined : queues.settings(known)?.codec) ?? jsonCodec;
     this.enqueued.add({ ...job, id, queue: known ?? job.queue, payload: codec.decode(payload) });

@@ -109,7 +109,7 @@ export class MemoryStore implements JobStore {
   readonly #ignoresTransactions: boolean;
   readonly #tag: string;
   readonly #book: JobBook;
-  readonly #requests = new RequestBook();
+  #requests = new RequestBook();
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
   #run: StoreRun;
   #closed = false;
@@ -355,6 +355,11 @@ export class MemoryStore implements JobStore {
     this.#run.events.end();
     this.#run = new StoreRun(this.#book, this.#clock, how);
     this.#closed = false;
+  }
+
+  /** Request ids outlive their jobs. For tests that share a store: each id is new again. */
+  forgetRequests(): void {
+    this.#requests = new RequestBook();
   }
 
   #act(act: JobAct, selection: Selection, by: ActedBy): ActOutcome {
