@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
 
 /** Lets claims through to their stores while something is under way, and holds them back otherwise. */
@@ -32,6 +33,8 @@ export class ClaimGate {
 
   #open(): void {
     this.#shut = new AbortController();
+    // Each worker listens, and Node takes more than ten for a leak.
+    setMaxListeners(0, this.#shut.signal);
     for (const go of this.#waiting) go();
   }
 
