@@ -94,7 +94,7 @@ export class BodyRefusals {
     if (paths.length === 0) return;
     // Express knows by the four parameters that it is one for errors.
     express.use(paths, (error, request, response, next) => {
-      const refusal = isOfExpressParser(error) ? bodyRefusal(error) : undefined;
+      const refusal = isOfExpressParser(error) ? bodyRefusal(error) : pathRefusal(error);
       if (refusal === undefined) next(error);
       else this.#problems.refuse(request, response, refusal);
     });
@@ -127,6 +127,12 @@ function isOfFastifyParser(error: unknown): boolean {
 function isOfExpressParser(error: unknown): boolean {
   const { type, errno } = Object(error) as ParserError;
   return typeof type === 'string' || typeof errno === 'number';
+}
+
+/** Express's router could not decode a parameter. Fastify's answers that by itself, before it knows a route. */
+function pathRefusal(error: unknown): Refusal | undefined {
+  if (!(error instanceof URIError && 'status' in error && error.status === 400)) return undefined;
+  return new Refusal(400, 'INVALID_REQUEST', 'path must be percent-encoded UTF-8. Nothing was changed.', 'path');
 }
 
 function bodyRefusal(error: unknown): Refusal | undefined {

@@ -99,6 +99,16 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     expect(store.asked).toEqual([id]);
   });
 
+  // Fastify refuses such a path before it looks for a route, and asks nobody.
+  if (platform === 'express') {
+    it('answers a path that cannot be decoded with a problem', async () => {
+      await start();
+      const answer = await app.raw(`${ROUTE}/%ff`);
+      expect(answer.headers['content-type']).toContain('application/problem+json');
+      expect(JSON.parse(answer.text)).toMatchObject({ status: 400, code: 'INVALID_REQUEST', field: 'path' });
+    });
+  }
+
   it.each(['/..', '/%2e%2e', '/../../../../etc/passwd', '/%', '/%ff', '/%00', `/${'a'.repeat(5000)}`])(
     'answers the hostile path jobs%s with an error and no HTML',
     async (path) => {
