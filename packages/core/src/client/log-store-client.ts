@@ -74,6 +74,7 @@ import { readClaimed } from '../protocol/claimed-batch.js';
 import type { ClaimedBatch, EngineGreeting, EngineNotice, JobCalls } from '../protocol/job-calls.js';
 import { readLeases } from '../protocol/lease-columns.js';
 import type { CallNames } from '../protocol/turn-messages.js';
+import { listenForAbort } from './abort-listener.js';
 import { directoryPath } from './directory-path.js';
 import { EngineKeeper } from './engine-keeper.js';
 import type { EngineProcess } from './engine-process.js';
@@ -191,7 +192,7 @@ export class LogStoreClient implements LogStore {
     const args = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
-    let abort: (() => void) | undefined;
+    let stopListening: (() => void) | undefined;
     const answer = new Promise<LeasedJob[]>((resolve, reject) => {
       const pending: PendingCall = {
         outcomeWhenLost: 'unknown',
@@ -199,16 +200,16 @@ export class LogStoreClient implements LogStore {
           error === undefined ? resolve(this.#receive(batch, args.leaseMs)) : reject(error),
       };
       const call = this.#calls.send('claim', args, pending, args.limit * CLAIMED_JOB_WEIGHT);
-      abort = () => {
+      if (signal === undefined) return;
+      stopListening = listenForAbort(signal, () => {
         if (this.#calls.cancel(call)) resolve([]);
-      };
-      signal?.addEventListener('abort', abort, { once: true });
+      });
     });
     try {
       const jobs = await answer;
       return signal?.aborted ? await this.#handBack(jobs) : jobs;
     } finally {
-      if (abort !== undefined) signal?.removeEventListener('abort', abort);
+      stopListening?.();
     }
   }
 

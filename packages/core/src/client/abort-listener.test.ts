@@ -1,0 +1,23 @@
+import { getEventListeners } from 'node:events';
+import { expect, it, vi } from 'vitest';
+import { listenForAbort } from './abort-listener.js';
+
+it('tells of an abort only while it listens', () => {
+  const stopping = new AbortController();
+  const [heard, unheard] = [vi.fn(), vi.fn()];
+  listenForAbort(stopping.signal, heard);
+  listenForAbort(stopping.signal, unheard)();
+  expect(getEventListeners(stopping.signal, 'abort')).toHaveLength(1);
+  stopping.abort();
+  expect([heard.mock.calls.length, unheard.mock.calls.length]).toEqual([1, 0]);
+});
+
+it('leaves a listener that does not lead to its call any more, whoever keeps it', () => {
+  const { signal } = new AbortController();
+  const onAbort = vi.fn();
+  const stop = listenForAbort(signal, onAbort);
+  const [kept] = getEventListeners(signal, 'abort');
+  stop();
+  kept!();
+  expect(onAbort).not.toHaveBeenCalled();
+});
