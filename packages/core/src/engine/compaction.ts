@@ -7,6 +7,7 @@ import type { MoveContents } from '../state/move-record.js';
 import type { Commits } from './commits.js';
 import { CompactionOutlook } from './compaction-outlook.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
+import { DrainWatch, WATCH_MS } from './drain-watch.js';
 import { JobMover } from './job-mover.js';
 import { writeStandingFacts } from './standing-facts.js';
 
@@ -55,6 +56,7 @@ export class Compaction {
   readonly #mover: JobMover;
   readonly #pace: CompactionPace;
   readonly #outlook: CompactionOutlook;
+  readonly #drain: DrainWatch;
   #notBeforeMs = 0;
   /** The segment that is being emptied, and how far. */
   #moving = 0;
@@ -78,6 +80,7 @@ export class Compaction {
     this.#mover = new JobMover(parts.table, parts.log, parts.commits);
     this.#pace = new CompactionPace(parts.clock, parts.stepJobs);
     this.#outlook = new CompactionOutlook(parts, () => this.#emptied.length);
+    this.#drain = new DrainWatch(parts.table.homes, parts.log);
   }
 
   /** Monotonic time of the next step; Infinity when there is nothing to do. */
@@ -269,6 +272,10 @@ export class Compaction {
     const { log, table, clock } = this.#parts;
     const { columns } = table;
     const { segmentNumber } = this.#oldestFull()!;
+    if (!log.space.isFull && this.#drain.emptiesByItself(segmentNumber, clock.monotonicMs())) {
+      this.#notBeforeMs = clock.monotonicMs() + WATCH_MS;
+      return;
+    }
     if (this.#moving !== segmentNumber && !this.#begin(segmentNumber)) return;
     // Others may have filled the disk since, and the reserve is for the ends of jobs.
     if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;
@@ -277,7 +284,9 @@ export class Compaction {
       if (slot === undefined) continue;
       const contents = this.#read(slot, segmentNumber);
       if (contents === undefined) return;
+      const homeBytes = columns.enqueueBytes.at(slot);
       const bytes = this.#mover.write(slot, contents);
+      this.#drain.moved(homeBytes, bytes);
       budget.moved(bytes);
       this.#movedJobs++;
       this.#movedBytes += bytes;
