@@ -139,6 +139,6 @@ operatedTest('what needs attention keeps the focus while its words change', asyn
   await page.goto(operated.url);
   const line = page.getByRole('link', { name: /^New error/ });
   await line.focus();
-  await expect(line).not.toHaveText(await line.innerText());
+  await expect(line).not.toHaveText(await line.allTextContents());
   await expect(line).toBeFocused();
 });
