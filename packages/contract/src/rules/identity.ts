@@ -20,8 +20,7 @@ const TOKEN_LENGTH = 15;
 const COUNTERS = 2 ** 32;
 /** 21 bits: with 32 bits of counter a token stays exact in a double. */
 const EPOCH_MAX = 2 ** 21 - 1;
-/** Every byte in two hexadecimal digits. */
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+const HEX_CODES = Uint8Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
 
 /** Five letters that stand for a store, taken from its 16-byte id. */
 export function storeTag(storeId: Uint8Array): string {
@@ -47,9 +46,16 @@ export function makeToken(epoch: number, counter: number): number {
   return epoch * COUNTERS + counter;
 }
 
+/** In one call: a text that is put together from parts stays a tree of them, which its ack has to copy before it can read it. */
 export function formatToken(token: number): string {
   const epoch = Math.floor(token / COUNTERS);
-  return `${hexOfByte(epoch >>> 16)}${hexOfByte(epoch >>> 8)}${hexOfByte(epoch)}.${hexOf32Bits(token >>> 0)}`;
+  const counter = token | 0;
+  // biome-ignore format: a line for each part of the text
+  return String.fromCharCode(
+    hex(epoch, 5), hex(epoch, 4), hex(epoch, 3), hex(epoch, 2), hex(epoch, 1), hex(epoch, 0),
+    POINT,
+    hex(counter, 7), hex(counter, 6), hex(counter, 5), hex(counter, 4), hex(counter, 3), hex(counter, 2), hex(counter, 1), hex(counter, 0),
+  );
 }
 
 /** The number of a token; 0, which no lease ever has, for any other text. */
@@ -60,13 +66,9 @@ export function parseToken(text: string): number {
   return epoch <= EPOCH_MAX && !Number.isNaN(counter) ? makeToken(epoch, counter) : 0;
 }
 
-function hexOf32Bits(value: number): string {
-  return hexOfByte(value >>> 24) + hexOfByte(value >>> 16) + hexOfByte(value >>> 8) + hexOfByte(value);
-}
-
-/** Of the lowest eight bits. */
-function hexOfByte(value: number): string {
-  return HEX[value & 255] ?? '';
+/** The character code of a hexadecimal digit; the lowest has place 0. */
+function hex(value: number, place: number): number {
+  return HEX_CODES[(value >> (4 * place)) & 15]!;
 }
 
 /** The number that a part of a text is; NaN if a character is no digit. Small letters only. */

@@ -1,34 +1,24 @@
-import { type Backoff, type Enqueued, InvalidJobError, type NewJob } from '@holdfast/contract';
+import { type Enqueued, InvalidJobError, type NewJob } from '@holdfast/contract';
 import {
   checkEnqueue,
   checkExpiry,
   checkedDedupe,
   checkedExtras,
-  checkedShape,
   checkPayload,
   checkStart,
-  DEFAULT_BACKOFF,
-  DEFAULT_MAX_ATTEMPTS,
-  DEFAULT_PRIORITY,
 } from '@holdfast/contract/rules';
-import type { JobShape } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { EnqueueBatchWriter, eachAt } from '../protocol/enqueue-batch.js';
 import type { EnqueueBatch, EnqueuedBatch } from '../protocol/job-calls.js';
 import { buffersOf } from '../protocol/payload-column.js';
-import { ShapeInterner } from '../protocol/shape-column.js';
+import { CheckedShapes } from './checked-shapes.js';
 import type { Batching } from './merged-calls.js';
 
 /** Collects the jobs of a turn's enqueue calls and checks each before it is added. */
 export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedBatch, Enqueued> {
   readonly #writer = new EnqueueBatchWriter();
-  readonly #shapes = new ShapeInterner();
+  readonly #shapes = new CheckedShapes();
   readonly #storeTag: () => string;
-  #lastShape: JobShape | undefined;
-  /** As the job of the last shape gave it, without what was filled in. */
-  #lastBackoff: Partial<Backoff> = DEFAULT_BACKOFF;
-  /** The object that it is a copy of: its names were checked. */
-  #lastGiven: object = DEFAULT_BACKOFF;
 
   constructor(storeTag: () => string) {
     this.#storeTag = storeTag;
@@ -48,7 +38,7 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
 
   append(job: NewJob, index: number): void {
     if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
-    const shape = this.#shapeOf(job, index);
+    const shape = this.#shapes.of(job, index);
     // Read once: what is checked is what is stored, also where a getter gives something else each time.
     const { payload } = job;
     checkPayload(payload, index);
@@ -84,44 +74,6 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
       outcome: 'created',
     };
   }
-
-  /** Jobs that follow each other are mostly of one kind; a shape is checked when it is first seen. */
-  #shapeOf(job: NewJob, index: number): JobShape {
-    const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
-    const backoff = job.backoff ?? DEFAULT_BACKOFF;
-    const last = this.#lastShape;
-    if (
-      last !== undefined &&
-      queue === last.queue &&
-      name === last.name &&
-      priority === last.priority &&
-      maxAttempts === last.maxAttempts &&
-      sameBackoff(backoff, this.#lastBackoff) &&
-      (backoff === this.#lastGiven || hasNoOtherNames(backoff, this.#lastBackoff))
-    ) {
-      return last;
-    }
-    const shape = checkedShape({ queue, name, priority, maxAttempts, backoff }, index);
-    this.#lastBackoff = { ...backoff };
-    this.#lastGiven = backoff;
-    this.#lastShape = this.#shapes.intern(queue, name, priority, maxAttempts, shape.backoff, () => shape);
-    return this.#lastShape;
-  }
-}
-
-function sameBackoff(one: Partial<Backoff>, other: Partial<Backoff>): boolean {
-  return (
-    one.kind === other.kind &&
-    one.baseMs === other.baseMs &&
-    one.maxMs === other.maxMs &&
-    one.jitter === other.jitter &&
-    one.name === other.name
-  );
-}
-
-function hasNoOtherNames(given: object, checked: object): boolean {
-  for (const name in given) if (!(name in checked)) return false;
-  return true;
 }
 
 function wholeMs(ms: number | undefined): number | undefined {

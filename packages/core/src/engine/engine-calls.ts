@@ -43,22 +43,22 @@ export interface EngineJobs {
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
   /** Milliseconds, NaN where a job gives none. */
-  readonly delaysMs?: Float64Array;
+  readonly delaysMs?: Float64Array | undefined;
   /** Epoch milliseconds, NaN where a job gives none. */
-  readonly runAtsMs?: Float64Array;
+  readonly runAtsMs?: Float64Array | undefined;
   /** Milliseconds, NaN where a job may wait for ever. */
-  readonly expiresInMs?: Float64Array;
+  readonly expiresInMs?: Float64Array | undefined;
   /** By place, and these may be shorter than there are jobs, where the others have none. */
-  readonly extras?: readonly (JobExtras | undefined)[];
-  readonly dedupes?: readonly (CheckedDedupe | undefined)[];
-  readonly cloneOrigins?: readonly (Uint8Array | undefined)[];
+  readonly extras?: readonly (JobExtras | undefined)[] | undefined;
+  readonly dedupes?: readonly (CheckedDedupe | undefined)[] | undefined;
+  readonly cloneOrigins?: readonly (Uint8Array | undefined)[] | undefined;
 }
 
 /** The shapes of many jobs: each distinct one once, in order of first use. */
 export interface ShapeColumn {
   readonly shapes: readonly JobShape[];
   /** For each job the place of its shape; absent when all jobs have the first. */
-  readonly places?: Uint32Array;
+  readonly places?: Uint32Array | undefined;
 }
 
 /**

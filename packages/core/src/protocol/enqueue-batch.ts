@@ -1,5 +1,12 @@
 import { type Enqueued, JOB_STATES, type Payload } from '@holdfast/contract';
-import type { CheckedDedupe, EachAnswer, EnqueueAnswer, JobExtras, JobShape } from '../engine/engine-calls.js';
+import type {
+  CheckedDedupe,
+  EachAnswer,
+  EngineJobs,
+  EnqueueAnswer,
+  JobExtras,
+  JobShape,
+} from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { invariant } from '../invariant.js';
 import type { EnqueueBatch, EnqueuedBatch } from './job-calls.js';
@@ -96,9 +103,14 @@ function headersWeight({ headers }: JobExtras): number {
   return weight;
 }
 
-/** @param intern turns shapes that came with this message into those that the engine knows already */
-export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) => JobShape): EnqueueBatch {
-  return { ...batch, shapes: { ...batch.shapes, shapes: batch.shapes.shapes.map(intern) } };
+/**
+ * Written out, so that the engine meets one layout of object whichever columns a call has: it reads them for each job.
+ * @param intern turns shapes that came with this message into those that the engine knows already
+ */
+export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) => JobShape): Required<EngineJobs> {
+  const { payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins } = batch;
+  const shapes = { shapes: batch.shapes.shapes.map(intern), places: batch.shapes.places };
+  return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins };
 }
 
 export function writeEnqueued(answer: EnqueueAnswer): EnqueuedBatch {

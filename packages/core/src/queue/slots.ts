@@ -55,6 +55,7 @@ export class Slots {
   /** Those who wait for a change look again. */
   wake(): void {
     const waiting = this.#waiting;
+    if (waiting.length === 0) return;
     this.#waiting = [];
     for (const resolve of waiting) resolve();
   }
