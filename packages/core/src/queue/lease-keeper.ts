@@ -55,7 +55,7 @@ export class LeaseKeeper {
     if (run.working) await this.#extendNow([run]);
   }
 
-  /** The store has answered that the lease is over. */
+  /** The lease is over. @param answer of the store, if it gave one */
   lost(run: RunningJob, answer: SettleAnswer | undefined): void {
     const why = answer === 'cancelled' ? 'cancelled' : 'leaseLost';
     if (run.loseLease(why)) this.#options.onLost(run, why);
@@ -111,8 +111,23 @@ export class LeaseKeeper {
       const { id, token } = run.leased;
       return { id, token, leaseMs: this.#lastingMs(run, askedAtMs) };
     });
-    const answers = await store.extend(items);
+    let answers: SettleAnswer[];
+    try {
+      answers = await store.extend(items);
+    } catch (error) {
+      this.#loseOverdue(runs);
+      throw error;
+    }
     for (const [index, run] of runs.entries()) this.#note(run, answers[index], askedAtMs + items[index]!.leaseMs);
+  }
+
+  /**
+   * A store that this worker cannot reach may serve others, and give them the job. Only a call that failed shows that: a log that is slow
+   * to answer ends no lease of a process that lives.
+   */
+  #loseOverdue(runs: readonly RunningJob[]): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    for (const run of runs) if (run.leaseEndsAtMs <= nowMs) this.lost(run, undefined);
   }
 
   /** How long a lease is to last from now on: a store takes it as it is told, also where that is less than before. */

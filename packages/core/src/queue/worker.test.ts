@@ -395,6 +395,21 @@ describe('leases', () => {
     expect(told.filter(([name]) => name === 'error')).toHaveLength(15);
   });
 
+  it.each([3000, 10_000])('of %i ms are lost when they run out while the store cannot be reached', async (leaseMs) => {
+    const aborted: unknown[] = [];
+    const send: Handler = async (_, { extend, signal }) => {
+      await extend(leaseMs);
+      store.disturb = () => Promise.reject(new StoreFailedError('rejected', 'No route.'));
+      await new Promise((resolve) => signal.addEventListener('abort', resolve));
+      aborted.push(signal.reason.reason, clock.monotonicMs());
+    };
+    startWorker({ send }, { leaseMs: 3000, concurrency: 1 });
+    await queue.enqueue('send', null);
+    await clock.advance(30_000);
+    expect(aborted).toEqual(['leaseLost', leaseMs]);
+    expect(told).toContainEqual(['leaseLost', 'memory-1']);
+  });
+
   it('that are lost abort the handler with the reason, and its end is kept to itself', async () => {
     const reasons: unknown[] = [];
     startWorker(
