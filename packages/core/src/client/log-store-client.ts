@@ -200,7 +200,6 @@ export class LogStoreClient implements LogStore {
           error === undefined ? resolve(this.#receive(batch, args.leaseMs)) : reject(error),
       };
       const call = this.#calls.send('claim', args, pending, args.limit * CLAIMED_JOB_WEIGHT);
-      if (signal === undefined) return;
       stopListening = listenForAbort(signal, () => {
         if (this.#calls.cancel(call)) resolve([]);
       });
