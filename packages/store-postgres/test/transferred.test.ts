@@ -1,3 +1,4 @@
+import { exerciseReplacing } from '@holdfast/store-trials/suites';
 import pg from 'pg';
 import { expect } from 'vitest';
 import type { PostgresStore } from '../src/index.js';
@@ -29,24 +30,7 @@ it('a job that went to another queue before it could be replaced stays there as 
   expect(new Set(leases.map((lease) => lease.id))).toEqual(new Set([id, answer?.id]));
 });
 
-it('a job that went to another queue and back before it could be replaced has given up its key, and stays as it was', async (rig) => {
-  const store = await rig.open();
-  const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
-  const id = await enqueueOne(store, keyed);
-  const { transaction, commit } = await rig.begin();
-  const detour = ['other', 'mail'];
-  const late = {
-    async run(text: string, values: readonly unknown[]) {
-      if (text.includes('was_ready'))
-        for (const queue of detour.splice(0)) await store.transfer({ ids: [id] }, queue, BY);
-      return transaction.run(text, values);
-    },
-  };
-  const [answer] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
-  await commit();
-  expect(await store.enqueue([keyed])).toMatchObject([{ id: answer?.id, outcome: 'replaced' }]);
-  expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
-});
+exerciseReplacing(it, /was_ready/);
 
 it('a job that goes to another queue while it is removed is removed whole', async (rig) => {
   const store = await rig.open();

@@ -1,0 +1,40 @@
+import { expect } from 'vitest';
+import type { OverRig } from './trial-rig.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const BY = { actor: 'olga' };
+
+interface Transaction<Value, Answer> {
+  run(text: string, values: readonly Value[]): Promise<Answer>;
+}
+
+/**
+ * What happens between the look at a key and the replace of its job.
+ * @param takesJob matches the statement that locks a ready job to replace it
+ */
+export function exerciseReplacing<Value, Answer>(overRig: OverRig<Transaction<Value, Answer>>, takesJob: RegExp): void {
+  const overtaken = (transaction: Transaction<Value, Answer>, meanwhile: () => Promise<void>): typeof transaction => ({
+    async run(text, values) {
+      if (takesJob.test(text)) await meanwhile();
+      return transaction.run(text, values);
+    },
+  });
+
+  overRig(
+    'a job that went to another queue and back before it could be replaced has given up its key, and stays as it was',
+    async (rig) => {
+      const store = await rig.open();
+      const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
+      const id = (await store.enqueue([keyed]))[0]?.id ?? '';
+      const { transaction, commit } = await rig.begin();
+      const detour = ['other', 'mail'];
+      const late = overtaken(transaction, async () => {
+        for (const queue of detour.splice(0)) await store.transfer({ ids: [id] }, queue, BY);
+      });
+      const [answer] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
+      await commit();
+      expect(await store.enqueue([keyed])).toMatchObject([{ id: answer?.id, outcome: 'replaced' }]);
+      expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
+    },
+  );
+}
