@@ -26,6 +26,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: .ci/run
+        env:
+          # From the programs in the runner's image. If they are missing the run fails, instead of skipping its tests.
+          HOLDFAST_TEST_POSTGRES: throwaway
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:

@@ -36,6 +36,9 @@ jobs:
         env:
           TAG: ${{ github.ref_name }}
       - run: .ci/run
+        env:
+          # From the programs in the runner's image. If they are missing the run fails, instead of skipping its tests.
+          HOLDFAST_TEST_POSTGRES: throwaway
       # In the order in which they need each other; what is on npm already is passed over, so that a run that was cut off can be repeated.
       # pnpm turns workspace:^ into versions, and exchanges the identity of this job for the right to publish.
       - run: node scripts/pnpm.mjs publish --recursive --access public --provenance --no-git-checks

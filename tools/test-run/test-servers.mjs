@@ -1,8 +1,6 @@
 // Which database servers the tests of a run are given: those that the environment names, else local ones that answer; and where there is no
-// PostgreSQL, one from npm packages, until the run ends.
-import { installAside } from '../../scripts/workspace.mjs';
-
-/** @typedef {import('./embedded-postgres/server.mjs').EmbeddedPostgres} EmbeddedPostgres */
+// PostgreSQL, a throwaway one, until the run ends.
+import { NoThrowawayPostgresError, ThrowawayPostgres } from './throwaway-postgres/server.mjs';
 
 /** Variables of the environment. */
 const POSTGRES_URL = 'HOLDFAST_TEST_POSTGRES_URL';
@@ -23,8 +21,8 @@ const CONNECT_TIMEOUT_MS = 2000;
  */
 
 export class TestServers {
-  /** @type {EmbeddedPostgres | undefined} */
-  #embedded;
+  /** @type {ThrowawayPostgres | undefined} */
+  #throwaway;
 
   /** @type {Readonly<Record<string, string>>} */
   #environment = {};
@@ -44,8 +42,8 @@ export class TestServers {
   }
 
   async close() {
-    await this.#embedded?.close();
-    this.#embedded = undefined;
+    await this.#throwaway?.close();
+    this.#throwaway = undefined;
     this.#environment = {};
   }
 
@@ -55,44 +53,40 @@ export class TestServers {
    * @returns {Promise<string>} What was found, in words.
    */
   async #findPostgres(env, local) {
-    const isForced = isEmbeddedForced(env);
+    const isForced = isThrowawayForced(env);
     const answering = isForced
       ? undefined
       : await answeringServer(env[POSTGRES_URL], local, postgresVersion, POSTGRES_URL);
     if (answering !== undefined) return `PostgreSQL ${answering.version} at ${placeOf(answering.url)}`;
-    const missing = await this.#startEmbedded();
-    if (missing === undefined) return `PostgreSQL ${this.#embedded?.version} from npm packages`;
-    if (isForced) throw new Error(`${POSTGRES_CHOICE} asks for a PostgreSQL from npm packages, but ${missing}`);
-    return `no PostgreSQL: none answers at ${placeOf(local)}, ${POSTGRES_URL} names none, and of npm packages ${missing}`;
+    const missing = await this.#startThrowaway();
+    if (missing === undefined) return `PostgreSQL ${this.#throwaway?.version} started for this run`;
+    if (isForced)
+      throw new Error(`${POSTGRES_CHOICE} asks for a throwaway PostgreSQL, but none can be started: ${missing}`);
+    return `no PostgreSQL: none answers at ${placeOf(local)}, ${POSTGRES_URL} names none, and none can be started: ${missing}`;
   }
 
   /** @returns {Promise<string | undefined>} Why there is none. */
-  async #startEmbedded() {
-    // Not before: they need what `install` has put there.
-    const { EmbeddedPostgres, NoEmbeddedPostgresError } = await import('./embedded-postgres/server.mjs');
-    const { PACKAGES } = await import('./embedded-postgres/programs.mjs');
-    const failure = await installAside(PACKAGES);
-    if (failure !== undefined) return failure;
+  async #startThrowaway() {
     try {
-      this.#embedded = await EmbeddedPostgres.start();
+      this.#throwaway = await ThrowawayPostgres.start();
     } catch (error) {
-      if (error instanceof NoEmbeddedPostgresError) return error.message;
+      if (error instanceof NoThrowawayPostgresError) return error.message;
       throw error;
     }
-    this.#environment = { [POSTGRES_URL]: this.#embedded.url, [POSTGRES_PROGRAMS]: this.#embedded.programs };
+    this.#environment = { [POSTGRES_URL]: this.#throwaway.url, [POSTGRES_PROGRAMS]: this.#throwaway.programs };
     return undefined;
   }
 }
 
 /** @param {Readonly<Record<string, string | undefined>>} env */
-function isEmbeddedForced(env) {
+function isThrowawayForced(env) {
   const choice = env[POSTGRES_CHOICE];
   if (choice === undefined || choice === '') return false;
-  if (choice !== 'embedded') {
-    throw new Error(`${POSTGRES_CHOICE} is ${choice}; it can be "embedded". ${POSTGRES_URL} is what names a server.`);
+  if (choice !== 'throwaway') {
+    throw new Error(`${POSTGRES_CHOICE} is ${choice}; it can be "throwaway". ${POSTGRES_URL} is what names a server.`);
   }
   if (env[POSTGRES_URL] === undefined) return true;
-  throw new Error(`${POSTGRES_CHOICE}=embedded and ${POSTGRES_URL} name two servers for one run. Unset one of them.`);
+  throw new Error(`${POSTGRES_CHOICE}=throwaway and ${POSTGRES_URL} name two servers for one run. Unset one of them.`);
 }
 
 /**

@@ -1,17 +1,16 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { root } from '../../scripts/command.mjs';
-import { installAside } from '../../scripts/workspace.mjs';
-import { installedPrograms, PACKAGES } from './embedded-postgres/programs.mjs';
-import { EmbeddedPostgres, NoEmbeddedPostgresError } from './embedded-postgres/server.mjs';
 import type { TestResult } from './test-results.mjs';
 import { TestServers } from './test-servers.mjs';
+import { installedPrograms } from './throwaway-postgres/programs.mjs';
+import { NoThrowawayPostgresError, ThrowawayPostgres } from './throwaway-postgres/server.mjs';
 
 const SLOW = { timeout: 120_000 };
 const WITHIN = { timeout: 30_000, interval: 50 };
@@ -19,14 +18,18 @@ const WITHIN = { timeout: 30_000, interval: 50 };
 const NO_POSTGRES = 'postgres://postgres@127.0.0.1:1/test';
 const NOTHING_LOCAL = { localPostgres: NO_POSTGRES, localMysql: 'mysql://root@127.0.0.1:1/' };
 
-/** Why no server of npm packages can be had here: the reason of a skip. */
-const noPrograms = await missingPrograms();
+const installed = installedPrograms();
+/** The reason of a skip. */
+const noPrograms = 'missing' in installed ? `no PostgreSQL can be started: ${installed.missing}` : undefined;
 
-async function missingPrograms(): Promise<string | undefined> {
-  const failure = await installAside(PACKAGES);
-  if (failure !== undefined) return failure;
-  const programs = installedPrograms();
-  return 'missing' in programs ? programs.missing : undefined;
+function emptyFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'holdfast-servers-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+async function directoryOf(url: string): Promise<string> {
+  return dirname(String(await ask(url, 'show data_directory')));
 }
 
 function testServers(): TestServers {
@@ -49,7 +52,7 @@ describe('what the environment says', () => {
   it('is refused when it is no choice, or two', async () => {
     const find = (env: Record<string, string>) => testServers().find({ env, ...NOTHING_LOCAL });
     await expect(find({ HOLDFAST_TEST_POSTGRES: 'docker' })).rejects.toThrow('HOLDFAST_TEST_POSTGRES is docker');
-    const two = { HOLDFAST_TEST_POSTGRES: 'embedded', HOLDFAST_TEST_POSTGRES_URL: NO_POSTGRES };
+    const two = { HOLDFAST_TEST_POSTGRES: 'throwaway', HOLDFAST_TEST_POSTGRES_URL: NO_POSTGRES };
     await expect(find(two)).rejects.toThrow('Unset one of them');
   });
 
@@ -59,7 +62,7 @@ describe('what the environment says', () => {
   });
 });
 
-describe('a server of npm packages', () => {
+describe('a throwaway server', () => {
   it(
     'is started where none answers, keeps the rules of the contract, and is gone after the run',
     SLOW,
@@ -68,7 +71,7 @@ describe('a server of npm packages', () => {
       const servers = testServers();
       const { note } = await servers.find({ env: {}, ...NOTHING_LOCAL });
       expect(note).toMatch(
-        /^PostgreSQL 18\.\d+ from npm packages; no MySQL and no MariaDB: none answers at 127\.0\.0\.1:1/,
+        /^PostgreSQL \d.* started for this run; no MySQL and no MariaDB: none answers at 127\.0\.0\.1:1/,
       );
       const { HOLDFAST_TEST_POSTGRES_URL: url = '', HOLDFAST_TEST_POSTGRES_PROGRAMS: programs = '' } =
         servers.environment;
@@ -79,56 +82,68 @@ describe('a server of npm packages', () => {
       const results = conformance({ ...servers.environment }, '(dedupe|the order of jobs|redrive) ');
       expect(results.length).toBeGreaterThan(10);
       expect(results.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
-      expect(results[0]?.name).toContain('PostgreSQL 18.');
+      expect(results[0]?.name).toContain(`PostgreSQL ${await ask(url, 'show server_version')}`);
 
+      const directory = await directoryOf(url);
       await servers.close();
       await expect(ask(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
-      expect(existsSync(programs)).toBe(false);
+      expect(existsSync(directory)).toBe(false);
     },
   );
 
   it('is taken instead of one that answers when the environment says so', SLOW, async ({ skip }) => {
     skip(noPrograms !== undefined, noPrograms);
-    const { note } = await testServers().find({ ...NOTHING_LOCAL, env: { HOLDFAST_TEST_POSTGRES: 'embedded' } });
-    expect(note).toMatch(/^PostgreSQL 18\.\d+ from npm packages/);
+    const { note } = await testServers().find({ ...NOTHING_LOCAL, env: { HOLDFAST_TEST_POSTGRES: 'throwaway' } });
+    expect(note).toMatch(/^PostgreSQL \d.* started for this run/);
   });
 
   it('ends with a run that is killed', SLOW, async ({ skip }) => {
     skip(noPrograms !== undefined, noPrograms);
-    const hold = join(root, PACKAGES, 'hold.mjs');
+    const hold = join(import.meta.dirname, 'throwaway-postgres', 'hold.mjs');
     const run = spawn(process.execPath, [hold], { stdio: ['ignore', 'pipe', 'inherit'] });
     onTestFinished(() => void run.kill('SIGKILL'));
-    const [line] = await once(createInterface({ input: run.stdout }), 'line');
-    const { url, programs } = JSON.parse(String(line));
-    expect(await ask(url, 'select 1')).toBe(1);
+    const [url] = await once(createInterface({ input: run.stdout }), 'line');
+    const directory = await directoryOf(url);
     run.kill('SIGKILL');
-    await vi.waitFor(() => expect(existsSync(programs)).toBe(false), WITHIN);
+    await vi.waitFor(() => expect(existsSync(directory)).toBe(false), WITHIN);
     await expect(ask(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
   });
 
-  it('is refused with a reason where there is none for the machine', async () => {
-    const programs = installedPrograms('freebsd', 'x64');
-    expect(programs).toEqual({ missing: expect.stringContaining('there is no @embedded-postgres/freebsd-x64') });
-    await expect(EmbeddedPostgres.start(programs)).rejects.toThrow(NoEmbeddedPostgresError);
+  it('takes its programs from the PATH, else from where pg_config says, else from the newest version of Debian', () => {
+    const [debian, client] = [emptyFolder(), emptyFolder()];
+    const [old, newest] = [join(debian, '9.6', 'bin'), join(debian, '17', 'bin')];
+    for (const folder of [old, newest]) {
+      mkdirSync(folder, { recursive: true });
+      for (const program of ['initdb', 'pg_ctl', 'postgres']) writeFileSync(join(folder, program), '');
+    }
+    writeFileSync(join(client, 'initdb'), '');
+    expect(installedPrograms({ path: client, debian })).toEqual({ folder: newest });
+    writeFileSync(join(client, 'pg_config'), `#!/bin/sh\necho '${old}'`, { mode: 0o755 });
+    expect(installedPrograms({ path: client, debian })).toEqual({ folder: old });
+    expect(installedPrograms({ path: client + delimiter + newest, debian })).toEqual({ folder: newest });
+  });
+
+  it('says how to install its programs where the machine has none', async () => {
+    const path = emptyFolder();
+    const started = ThrowawayPostgres.start(installedPrograms({ path, debian: join(path, 'absent') }));
+    await expect(started).rejects.toThrow(NoThrowawayPostgresError);
+    await expect(started).rejects.toThrow('apt-get install postgresql');
   });
 
   it('is refused with a reason, and leaves nothing behind, where its programs do not run', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'holdfast-no-programs-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const refusal = await EmbeddedPostgres.start({ folder }).catch((error: unknown) => error);
-    expect(refusal).toBeInstanceOf(NoEmbeddedPostgresError);
-    const [, directory = ''] =
-      /^spawn (.*)\/programs\/bin\/initdb ENOENT/.exec(String((refusal as Error).message)) ?? [];
-    expect(directory).not.toBe('');
-    expect(existsSync(directory)).toBe(false);
+    const folder = emptyFolder();
+    vi.stubEnv('TMPDIR', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const started = ThrowawayPostgres.start({ folder });
+    await expect(started).rejects.toThrow(NoThrowawayPostgresError);
+    await expect(started).rejects.toThrow(`spawn ${join(folder, 'initdb')}`);
+    expect(readdirSync(folder)).toEqual([]);
   });
 });
 
 /** Runs rules of the conformance suite of the store in a runner of its own. */
 function conformance(environment: Readonly<Record<string, string>>, names: string): TestResult[] {
-  const folder = mkdtempSync(join(tmpdir(), 'holdfast-conformance-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'results.json');
+  const file = join(emptyFolder(), 'results.json');
   const reporter = `--reporter=${join(import.meta.dirname, 'vitest-reporter.mjs')}`;
   const suite = ['--project', 'store-postgres', 'packages/store-postgres/test/conformance.test.ts', '-t', names];
   const { stdout, stderr } = spawnSync(

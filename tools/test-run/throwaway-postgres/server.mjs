@@ -1,4 +1,4 @@
-// A PostgreSQL server from npm packages, for machines that have none.
+// A PostgreSQL server from the installed programs, for machines where none is running.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -6,10 +6,10 @@ import { createInterface } from 'node:readline';
 import { installedPrograms } from './programs.mjs';
 
 /** None can be had on this machine. The message says why. */
-export class NoEmbeddedPostgresError extends Error {}
+export class NoThrowawayPostgresError extends Error {}
 
 /** The server, from its start until `close`, or until this process ends in any way. */
-export class EmbeddedPostgres {
+export class ThrowawayPostgres {
   /** @type {import('node:child_process').ChildProcess} */
   #guard;
 
@@ -40,10 +40,10 @@ export class EmbeddedPostgres {
   /**
    * In a temporary directory, on a free port.
    *
-   * @throws {NoEmbeddedPostgresError}
+   * @throws {NoThrowawayPostgresError}
    */
   static async start(programs = installedPrograms()) {
-    if ('missing' in programs) throw new NoEmbeddedPostgresError(programs.missing);
+    if ('missing' in programs) throw new NoThrowawayPostgresError(programs.missing);
     // In a group of its own: Ctrl-C is for the run, and reaches the server when the run has ended.
     const guard = spawn(process.execPath, [join(import.meta.dirname, 'guard.mjs'), programs.folder], {
       stdio: ['pipe', 'pipe', 'inherit'],
@@ -53,8 +53,8 @@ export class EmbeddedPostgres {
     const lines = createInterface({ input: guard.stdout });
     const [line] = await Promise.race([once(lines, 'line'), once(guard, 'close').then(() => ['{}'])]);
     const answer = JSON.parse(line);
-    if (answer.url !== undefined) return new EmbeddedPostgres(guard, answer);
-    throw new NoEmbeddedPostgresError(answer.failed ?? 'its process ended without a word');
+    if (answer.url !== undefined) return new ThrowawayPostgres(guard, answer);
+    throw new NoThrowawayPostgresError(answer.failed ?? 'its process ended without a word');
   }
 
   /** Answers when nothing is left of it. */

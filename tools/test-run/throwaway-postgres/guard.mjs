@@ -3,10 +3,10 @@
 //   node guard.mjs <folder of the programs>
 // Answers one line of JSON: where the server is, or why there is none.
 import { execFile } from 'node:child_process';
-import { chmod, cp, lchown, mkdtemp, readdir, readFile, rm, symlink } from 'node:fs/promises';
+import { chown, mkdtemp, readFile, rm } from 'node:fs/promises';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pg from 'pg';
 
@@ -14,7 +14,7 @@ import pg from 'pg';
  * @typedef {{ readonly uid?: number, readonly gid?: number }} Identity Who runs the server.
  *
  * @typedef {object} Place
- * @property {string} directory Holds all of the server, and is removed at its end.
+ * @property {string} directory Holds all that the server writes, and is removed at its end.
  * @property {string} programs
  * @property {string} data
  * @property {Identity} identity
@@ -34,10 +34,10 @@ process.stdout.on('error', () => {});
 await serve(process.argv[2] ?? '');
 process.exit();
 
-/** @param {string} installed */
-async function serve(installed) {
+/** @param {string} programs */
+async function serve(programs) {
   const directory = await mkdtemp(join(tmpdir(), 'holdfast-postgres-'));
-  const failed = await serveIn(directory, installed).then(
+  const failed = await serveIn(directory, programs).then(
     () => undefined,
     (error) => reasonOf(error, join(directory, 'data', 'server.log')),
   );
@@ -47,10 +47,10 @@ async function serve(installed) {
 
 /**
  * @param {string} directory
- * @param {string} installed
+ * @param {string} programs
  */
-async function serveIn(directory, installed) {
-  const place = await prepare(directory, installed);
+async function serveIn(directory, programs) {
+  const place = await prepare(directory, programs);
   try {
     answer(await start(place));
     await runIsOver;
@@ -66,35 +66,14 @@ function answer(line) {
 }
 
 /**
- * A copy of the programs, because whoever runs the server may not be allowed to read where they are installed, and because a package cannot
- * hold the links by which libraries find each other: it lists them.
- *
  * @param {string} directory
- * @param {string} installed
+ * @param {string} programs
  * @returns {Promise<Place>}
  */
-async function prepare(directory, installed) {
-  process.umask(0o022);
+async function prepare(directory, programs) {
   const identity = await serverIdentity();
-  await chmod(directory, 0o755);
-  const programs = join(directory, 'programs');
-  await cp(installed, programs, { recursive: true, dereference: true });
-  const list = await readFile(join(programs, 'pg-symlinks.json'), 'utf8').catch(() => '[]');
-  for (const { source, target } of /** @type {{ source: string, target: string }[]} */ (JSON.parse(list))) {
-    await symlink(basename(source), join(programs, '..', target.replace(/^native\//, 'programs/')));
-  }
-  await giveTo(identity, directory);
+  if (identity.uid !== undefined && identity.gid !== undefined) await chown(directory, identity.uid, identity.gid);
   return { directory, programs, data: join(directory, 'data'), identity };
-}
-
-/**
- * @param {Identity} identity
- * @param {string} directory
- */
-async function giveTo({ uid, gid }, directory) {
-  if (uid === undefined || gid === undefined) return;
-  const names = await readdir(directory, { recursive: true });
-  for (const name of ['.', ...names]) await lchown(join(directory, name), uid, gid);
 }
 
 /** @param {Place} place */
@@ -110,7 +89,7 @@ async function start(place) {
   await client.query('create database test');
   const { rows } = await client.query('show server_version');
   await client.end();
-  return { url: `${server}/test`, version: rows[0].server_version, programs: join(place.programs, 'bin') };
+  return { url: `${server}/test`, version: rows[0].server_version, programs: place.programs };
 }
 
 /**
@@ -134,7 +113,7 @@ async function serverIdentity() {
  * @param {readonly string[]} programArguments
  */
 async function run({ programs, data, directory, identity }, program, ...programArguments) {
-  await promisify(execFile)(join(programs, 'bin', program), ['-D', data, ...programArguments], {
+  await promisify(execFile)(join(programs, program), ['-D', data, ...programArguments], {
     ...identity,
     cwd: directory,
     timeout: PROGRAM_TIMEOUT_MS,
