@@ -1,4 +1,5 @@
 export { callFailure, type DriverErrors, type Phase, reasonOf } from './call-failure.js';
+export type { CallerTransactions } from './caller-transactions.js';
 export type { CommitLook } from './commit-watch.js';
 export { COUNTS, type Count, FORGOTTEN_ROWS_MAX, STEP_MS, STEP_ROWS, STEPS } from './counts.js';
 export { foreignTables } from './foreign-tables.js';
@@ -67,5 +68,6 @@ export {
   type SqlStoreOptions,
   URL_HINT,
 } from './store-options.js';
-export type { CallerTransactions, SqlStoreParts } from './store-run.js';
+export type { SqlStoreParts } from './store-run.js';
 export { answeredIn } from './time-limit.js';
+export { Turns, turnsIn } from './turns.js';

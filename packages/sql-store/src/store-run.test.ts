@@ -52,6 +52,7 @@ class Vanishing implements SqlDatabase {
       link: this,
       transactions: {
         queriesIn: () => this,
+        inTurn: (_transaction, _locksNames, call) => call(),
         look: async () => async () => 'ended',
       },
       ends: () => {

@@ -23,7 +23,8 @@ import {
 } from '@holdfast/contract/rules';
 import { Acting } from './acting.js';
 import { momentPlace } from './as-of.js';
-import { type CommitLook, CommitWatch } from './commit-watch.js';
+import type { CallerTransactions } from './caller-transactions.js';
+import { CommitWatch } from './commit-watch.js';
 import { deadGroupList } from './dead-group-list.js';
 import { type EnqueueRequest, Enqueuing } from './enqueuing.js';
 import { EventFeed } from './event-feed.js';
@@ -38,7 +39,7 @@ import { type Before, pauseOf, Reading } from './reading.js';
 import { Session } from './session.js';
 import type { SessionLink } from './session-link.js';
 import { type SettleCall, SettleChecks, settle } from './settling.js';
-import type { ClaimRow, LeaseKey, MetaRow, Queries, SqlDatabase } from './statements.js';
+import type { ClaimRow, LeaseKey, MetaRow, SqlDatabase } from './statements.js';
 import type { StoreCondition } from './store-condition.js';
 import { Sweeper } from './sweeper.js';
 import { Sweeping } from './sweeping.js';
@@ -61,14 +62,6 @@ export interface SqlStoreParts<Transaction> {
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;
   readonly ends: () => Promise<void>;
-}
-
-/** Works in transactions of callers. */
-export interface CallerTransactions<Transaction> {
-  /** @throws InvalidArgumentError for what is no transaction */
-  queriesIn(call: 'enqueue' | 'ack', transaction: Transaction): Queries;
-  /** Called in the transaction, with the last job that it stored. @returns how to find out what became of it */
-  look(queries: Queries, job: { readonly number: number }): Promise<CommitLook>;
 }
 
 /** A call may take no longer than this to end when the store closes. */
@@ -197,7 +190,10 @@ export class StoreRun<Transaction> {
   ): Promise<Enqueued[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
-    const { answers, starts } = await this.#enqueuing.enqueueIn(queries, this.#session?.queries, jobs, request);
+    const locksNames = request !== undefined || jobs.some(({ dedupe }) => dedupe !== undefined);
+    const { answers, starts } = await transactions.inTurn(transaction, locksNames, () =>
+      this.#enqueuing.enqueueIn(queries, this.#session?.queries, jobs, request),
+    );
     const last = starts.at(-1);
     if (last !== undefined) {
       this.#commits.watch(await transactions.look(queries, last), () => this.#starting(starts));
@@ -232,7 +228,9 @@ export class StoreRun<Transaction> {
 
   /** The answers are provisional until the caller commits. */
   async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleAnswer[]> {
-    return (await settle(this.#parts.transactions.queriesIn('ack', transaction), call)).answers;
+    const { transactions } = this.#parts;
+    const queries = transactions.queriesIn('ack', transaction);
+    return (await transactions.inTurn(transaction, false, () => settle(queries, call))).answers;
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {

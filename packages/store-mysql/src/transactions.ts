@@ -1,5 +1,12 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import type { CallerTransactions, CommitLook, Queries, StatementName, Statements } from '@holdfast/sql-store';
+import {
+  type CallerTransactions,
+  type CommitLook,
+  type Queries,
+  type StatementName,
+  type Statements,
+  turnsIn,
+} from '@holdfast/sql-store';
 import type { Database } from './database.js';
 import { inSchema } from './quoted-schema.js';
 import { boundValues, plainRow } from './rows.js';
@@ -16,6 +23,8 @@ export type MysqlValue = string | number | Buffer | null;
  * with their schema. One of the functions below makes it from what your library gives you.
  */
 export interface MysqlTransaction {
+  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
+  readonly source?: object;
   /** Runs SQL with a question mark for each value. @returns its rows, if it answers any */
   run(text: string, values: readonly MysqlValue[]): Promise<unknown>;
   /** Asked at the beginning of each call of the store, where it is there. @throws where no transaction is open */
@@ -34,6 +43,7 @@ export function mysqlTransaction(connection: Mysql2Connection): MysqlTransaction
     throw new InvalidArgumentError('connection of mysqlTransaction', 'the pool', CONNECTION);
   }
   return {
+    source: connection,
     run: async (text, values) => (await connection.query(text, [...values]))[0],
     async requireBegun() {
       const [{ serverStatus }] = (await connection.query('do 0', [])) as [{ readonly serverStatus?: number }];
@@ -54,7 +64,7 @@ export interface KnexTransaction {
 }
 
 export function knexTransaction(transaction: KnexTransaction): MysqlTransaction {
-  return { run: async (text, values) => (await transaction.raw(text, values))[0] };
+  return { source: transaction, run: async (text, values) => (await transaction.raw(text, values))[0] };
 }
 
 /** Kysely: what `db.transaction().execute` gives. */
@@ -67,7 +77,10 @@ export function kyselyTransaction<Query>(
   transaction: KyselyTransaction<Query>,
   compiled: { raw(text: string, values: unknown[]): Query },
 ): MysqlTransaction {
-  return { run: async (text, values) => (await transaction.executeQuery(compiled.raw(text, [...values]))).rows };
+  return {
+    source: transaction,
+    run: async (text, values) => (await transaction.executeQuery(compiled.raw(text, [...values]))).rows,
+  };
 }
 
 /** Drizzle on `mysql2`: what `db.transaction` gives. */
@@ -87,6 +100,7 @@ export function drizzleTransaction<Query, Part>(
   sql: DrizzleSql<Query, Part>,
 ): MysqlTransaction {
   return {
+    source: transaction,
     async run(text, values) {
       const texts = text.split('?');
       const parts = texts.flatMap((part, index) => {
@@ -104,7 +118,7 @@ export interface TypeormManager {
 }
 
 export function typeormTransaction(manager: TypeormManager): MysqlTransaction {
-  return { run: (text, values) => manager.query(text, [...values]) };
+  return { source: manager, run: (text, values) => manager.query(text, [...values]) };
 }
 
 /** Prisma: the client that `prisma.$transaction` gives to its function. */
@@ -113,7 +127,7 @@ export interface PrismaTransaction {
 }
 
 export function prismaTransaction(transaction: PrismaTransaction): MysqlTransaction {
-  return { run: (text, values) => Promise.resolve(transaction.$queryRawUnsafe(text, ...values)) };
+  return { source: transaction, run: (text, values) => Promise.resolve(transaction.$queryRawUnsafe(text, ...values)) };
 }
 
 /** How the store works in transactions of callers. */
@@ -128,6 +142,11 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     this.#schema = schema;
     this.#surroundings = surroundings;
     this.#link = link;
+  }
+
+  /** Every call is several statements, each of which relies on what the one before has left. */
+  inTurn<Answer>(transaction: MysqlTransaction, _locksNames: boolean, call: () => Promise<Answer>): Promise<Answer> {
+    return turnsIn(transaction).take(call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: MysqlTransaction): CallerQueries {

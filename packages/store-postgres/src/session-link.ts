@@ -6,12 +6,12 @@ import {
   type SessionLink,
   type SessionListener,
   silenceMsOf,
+  Turns,
 } from '@holdfast/sql-store';
 import { boundValues, types } from './bound-values.js';
 import type { Calls } from './calls.js';
 import { postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
-import { Turns } from './turns.js';
 
 export interface PostgresLinkOptions {
   readonly pool: PostgresPool;
@@ -48,6 +48,7 @@ export class PostgresLink implements SessionLink {
     const { callTimeoutMs, calls } = this.#options;
     const { endWhenSilent, holdProcess, opened, lead, closed } = calls.statements;
     const channel = `holdfast_${this.#options.schema}`;
+    // A client of pg that is asked while it is answering warns of it, and from pg 9 on it refuses.
     const turns = new Turns();
     const ask = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
       turns.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);

@@ -1,5 +1,12 @@
 import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
-import type { CallerTransactions, CommitLook, Queries, StatementName, Statements } from '@holdfast/sql-store';
+import {
+  type CallerTransactions,
+  type CommitLook,
+  type Queries,
+  type StatementName,
+  type Statements,
+  turnsIn,
+} from '@holdfast/sql-store';
 import { boundValues } from './bound-values.js';
 import type { Calls } from './calls.js';
 import type { Database } from './database.js';
@@ -10,6 +17,8 @@ import { givenText } from './stored-text.js';
  * with their schema. One of the functions below makes it from what your library gives you.
  */
 export interface PostgresTransaction {
+  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
+  readonly source?: object;
   run(text: string, values: readonly unknown[]): Promise<readonly object[]>;
 }
 
@@ -30,7 +39,7 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
     }
     return (await client.query(text, [...values])).rows as object[];
   };
-  return { run };
+  return { source: client, run };
 }
 
 const CLIENT = "a client of the pool (pool.connect()) on which query('begin') was awaited";
@@ -44,6 +53,7 @@ const PARAMETER = /\$(\d+)/g;
 
 export function knexTransaction(transaction: KnexTransaction): PostgresTransaction {
   return {
+    source: transaction,
     async run(text, values) {
       // Knex counts question marks, so a value that stands twice is given twice.
       const bindings = [...text.matchAll(PARAMETER)].map(([, number]) => values[Number(number) - 1] ?? null);
@@ -63,6 +73,7 @@ export function kyselyTransaction<Query>(
   compiled: { raw(text: string, values: unknown[]): Query },
 ): PostgresTransaction {
   return {
+    source: transaction,
     async run(text, values) {
       return (await transaction.executeQuery(compiled.raw(text, [...values]))).rows as readonly object[];
     },
@@ -86,6 +97,7 @@ export function drizzleTransaction<Query, Part>(
   sql: DrizzleSql<Query, Part>,
 ): PostgresTransaction {
   return {
+    source: transaction,
     async run(text, values) {
       const parts = text.split(/(\$\d+)/).map((part) => {
         return part.startsWith('$') ? sql.param(values[Number(part.slice(1)) - 1]) : sql.raw(part);
@@ -102,6 +114,7 @@ export interface TypeormManager {
 
 export function typeormTransaction(manager: TypeormManager): PostgresTransaction {
   return {
+    source: manager,
     async run(text, values) {
       const rows = await manager.query(text, [...values]);
       return Array.isArray(rows) ? (rows as object[]) : [];
@@ -115,7 +128,10 @@ export interface PrismaTransaction {
 }
 
 export function prismaTransaction(transaction: PrismaTransaction): PostgresTransaction {
-  return { run: async (text, values) => (await transaction.$queryRawUnsafe(text, ...values)) as object[] };
+  return {
+    source: transaction,
+    run: async (text, values) => (await transaction.$queryRawUnsafe(text, ...values)) as object[],
+  };
 }
 
 /** How the store works in transactions of callers. */
@@ -126,6 +142,11 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
   constructor(database: Database, calls: Calls) {
     this.#database = database;
     this.#calls = calls;
+  }
+
+  /** Any other call changes jobs in one statement. That is sent at once: held back, it could come behind the caller's rollback. */
+  inTurn<Answer>(transaction: PostgresTransaction, locksNames: boolean, call: () => Promise<Answer>): Promise<Answer> {
+    return locksNames ? turnsIn(transaction).take(call) : call();
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {

@@ -50,6 +50,7 @@ export function exerciseTransactions<Transaction>(
         await expectCommit(processes, run);
         await expectRequest(processes, run);
         await expectAck(processes, run);
+        await expectCallsAtOnce(processes, run);
       } finally {
         await end();
       }
@@ -136,4 +137,22 @@ async function expectAck<Transaction>(
   });
   expect(await producer.job(ref.id)).toMatchObject({ state: 'completed', result: 'second', attempts: 1 });
   await expect(worker.ack([ref], { transaction: {} as Transaction })).rejects.toThrow(/ack\.transaction/);
+}
+
+async function expectCallsAtOnce<Transaction>(
+  { producer, worker }: Processes<Transaction>,
+  run: InTransaction<Transaction>,
+): Promise<void> {
+  const jobs = [JOB, JOB, KEYED, KEYED].map((job, priority) => ({
+    ...job,
+    queue: 'acks',
+    priority,
+    payload: `${priority}`,
+  }));
+  await run(async (transaction) => {
+    // A copy for each, as where the adapter is called anew for each job.
+    await Promise.all(jobs.map((job) => producer.enqueue([job], { transaction: { ...transaction } })));
+  });
+  const claimed = await worker.claim({ ...CLAIM, queues: ['acks'] });
+  expect(claimed.map(({ payload }) => payload)).toEqual(['0', '1', '2']);
 }
