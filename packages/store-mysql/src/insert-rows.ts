@@ -1,9 +1,12 @@
+import { StoreFailedError } from '@holdfast/contract';
 import { joined, type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
-import type { Work } from './work.js';
+import { insert, LAST_INSERTED, type Work } from './work.js';
 
 /** Rows of one statement, and about how many bytes: far below what a server takes at once, even where every byte has to be escaped. */
 const ROWS_MAX = 500;
 const BYTES_MAX = 1024 * 1024;
+const OVERTAKEN =
+  'Another insert in the transaction came between the statements of this call. Roll it back, and await one before you begin the other.';
 
 export type NewRow = Readonly<Record<string, SqlValue>>;
 
@@ -12,16 +15,26 @@ export async function insertRows(work: Work, table: string, rows: readonly NewRo
   for (const slice of slicesOf(rows)) await work.rows(insertion(table, slice, orElse));
 }
 
-/** The same for a table that numbers its rows. @returns their numbers */
-export async function insertNumbered(work: Work, table: string, rows: readonly NewRow[]): Promise<number[]> {
+/**
+ * The same for a table that numbers its rows.
+ * @param isOwn whether `LAST_INSERTED` is one of these rows: asked in a transaction of a caller whose library tells no numbers
+ * @returns their numbers
+ */
+export async function insertNumbered(
+  work: Work,
+  table: string,
+  rows: readonly NewRow[],
+  isOwn = sql`true`,
+): Promise<number[]> {
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
-    await work.rows(insertion(table, slice, ''));
+    const { inserted } = await insert(work, insertion(table, slice, ''));
+    const check = inserted === undefined && work.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // The numbers of one statement whose rows are known beforehand follow each other, in all modes of innodb_autoinc_lock_mode. In a cluster they are further apart.
     const [first] = await work.rows<{ number: number; step: number }>(
-      sql`select last_insert_id() as number, @@auto_increment_increment as step`,
+      sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
     );
-    if (first === undefined) throw new Error('The database did not tell how it has numbered the rows.');
+    if (first === undefined) throw new StoreFailedError('rejected', OVERTAKEN);
     numbers.push(...slice.map((_, index) => first.number + index * first.step));
   }
   return numbers;

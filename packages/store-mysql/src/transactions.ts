@@ -25,7 +25,7 @@ export type MysqlValue = string | number | Buffer | null;
 export interface MysqlTransaction {
   /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
   readonly source?: object;
-  /** Runs SQL with a question mark for each value. @returns its rows, if it answers any */
+  /** Runs SQL with a question mark for each value. @returns its rows; for an insert an object with its `insertId`, if the library tells it */
   run(text: string, values: readonly MysqlValue[]): Promise<unknown>;
   /** Asked at the beginning of each call of the store, where it is there. @throws where no transaction is open */
   requireBegun?(): Promise<void>;
@@ -69,7 +69,7 @@ export function knexTransaction(transaction: KnexTransaction): MysqlTransaction 
 
 /** Kysely: what `db.transaction().execute` gives. */
 export interface KyselyTransaction<Query> {
-  executeQuery(query: Query): Promise<{ readonly rows: readonly unknown[] }>;
+  executeQuery(query: Query): Promise<{ readonly rows: readonly unknown[]; readonly insertId?: bigint | undefined }>;
 }
 
 /** @param compiled `CompiledQuery` of kysely */
@@ -79,7 +79,10 @@ export function kyselyTransaction<Query>(
 ): MysqlTransaction {
   return {
     source: transaction,
-    run: async (text, values) => (await transaction.executeQuery(compiled.raw(text, [...values]))).rows,
+    async run(text, values) {
+      const { rows, insertId } = await transaction.executeQuery(compiled.raw(text, [...values]));
+      return insertId ? { insertId } : rows;
+    },
   };
 }
 
@@ -185,7 +188,7 @@ class CallerQueries implements Queries {
   constructor(transaction: MysqlTransaction, schema: string, work: Omit<Work, 'rows'>) {
     const rows = async <Row>(query: SqlText) => {
       const answer = await transaction.run(inSchema(query.text, schema), boundValues(query));
-      return (Array.isArray(answer) ? answer.map(plainRow) : []) as Row[];
+      return (Array.isArray(answer) ? answer.map(plainRow) : insertionOf(answer)) as Row[];
     };
     this.#work = { ...work, rows };
     let begun: Promise<void> | undefined;
@@ -202,4 +205,9 @@ class CallerQueries implements Queries {
     await this.#begun();
     return STEPS[name].run(this.#work, values);
   }
+}
+
+function insertionOf(answer: unknown): object[] {
+  const inserted = typeof answer === 'object' && answer !== null && 'insertId' in answer ? Number(answer.insertId) : 0;
+  return inserted > 0 ? [{ inserted }] : [];
 }

@@ -47,18 +47,29 @@ export async function momentOf(work: Work): Promise<Moment> {
 
 /** To be asked for in the transaction that moves the jobs, before it does. */
 export async function changeOf(work: Work): Promise<Change> {
-  await beginChange(work);
-  const [row] = await work.rows<RowOfChange>(sql`select ${momentColumns(work)}, ${CHANGED_IN}`);
+  const { inserted = LAST_INSERTED } = await beginChange(work);
+  const [row] = await work.rows<RowOfChange>(sql`select ${momentColumns(work)}, ${inserted} as changed_in`);
   if (row === undefined) throw new Error('The database did not tell the time.');
   return changeIn(row);
 }
 
 /** For a call that then asks for the number together with something else. */
-export async function beginChange(work: Work): Promise<void> {
-  await work.rows(sql`insert into hf.job_change () values ()`);
+export function beginChange(work: Work): Promise<Insertion> {
+  return insert(work, sql`insert into hf.job_change () values ()`);
 }
 
-export const CHANGED_IN = sql`last_insert_id() as changed_in`;
+interface Insertion {
+  /** The number of the first row, where the library of a caller tells it. */
+  readonly inserted?: number;
+}
+
+export async function insert(work: Work, statement: SqlText): Promise<Insertion> {
+  return (await work.rows<Insertion>(statement))[0] ?? {};
+}
+
+/** On the connection of a caller it may be of a row that the application has inserted meanwhile. */
+export const LAST_INSERTED = sql`last_insert_id()`;
+export const CHANGED_IN = sql`${LAST_INSERTED} as changed_in`;
 
 export interface RowOfChange extends RowOfMoment {
   readonly changed_in: number;

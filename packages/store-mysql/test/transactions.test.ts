@@ -131,6 +131,28 @@ if (NO_PRISMA === undefined) {
 
 exerciseTransactions(overRig, { libraries, adapter: 'mysqlTransaction', hears: 'producer' });
 
+for (const [name, library] of Object.entries(libraries)) {
+  overRig(`${name}: a job never takes the number of a row that the application inserts meanwhile`, async (rig) => {
+    const store = await rig.open();
+    const { run, end } = await library(rig.url);
+    const orders = `${rig.schema}.orders`;
+    await rig.query(
+      `create table if not exists ${orders} (id int auto_increment primary key) auto_increment = 1000000`,
+    );
+    const enqueued = run(async (shared) => {
+      const transaction: MysqlTransaction = {
+        run: (text, values) =>
+          shared.run(text, values).finally(() => shared.run(`insert into ${orders} () values ()`, [])),
+      };
+      await store.enqueue([JOB], { transaction });
+    }).finally(end);
+    if (name === 'prisma') return expect(enqueued).rejects.toThrow('Another insert');
+    await enqueued;
+    expect(await store.reprioritise({ all: { state: 'ready', queue: 'mail' } }, 1, BY)).toMatchObject({ done: 1 });
+    expect(await store.claim(CLAIM)).toMatchObject([JOB]);
+  });
+}
+
 /** A transaction that sees what was there when it began, whatever is committed meanwhile. */
 overRig('in a transaction that sees the past, keys and requests are those of now', async (rig) => {
   const connection = await mysql.createConnection({ uri: rig.url });

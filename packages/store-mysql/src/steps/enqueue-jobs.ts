@@ -3,7 +3,7 @@ import { insertNumbered, insertRows } from '../insert-rows.js';
 import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { tell } from '../telling.js';
-import { type Change, changeOf, type Moment, type Work } from '../work.js';
+import { type Change, changeOf, LAST_INSERTED, type Moment, type Work } from '../work.js';
 import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from './places.js';
 import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
@@ -23,6 +23,7 @@ async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<Plac
     work,
     'hf.job',
     jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: null })),
+    sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
   );
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
   await insertWaiting(work, rows, isReady);
