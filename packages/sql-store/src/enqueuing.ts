@@ -79,16 +79,10 @@ export class Enqueuing {
   }
 
   async #keyed(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>): Promise<Stored> {
-    let plan = await this.#plan(queries, jobs, queueIds);
-    let replaced = await this.#replace(queries, plan, queueIds);
-    for (let plans = 1; replaced === undefined && plans < PLANS_MAX; plans++) {
-      plan = await this.#plan(queries, jobs, queueIds);
-      replaced = await this.#replace(queries, plan, queueIds);
-    }
-    if (replaced === undefined) throw new Error(`A job was claimed ${PLANS_MAX} times while it was to be replaced.`);
+    const { plan, taken } = await this.#lastingPlan(queries, jobs, queueIds);
     const inserted =
       plan.inserts.length === 0 ? [] : await queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
-    const starts = [...inserted, ...replaced];
+    const starts = [...inserted, ...taken];
     const numbers = inserted.map(({ number }) => number);
     const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
       return { id: this.#names.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };
@@ -96,19 +90,23 @@ export class Enqueuing {
     return { answers, starts };
   }
 
-  /** `undefined` where one of the jobs does not wait any more. */
-  async #replace(
-    queries: Queries,
-    plan: DedupePlan,
-    queueIds: ReadonlyMap<string, number>,
-  ): Promise<PlacedRow[] | undefined> {
-    const rows: PlacedRow[] = [];
-    for (const [number, job] of plan.replaces) {
-      const [row] = await queries.run('replace', [[jobRow(job, queueIds)], number]);
-      if (row === undefined) return undefined;
-      rows.push(row);
+  /** A plan whose waiting jobs are locked and replaced. One that has gone does not end a round: workers would take the next one during each new plan. */
+  async #lastingPlan(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>) {
+    const replaced = new Map<number, CheckedJob>();
+    const taken: PlacedRow[] = [];
+    for (let plans = 0; plans < PLANS_MAX; plans++) {
+      const plan = await this.#plan(queries, jobs, queueIds);
+      const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
+      const wanted = taken.length + replaces.length;
+      for (const [number, job] of replaces) {
+        const [row] = await queries.run('replace', [[jobRow(job, queueIds)], number]);
+        if (row === undefined) continue;
+        replaced.set(number, job);
+        taken.push(row);
+      }
+      if (taken.length === wanted) return { plan, taken };
     }
-    return rows;
+    throw new Error(`The jobs of these keys moved on ${PLANS_MAX} times while they were to be locked.`);
   }
 
   async #plan(

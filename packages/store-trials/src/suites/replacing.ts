@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { OverRig } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const CLAIM = { queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' };
 const BY = { actor: 'olga' };
 
 interface Transaction<Value, Answer> {
@@ -37,4 +38,17 @@ export function exerciseReplacing<Value, Answer>(overRig: OverRig<Transaction<Va
       expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
     },
   );
+
+  overRig('a replace of many jobs comes to an end though a worker is always one job ahead', async (rig) => {
+    const store = await rig.open();
+    const jobs = Array.from({ length: 51 }, (_, key) => ({
+      ...JOB,
+      dedupe: { key: `${key}`, onConflict: 'replace' as const },
+    }));
+    await store.enqueue(jobs);
+    const late = overtaken((await rig.begin()).transaction, async () => void (await store.claim(CLAIM)));
+    expect(await store.enqueue(jobs, { transaction: late })).toMatchObject(
+      jobs.map(() => ({ outcome: 'duplicate', state: 'leased' })),
+    );
+  });
 }
