@@ -19,6 +19,8 @@ export interface PlannedAnswer extends Pick<Enqueued, 'state' | 'outcome'> {
 export class DedupePlan {
   readonly inserts: CheckedJob[] = [];
   readonly replaces = new Map<number, CheckedJob>();
+  /** Waiting jobs that stand in for a `runOnceMore`. */
+  readonly standIns = new Set<number>();
   readonly answers: PlannedAnswer[] = [];
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, number>();
@@ -51,7 +53,10 @@ export class DedupePlan {
   #conflict(job: CheckedJob, onConflict: string, holder: Holder, holders: Holder[], state: JobState): void {
     if (onConflict === 'runOnceMore' && holder.state === 'leased') this.#create(job, holders, state);
     else if (onConflict === 'replace' && holder.state !== 'leased') this.#replace(job, holder, state);
-    else this.answers.push({ ...holder, outcome: 'duplicate' });
+    else {
+      if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
+      this.answers.push({ ...holder, outcome: 'duplicate' });
+    }
   }
 
   #create(job: CheckedJob, holders: Holder[], state: JobState): void {

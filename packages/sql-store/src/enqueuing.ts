@@ -8,13 +8,18 @@ import type { PlacedRow, Queries, SqlDatabase } from './statements.js';
 
 export interface Stored {
   readonly answers: Enqueued[];
-  /** Of jobs that were stored: the queue, and after how long the job may start. */
+  /** Of jobs that were stored or held: the queue, and after how long the job may start. */
   readonly starts: readonly PlacedRow[];
 }
 
 export interface EnqueueRequest {
   readonly id: string;
   readonly fingerprint: string;
+}
+
+interface OpenTransaction {
+  readonly queries: Queries;
+  readonly owner: 'store' | 'caller';
 }
 
 /** A job that was to be replaced may be claimed at the same moment; then the plan is made anew, but not for ever. */
@@ -37,7 +42,7 @@ export class Enqueuing {
     const queueIds = await this.#queues.idsOf(jobs.map(({ queue }) => queue));
     const keyed = jobs.some(({ dedupe }) => dedupe !== undefined);
     if (!keyed && request === undefined) return this.#plain(this.#database, jobs, queueIds);
-    return this.#database.transaction((queries) => this.#within(queries, jobs, queueIds, request));
+    return this.#database.transaction((queries) => this.#within({ queries, owner: 'store' }, jobs, queueIds, request));
   }
 
   /**
@@ -53,19 +58,19 @@ export class Enqueuing {
     if (jobs.length === 0) return { answers: [], starts: [] };
     const names = jobs.map(({ queue }) => queue);
     const queueIds = await this.#queues.idsIn(queries, kept, names);
-    return this.#within(queries, jobs, queueIds, request);
+    return this.#within({ queries, owner: 'caller' }, jobs, queueIds, request);
   }
 
-  /** In a transaction that is open. */
   async #within(
-    queries: Queries,
+    open: OpenTransaction,
     jobs: readonly CheckedJob[],
     queueIds: ReadonlyMap<string, number>,
     request: EnqueueRequest | undefined,
   ): Promise<Stored> {
+    const { queries } = open;
     const store = () =>
       jobs.some(({ dedupe }) => dedupe !== undefined)
-        ? this.#keyed(queries, jobs, queueIds)
+        ? this.#keyed(open, jobs, queueIds)
         : this.#plain(queries, jobs, queueIds);
     return request === undefined ? store() : this.#once(queries, request, store);
   }
@@ -78,10 +83,14 @@ export class Enqueuing {
     return { answers, starts: rows };
   }
 
-  async #keyed(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>): Promise<Stored> {
-    const { plan, taken } = await this.#lastingPlan(queries, jobs, queueIds);
+  async #keyed(
+    open: OpenTransaction,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+  ): Promise<Stored> {
+    const { plan, taken } = await this.#lastingPlan(open, jobs, queueIds);
     const inserted =
-      plan.inserts.length === 0 ? [] : await queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
+      plan.inserts.length === 0 ? [] : await open.queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
     const starts = [...inserted, ...taken];
     const numbers = inserted.map(({ number }) => number);
     const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
@@ -91,13 +100,20 @@ export class Enqueuing {
   }
 
   /** A plan whose waiting jobs are locked and replaced. One that has gone does not end a round: workers would take the next one during each new plan. */
-  async #lastingPlan(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>) {
+  async #lastingPlan(
+    { queries, owner }: OpenTransaction,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+  ) {
     const replaced = new Map<number, CheckedJob>();
     const taken: PlacedRow[] = [];
     for (let plans = 0; plans < PLANS_MAX; plans++) {
       const plan = await this.#plan(queries, jobs, queueIds);
       const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
-      const wanted = taken.length + replaces.length;
+      // One that started before the caller commits would not see the data that it is asked to run for.
+      const standIns = owner === 'caller' ? [...plan.standIns] : [];
+      const wanted = taken.length + replaces.length + standIns.length;
+      if (standIns.length > 0) taken.push(...(await queries.run('holdWaiting', [standIns])));
       for (const [number, job] of replaces) {
         const [row] = await queries.run('replace', [[jobRow(job, queueIds)], number]);
         if (row === undefined) continue;

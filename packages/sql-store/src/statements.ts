@@ -14,6 +14,8 @@ export interface Statements {
   enqueueKeyed: Asked<[jobs: readonly NewJobRow[]], PlacedRow>;
   /** A waiting job becomes another one under its number. Nothing is answered if it is not waiting any more. */
   replace: Asked<[jobs: readonly [NewJobRow], number: number], PlacedRow>;
+  /** Of these jobs those that wait and have their keys, held until the end of the transaction. */
+  holdWaiting: Asked<[numbers: readonly number[]], PlacedRow>;
   /** A copy of a job; with a payload of its own where a size is given. */
   clone: Asked<
     [

@@ -20,6 +20,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   enqueue: enqueue.enqueue,
   enqueueKeyed: enqueue.enqueueKeyed,
   replace: enqueue.replace,
+  holdWaiting: enqueue.holdWaiting,
   clone: enqueue.clone,
   lockNames: keys.lockNames,
   keyHolders: keys.keyHolders,

@@ -34,6 +34,7 @@ const TEXTS = {
   clone: CLONE,
   lockNames: keys.LOCK_NAMES,
   keyHolders: keys.KEY_HOLDERS,
+  holdWaiting: keys.HOLD_WAITING,
   keyWindows: keys.KEY_WINDOWS,
   findRequest: keys.FIND_REQUEST,
   keepRequest: keys.KEEP_REQUEST,

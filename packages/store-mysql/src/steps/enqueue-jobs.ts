@@ -3,7 +3,7 @@ import { insertNumbered, insertRows } from '../insert-rows.js';
 import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { tell } from '../telling.js';
-import { type Change, changeOf, LAST_INSERTED, type Moment, type Work } from '../work.js';
+import { type Change, changeOf, LAST_INSERTED, type Moment, momentOf, type Work } from '../work.js';
 import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from './places.js';
 import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
@@ -96,6 +96,19 @@ async function tellEnqueued(work: Work, moment: Moment, rows: readonly NumberedR
     queues.map(([queue_id, count]) => ({ kind: 'enqueued', queue_id, count })),
   );
 }
+
+export const holdWaiting: Step<'holdWaiting'> = {
+  scope: 'together',
+  async run(work, [numbers]) {
+    const { atMs } = await momentOf(work);
+    const held: PlacedRow[] = [];
+    for (const number of numbers) {
+      const row = (await lockWaiting(work, number))?.row;
+      if (row?.keyed) held.push({ number, queue_id: row.queue_id, waits_ms: row.run_at_ms - atMs });
+    }
+    return held;
+  },
+};
 
 export const replace: Step<'replace'> = {
   scope: 'together',

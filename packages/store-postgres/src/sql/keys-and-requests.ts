@@ -17,6 +17,12 @@ join hf.key_holder k on k.queue_id = g.queue_id and k.key = g.key
 left join hf.ready r using (number) left join hf.scheduled s using (number)
 order by k.number`;
 
+export const HOLD_WAITING = `
+with ${MOMENT},
+r as (select number, queue_id, run_at_ms from hf.ready where number = any($1::int8[]) and keyed order by number for update),
+s as (select number, queue_id, run_at_ms from hf.scheduled where number = any($1::int8[]) and keyed order by number for update)
+select number, queue_id, run_at_ms - m.at_ms as waits_ms from (select * from r union all select * from s) x cross join moment m`;
+
 export const KEY_WINDOWS = `
 with ${MOMENT}
 select w.queue_id, w.key, w.number

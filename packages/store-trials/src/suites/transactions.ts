@@ -51,6 +51,7 @@ export function exerciseTransactions<Transaction>(
         await expectRequest(processes, run);
         await expectAck(processes, run);
         await expectCallsAtOnce(processes, run);
+        await expectRunAfterCommit(processes, run);
       } finally {
         await end();
       }
@@ -155,4 +156,20 @@ async function expectCallsAtOnce<Transaction>(
   });
   const claimed = await worker.claim({ ...CLAIM, queues: ['acks'] });
   expect(claimed.map(({ payload }) => payload)).toEqual(['0', '1', '2']);
+}
+
+async function expectRunAfterCommit<Transaction>(
+  { producer, worker }: Processes<Transaction>,
+  run: InTransaction<Transaction>,
+): Promise<void> {
+  const job = { ...JOB, queue: 'index', dedupe: { key: 'now', onConflict: 'runOnceMore' } } as const;
+  const jobs = [job, { ...job, delayMs: 60_000, dedupe: { ...job.dedupe, key: 'later' } }];
+  const claim = { ...CLAIM, queues: ['index'] };
+  await producer.enqueue(jobs);
+  await run(async (transaction) => {
+    const answers = await producer.enqueue(jobs, { transaction });
+    expect(answers.map(({ outcome }) => outcome)).toEqual(['duplicate', 'duplicate']);
+    expect(await worker.claim(claim)).toEqual([]);
+  });
+  expect(await worker.claim(claim)).toHaveLength(1);
 }
