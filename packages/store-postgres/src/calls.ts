@@ -10,6 +10,8 @@ import { type StoreStatements, storeStatements } from './statements.js';
 export interface Call {
   readonly statement: Statement | { readonly text: string };
   readonly values: readonly unknown[];
+  /** Runs first, with the same values. */
+  readonly lock?: Statement;
   /** Rows of the question that was asked, from an answer that says the same in fewer. */
   readonly read?: (rows: readonly object[]) => object[];
 }
@@ -88,6 +90,7 @@ export class Calls {
     const parameters = PARAMETERS[name] as ((values: Values<Name>, schema: string) => readonly unknown[]) | undefined;
     const statement = this.statements[name as Exclude<StatementName, Written>];
     const call = { statement, values: parameters === undefined ? values : parameters(values, this.#schema) };
+    if (name === 'notedLeases') return { ...call, lock: this.statements.holdLeases };
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;
   }

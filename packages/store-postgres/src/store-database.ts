@@ -43,7 +43,8 @@ export class StoreDatabase implements SqlDatabase {
   }
 }
 
-async function answered<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
+async function answered<Row>(connection: Connection, { statement, values, lock, read }: Call): Promise<Row[]> {
+  if (lock !== undefined) await connection.run(lock, values);
   const rows = await connection.run<object>(statement, values);
   return (read === undefined ? rows : read(rows)) as Row[];
 }
