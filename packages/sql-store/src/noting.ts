@@ -54,8 +54,10 @@ async function keepIn(
 ): Promise<ReadonlySet<string>> {
   const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
   const rows = await queries.run('notedLeases', [pairs]);
+  const byLease = new Map(rows.map((row): [string, CheckedNote[]] => [leaseName(row), []]));
+  for (const [index, lease] of leases.entries()) byLease.get(leaseName(lease))?.push(notes[index]!);
   const kept = rows.flatMap(({ number, token, notes: before }) => {
-    const told = notes.filter((_, index) => leaseName(leases[index]!) === leaseName({ number, token }));
+    const told = byLease.get(leaseName({ number, token })) ?? [];
     const attempts = told.reduce((all, note) => withNote(all, token, note), (before ?? []).map(notesOf));
     return attempts.map((attempt) => ({
       number,
@@ -66,7 +68,7 @@ async function keepIn(
     }));
   });
   if (kept.length > 0) await queries.run('keepNotes', [kept]);
-  return new Set(rows.map(leaseName));
+  return new Set(byLease.keys());
 }
 
 /** All attempts of a job together keep so many lines: those of the newest. */
