@@ -1,3 +1,4 @@
+import type { JobState } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
 import type { HeadRow, OverdueRow } from '@holdfast/sql-store';
 import { SqlText, sql } from '../sql-text.js';
@@ -108,15 +109,21 @@ export const endedHeads: Step<'endedHeads'> = {
   },
 };
 
+async function endedCount(work: Work, queueId: number, state: JobState): Promise<number> {
+  const column = new SqlText(state);
+  const [counted] = await work.rows<{ count: number }>(sql`
+    select cast(coalesce(sum(${column}), 0) as signed) as count from (
+      select ${column} from hf.queue_count where queue_id = ${queueId}
+      union all select ${column} from hf.ledger where queue_id = ${queueId}) c`);
+  return counted?.count ?? 0;
+}
+
+/** Counted and found as of one moment: where the oldest go in between, younger ones would be taken in their place. */
 export const beyondCount: Step<'beyondCount'> = {
-  scope: 'separately',
+  scope: 'asOfOneMoment',
+  isWorth: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
   async run(work, [queueId, state, kept, limit]) {
-    const column = new SqlText(state);
-    const [counted] = await work.rows<{ count: number }>(sql`
-      select cast(coalesce(sum(${column}), 0) as signed) as count from (
-        select ${column} from hf.queue_count where queue_id = ${queueId}
-        union all select ${column} from hf.ledger where queue_id = ${queueId}) c`);
-    const beyond = Math.min(limit, (counted?.count ?? 0) - kept);
+    const beyond = Math.min(limit, (await endedCount(work, queueId, state)) - kept);
     if (beyond <= 0) return [];
     return work.rows<{ number: number }>(sql`
       select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
