@@ -17,6 +17,7 @@ function silentAfter(text: string) {
   const client: PostgresPoolClient = {
     async query(query) {
       asked.push(query.text);
+      if (query.text === text && query.query_timeout === undefined) throw new Error('It would wait for ever');
       if (query.text === text) throw new Error('Query read timeout');
       return { rows: [] };
     },
@@ -35,6 +36,19 @@ it('asks nothing more of a connection that did not answer: its rollback would be
   await expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
   await expect(call).rejects.toBeInstanceOf(StoreFailedError);
   expect(asked).toEqual([BEGIN, SILENT]);
+  expect(released).toEqual([true]);
+});
+
+it.each([
+  [BEGIN, 'rejected'],
+  ['commit', 'unknown'],
+  ['rollback', 'rejected'],
+])('gives up a connection that does not answer to %s', async (text, outcome) => {
+  const { released, database } = silentAfter(text);
+  const call = database.transaction(async () => {
+    if (text === 'rollback') throw new RequestMismatchError('one');
+  });
+  await expect(call).rejects.toMatchObject({ outcome, cause: { message: 'Query read timeout' } });
   expect(released).toEqual([true]);
 });
 

@@ -51,15 +51,17 @@ export class Database implements Queries {
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
     return this.#repeated(() =>
       this.#connected('open', async (client, enter) => {
-        await client.query({ text: this.#begin });
+        // A pool of the caller's has no time limit of its own.
+        const say = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
+        await say(this.#begin);
         try {
           const answer = await work({ run: (statement, values = []) => this.#send(client, statement, values) });
           enter('committing');
-          await client.query({ text: 'commit' });
+          await say('commit');
           return answer;
         } catch (error) {
           // A connection that is lost is closed, and the server undoes what was done on it.
-          if (!isLost(error)) await client.query({ text: 'rollback' }).catch(ignore);
+          if (!isLost(error)) await say('rollback');
           throw error;
         }
       }),
