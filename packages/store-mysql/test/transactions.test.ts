@@ -342,3 +342,21 @@ rigTests()('refuses a connection on which no transaction is open: each statement
     await connection.end();
   }
 });
+
+overRig('a rollback in the middle of an enqueue leaves no lease that never ends', async (rig) => {
+  const store = await rig.open();
+  await store.sweepNow();
+  const { transaction } = await rig.begin();
+  const undone: MysqlTransaction = {
+    async run(text, values) {
+      if (/insert into \S+ready /.test(text)) await transaction.run('rollback', []);
+      return transaction.run(text, values);
+    },
+  };
+  await store.enqueue([JOB], { transaction: undone });
+  expect(await store.claim(CLAIM)).toEqual([]);
+  await rig.query(`update ${rig.schema}.lease set deadline_ms = 0`);
+  await store.sweepNow();
+  expect(await rig.query(`select number from ${rig.schema}.lease`)).toEqual([]);
+  expect(await store.queues()).toMatchObject([{ counts: { ready: 0, leased: 0 } }]);
+});

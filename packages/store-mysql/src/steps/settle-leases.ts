@@ -117,7 +117,8 @@ export const fail: Step<'fail'> = {
     const change = await changeOf(work);
     const judged = await judge(work, rows, change);
     await noteFailures(work, judged, change, outcome);
-    await deleteRows(work, 'lease', tokensOf(judged), BY_TOKEN);
+    await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
+    await tallyJobless(work, rows, judged, change);
     const again = judged.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
     await insertWaiting(work, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     await endJobs(
@@ -137,6 +138,14 @@ export const fail: Step<'fail'> = {
     return judged.map((row) => settled(row, row.state === 'scheduled' ? row.retryAtMs - change.atMs : null));
   },
 };
+
+/** A caller who rolls back in the middle of an enqueue leaves a place without a job. Its lease has to end too, or it stays ahead of all overdue ones. */
+async function tallyJobless(work: Work, rows: readonly LeaseRow[], judged: readonly Judged[], moment: Moment) {
+  const withJob = new Set(tokensOf(judged));
+  const tally = new Tally();
+  for (const { token, queue_id } of rows) if (!withJob.has(token)) tally.add(queue_id, 'leased', -1);
+  await tally.note(work, moment);
+}
 
 async function judge(work: Work, rows: readonly Settling<FailedLease>[], { atMs }: Moment): Promise<Judged[]> {
   const rules = new Map<number, RulesRow>();
