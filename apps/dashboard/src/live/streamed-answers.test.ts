@@ -80,3 +80,21 @@ it('does not let an answer that was on its way overwrite what the server told si
   expect(client.getQueryData(queryKey)).toEqual(done);
   stop();
 });
+
+it('lets answers arrive that are slower than the changes, and asks once more for the last change', async () => {
+  let changes = 0;
+  const queryFn = () => new Promise((resolve) => setTimeout(resolve, 5000, changes));
+  const query = { queryKey: ['slow'], queryFn, meta: { nudged: 'fast' as const }, initialData: 0 };
+  const stop = new QueryObserver(client, query).subscribe(() => {});
+  const receive = receiverOf(client);
+  while (changes < 18) {
+    changes++;
+    receive(told('counts', {}));
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+  expect(client.getQueryData(['slow'])).toBeGreaterThan(0);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(client.getQueryData(['slow'])).toBe(18);
+  expect(client.isFetching()).toBe(0);
+  stop();
+});

@@ -1,5 +1,5 @@
 import type { BulkOperationAnswer, OverviewAnswer, ServerSentEvent } from '@holdfast/contract';
-import { type QueryClient, useQueryClient } from '@tanstack/react-query';
+import { type QueryClient, type QueryFilters, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useFeature } from '../api/meta.js';
 import { browserStream } from './browser-stream.js';
@@ -30,10 +30,7 @@ export function StreamedAnswers(): null {
 
 /** Exported for its test. */
 export function receiverOf(client: QueryClient): (event: ServerSentEvent) => void {
-  const askAgain = (which: Nudged) => {
-    if (document.hidden || isPaused()) return;
-    void client.invalidateQueries({ predicate: ({ meta }) => meta?.nudged === which });
-  };
+  const askAgain = (which: Nudged) => askInTurn(client, { predicate: ({ meta }) => meta?.nudged === which });
   const nudgeFast = atMostEvery(NUDGE_MS, NUDGE_MS, () => askAgain('fast'));
   const nudgeCalm = atMostEvery(NUDGE_MS, STEADY_NUDGE_MS, () => askAgain('calm'));
   return (event) => {
@@ -45,11 +42,28 @@ export function receiverOf(client: QueryClient): (event: ServerSentEvent) => voi
       nudgeCalm();
     } else if (event.event === 'operation') {
       void put<BulkOperationAnswer>(client, ['operation', event.data.operation.id], event.data);
-      void client.invalidateQueries({ queryKey: ['operations'] });
+      askInTurn(client, { queryKey: ['operations'] });
     } else if (event.event === 'resync' || !event.data.resumed) {
       void client.invalidateQueries({ predicate: ({ meta }) => meta?.live === true });
     }
   };
+}
+
+/** Behind an answer that is on its way, not in its place: else none would ever arrive from a server that is slower than its changes. */
+function askInTurn(client: QueryClient, filters: QueryFilters): void {
+  for (const { queryKey, state, promise } of client.getQueryCache().findAll(filters)) {
+    const ask = () => {
+      if (document.hidden || isPaused()) return;
+      void client.invalidateQueries({ queryKey, exact: true }, { cancelRefetch: false });
+    };
+    // By a timer, so that the query has taken the answer in. What has failed is asked for by its interval.
+    if (state.fetchStatus === 'fetching')
+      promise?.then(
+        () => setTimeout(ask),
+        () => undefined,
+      );
+    else ask();
+  }
 }
 
 /** What was asked for before the server told this would overwrite it with what was so before. */
