@@ -10,7 +10,10 @@ import { RedriveProvider } from '../routes/redrive/redrive-request.js';
 import { dismissToasts } from './dismiss-toasts.js';
 
 /** Renders what stands inside the frame, at an address that the test can read. */
-export function renderInPage(element: ReactElement, address = '/'): { readonly history: readonly string[] } {
+export function renderInPage(
+  element: ReactElement,
+  address = '/',
+): { readonly history: readonly string[]; readonly client: QueryClient } {
   const location = memoryLocation({ path: address, record: true });
   const client = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   render(
@@ -27,5 +30,5 @@ export function renderInPage(element: ReactElement, address = '/'): { readonly h
   );
   // What an earlier test, or one of another file, has told: failures stay until somebody dismisses them.
   dismissToasts();
-  return { history: location.history };
+  return { history: location.history, client };
 }

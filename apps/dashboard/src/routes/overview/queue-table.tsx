@@ -1,4 +1,5 @@
 import type { JobState, QueuePause, QueueSummary } from '@holdfast/contract';
+import { useState } from 'react';
 import { Link } from 'wouter';
 import { useActs } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
@@ -103,7 +104,11 @@ function QueueRow({ queue, nowMs, acting }: QueueRowProps) {
       <Count value={queue.counts.leased} href={jobs('leased')} />
       <Count value={queue.retrying} href={jobs('scheduled')} className={styles.roomy} />
       <Count value={queue.counts.scheduled} href={jobs('scheduled')} className={styles.wide} />
-      <Count value={queue.counts.dead} href={`/dead?queue=${address}`} className={styles.dead} />
+      <Count
+        value={queue.counts.dead}
+        href={`/dead?queue=${address}`}
+        className={queue.counts.dead > 0 ? styles.dead : undefined}
+      />
       <Count value={queue.counts.completed} href={jobs('completed')} className={styles.widest} />
       <td className={table.number}>
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
@@ -129,9 +134,12 @@ function PausedBadge({ pause, nowMs }: { readonly pause: QueuePause; readonly no
 }
 
 function Count({ value, href, className }: { value: number; href: string; className?: string | undefined }) {
+  // Counts of a busy queue touch nought all the time: a link that went each time would take focus and clicks with it.
+  const [isLink, setIsLink] = useState(value > 0);
+  if (value > 0 && !isLink) setIsLink(true);
   return (
     <td className={classNames(table.number, value === 0 && table.muted, className)}>
-      {value === 0 ? '0' : <Link href={href}>{formatCount(value)}</Link>}
+      {isLink ? <Link href={href}>{formatCount(value)}</Link> : '0'}
     </td>
   );
 }

@@ -125,7 +125,7 @@ function useCommands(): readonly Command[] {
   const resume = useResumeNow();
   const mayAct = useRefusal('operator') === undefined;
   const planned = useFeature('bulk');
-  const queues = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues ?? [];
+  const queues = useQueuesAtFirst();
   const views = useSetting(savedViews);
   return commandsOf({
     queues,
@@ -140,4 +140,12 @@ function useCommands(): readonly Command[] {
     toggleTimeZone,
     theme: chooseTheme,
   });
+}
+
+/** As they were when the palette was opened: else another command could slip under the mark just before Enter. */
+function useQueuesAtFirst() {
+  const fresh = useQuery(overviewQuery(useRefresh(CALM_REFRESH_MS))).data?.queues;
+  const [first, setFirst] = useState(fresh);
+  if (first === undefined && fresh !== undefined) setFirst(fresh);
+  return first ?? [];
 }

@@ -1,0 +1,51 @@
+import { act, cleanup, screen, within } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { answerRequests } from '../testing/answering.js';
+import { renderInPage } from '../testing/in-page.js';
+import { refreshPage } from '../testing/refresh-page.js';
+import { OverviewPage } from './overview/overview-page.js';
+import { CommandPalette } from './palette/command-palette.js';
+import { closePalette, togglePalette } from './palette/palette-open.js';
+
+afterEach(() => {
+  cleanup();
+  closePalette();
+  vi.unstubAllGlobals();
+});
+
+/** Answers the counts of the one queue, to be changed. */
+function answerOverview() {
+  const counts = { scheduled: 0, ready: 7, leased: 0, completed: 0, dead: 0, cancelled: 0 };
+  const throughput = { fromMs: 0, stepMs: 1_000, enqueued: [], completed: [], failed: [] };
+  answerRequests({
+    'GET meta': () => ({ body: { role: 'admin', features: { bulk: true } } }),
+    'GET overview': () => ({ body: { queues: [{ name: 'mail', counts, retrying: 0, throughput }] } }),
+  });
+  return counts;
+}
+
+it('keeps focus on a count that falls to nought', async () => {
+  const counts = answerOverview();
+  const { client } = renderInPage(<OverviewPage />);
+  const link = within(await screen.findByRole('table')).getByRole('link', { name: '7' });
+  link.focus();
+  counts.ready = 0;
+  await refreshPage(client);
+  expect(link.textContent).toBe('0');
+  expect(document.activeElement).toBe(link);
+});
+
+it('moves no command while the palette is open', async () => {
+  const counts = answerOverview();
+  const { client } = renderInPage(<CommandPalette />);
+  const commands = () => screen.getAllByRole('option').map((option) => option.textContent);
+  act(togglePalette);
+  await screen.findByText('Pause mail');
+  const before = commands();
+  counts.dead = 1;
+  await refreshPage(client);
+  expect(commands()).toEqual(before);
+  act(togglePalette);
+  act(togglePalette);
+  expect(commands()).toHaveLength(before.length + 1);
+});
