@@ -9,7 +9,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { CALM_REFRESH_MS, type RefreshOptions } from '../live/refresh.js';
 import { askAgain } from './acts.js';
 import { getJson, postJson } from './http.js';
-import { ApiProblem } from './problem.js';
+import { isMissing } from './problem.js';
 
 /** Counts, and changes nothing. Asked once for each dialog, so that what is confirmed is what was shown. */
 export function planQuery(target: BulkTarget, asked: number) {
@@ -65,16 +65,10 @@ export function operationQuery(id: string, refresh: RefreshOptions) {
     meta: { live: false, nudged: false },
     refetchInterval: ({ state: { data, error } }) => {
       const { refetchInterval } = refresh;
-      if (refetchInterval === false || (data !== undefined && isOver(data.operation)) || isForgotten(error))
-        return false;
+      if (refetchInterval === false || (data !== undefined && isOver(data.operation)) || isMissing(error)) return false;
       return error === null ? refetchInterval : Math.max(refetchInterval, CALM_REFRESH_MS);
     },
   });
-}
-
-/** The store keeps operations for a while only, and a server may have got another store. */
-function isForgotten(error: Error | null): boolean {
-  return error instanceof ApiProblem && error.status === 404;
 }
 
 export function isOver({ status }: BulkOperationAnswer['operation']): boolean {

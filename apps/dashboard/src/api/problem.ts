@@ -41,6 +41,11 @@ export class ApiProblem extends Error implements Problem {
   }
 }
 
+/** The server says that there is no such thing, or not any more. */
+export function isMissing(error: unknown): boolean {
+  return error instanceof ApiProblem && error.status === 404;
+}
+
 export function isRefusal(error: unknown): error is ApiProblem {
   return error instanceof ApiProblem && error.refused;
 }

@@ -2,7 +2,7 @@ import type { ServerTime } from '@holdfast/contract';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useRef } from 'react';
 import { useIsMetaAwaited } from '../api/meta.js';
-import { ApiProblem, isRefusal } from '../api/problem.js';
+import { isMissing, isRefusal } from '../api/problem.js';
 import { RefreshProblem, WholeProblem } from './problem-view.js';
 
 interface AnsweredProps<Answer extends ServerTime> {
@@ -34,6 +34,6 @@ export function Answered<Answer extends ServerTime>({ query, loading, missing, c
     );
   }
   if (error === null || (isRefusal(error) && awaitsMeta)) return loading;
-  if (missing !== undefined && error instanceof ApiProblem && error.status === 404) return missing;
+  if (missing !== undefined && isMissing(error)) return missing;
   return <WholeProblem error={error} onRetry={retry} />;
 }

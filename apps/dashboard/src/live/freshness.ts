@@ -1,5 +1,6 @@
-import { type QueryCache, useQueryClient } from '@tanstack/react-query';
+import { notifyManager, type QueryCache, useQueryClient } from '@tanstack/react-query';
 import { useCallback, useSyncExternalStore } from 'react';
+import { isMissing } from '../api/problem.js';
 import { serverClock } from '../api/server-clock.js';
 import { usePaused } from './pause.js';
 import { STALE_AFTER_MS } from './refresh.js';
@@ -23,7 +24,8 @@ export function useFreshness(): Freshness {
 
 function useOldestAnswer(): number | undefined {
   const cache = useQueryClient().getQueryCache();
-  const subscribe = useCallback((listener: () => void) => cache.subscribe(listener), [cache]);
+  // Deferred: the cache also speaks while another component is being drawn.
+  const subscribe = useCallback((listener: () => void) => cache.subscribe(notifyManager.batchCalls(listener)), [cache]);
   return useSyncExternalStore(subscribe, () => oldestAnswer(cache));
 }
 
@@ -31,6 +33,8 @@ function oldestAnswer(cache: QueryCache): number | undefined {
   const times = cache
     .getAll()
     .filter((query) => query.meta?.live === true && query.isActive() && query.state.dataUpdatedAt > 0)
+    // An open job that the store has forgotten gets no newer, however well the server answers.
+    .filter((query) => !isMissing(query.state.error) || query.queryKey[0] !== 'job')
     .map((query) => query.state.dataUpdatedAt);
   return times.length === 0 ? undefined : Math.min(...times);
 }

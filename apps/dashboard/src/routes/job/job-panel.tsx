@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef } from 'react';
 import { jobQuery } from '../../api/jobs.js';
 import { useActs } from '../../api/meta.js';
+import { isMissing } from '../../api/problem.js';
 import { Button } from '../../components/button.js';
 import { CopyButton } from '../../components/copy-button.js';
 import { EmptyState } from '../../components/empty-state.js';
@@ -36,7 +37,7 @@ export function JobPanel({ id, onClose }: JobPanelProps) {
   useShortcuts({ Escape: onClose });
   return (
     <aside className={styles.panel} aria-label={jobText.panel}>
-      <PanelHeader id={id} job={job.data?.job} heading={heading} onClose={onClose} />
+      <PanelHeader id={id} job={isMissing(job.error) ? undefined : job.data?.job} heading={heading} onClose={onClose} />
       <div className={styles.body}>
         <Answered
           key={id}

@@ -37,7 +37,7 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
             {'act' in entry ? (
               <ActEntry act={entry.act} />
             ) : (
-              <AttemptEntry attempt={entry.attempt} open={index === 0}>
+              <AttemptEntry attempt={entry.attempt} isLatest={index === 0}>
                 {entry.attempt.attempt === cancelledRun?.attempt && entry.attempt === job.attemptLog.at(-1) && (
                   <CancelSteps run={cancelledRun} />
                 )}
@@ -84,12 +84,14 @@ function ActEntry({ act }: { readonly act: OperatorAct }) {
 
 interface AttemptEntryProps {
   readonly attempt: Attempt;
-  readonly open: boolean;
+  readonly isLatest: boolean;
   /** What is known of it beside. */
   readonly children: ReactNode;
 }
 
-function AttemptEntry({ attempt, open, children }: AttemptEntryProps) {
+function AttemptEntry({ attempt, isLatest, children }: AttemptEntryProps) {
+  // As it was at first: the next attempt must not fold the stack or the log that somebody reads.
+  const [open] = useState(isLatest);
   return (
     <>
       <span className={classNames(styles.dot, styles[attempt.outcome])} aria-hidden="true" />

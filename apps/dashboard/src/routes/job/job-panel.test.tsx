@@ -1,0 +1,55 @@
+import { cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { useFreshness } from '../../live/freshness.js';
+import { answerRequests } from '../../testing/answering.js';
+import { renderInPage } from '../../testing/in-page.js';
+import { deadJob } from '../../testing/job-samples.js';
+import { refreshPage } from '../../testing/refresh-page.js';
+import { JobPanel } from './job-panel.js';
+
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
+
+function jobAfter(...attempts: number[]) {
+  const attemptLog = attempts.map((attempt) => ({
+    ...{ attempt, startedAtMs: attempt, worker: 'w', outcome: 'failed' },
+    error: { class: 'Error', message: 'no', stack: `stack ${attempt}` },
+  }));
+  const payload = { encoding: 'text', text: '{}', bytes: 2 };
+  return { body: { job: { ...deadJob({ id: 'a' }), payload, acts: [], attemptLog } } };
+}
+
+function Freshness() {
+  return <output aria-label="freshness">{useFreshness().kind}</output>;
+}
+
+function Page() {
+  return (
+    <>
+      <Freshness />
+      <JobPanel id="a" onClose={() => {}} />
+    </>
+  );
+}
+
+it('leaves a stack unfolded when the next attempt comes', async () => {
+  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue(jobAfter(1, 2));
+  answerRequests({ 'GET jobs/a': job });
+  const { client } = renderInPage(<Page />);
+  await screen.findByText('stack 1');
+  await refreshPage(client);
+  expect(screen.getAllByText(/^stack \d/).map((stack) => stack.closest('details')?.open)).toEqual([true, true]);
+});
+
+it('offers no act on a job that was forgotten while it is open, and does not tell the age of the page by it', async () => {
+  const job = vi.fn().mockReturnValueOnce(jobAfter(1)).mockReturnValue({ status: 404, body: {} });
+  answerRequests({ 'GET jobs/a': job });
+  const { client } = renderInPage(<Page />);
+  await screen.findByRole('button', { name: /^Redrive/ });
+  await refreshPage(client);
+  expect(screen.queryByRole('button', { name: /^Redrive/ })).toBeNull();
+  expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
+  expect(screen.queryByText('stack 1')).not.toBeNull();
+});
