@@ -7,7 +7,7 @@ import type {
   QueueResumeAnswer,
   QueueResumeBody,
 } from '@holdfast/contract';
-import { type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
+import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
 import { releaseRows } from '../live/row-release.js';
 import { postJson } from './http.js';
 
@@ -63,5 +63,6 @@ export function useResumeQueue() {
 /** Not waited for: the answer is told at once, and the lists follow, whoever points at them. */
 export function askAgain(client: QueryClient): void {
   const lists = client.invalidateQueries({ predicate: ({ queryKey }) => !KEPT.includes(String(queryKey[0])) });
-  void lists.then(releaseRows);
+  // Behind the news of the last answer: released before it, a list would take hold of its old rows again.
+  void lists.then(() => notifyManager.schedule(releaseRows));
 }

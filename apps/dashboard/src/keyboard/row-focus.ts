@@ -9,28 +9,37 @@ export interface RowFocus {
   current(): string | undefined;
   /** Focuses the row that many rows on, from the one with focus or else from `fromId`. Answers its `data-row`. */
   move(step: number, fromId?: string): string | undefined;
-  focus(id: string): boolean;
 }
 
 export function rowFocus(container: RefObject<HTMLElement | null>): RowFocus {
-  const rows = () => [...(container.current?.querySelectorAll<HTMLElement>(ROW) ?? [])];
-  const current = () => document.activeElement?.closest<HTMLElement>(ROW)?.dataset.row;
-  const focusRow = (row: HTMLElement | undefined): string | undefined => {
-    const target = row?.querySelector<HTMLElement>(ROW_TARGET);
-    target?.focus();
-    target?.scrollIntoView?.({ block: 'nearest' });
-    return row?.dataset.row;
-  };
   return {
-    current,
+    current: () => focusedRow()?.dataset.row,
     move(step, fromId) {
-      const all = rows();
-      const from = all.findIndex((row) => row.dataset.row === (current() ?? fromId));
+      const all = rowsOf(container);
+      const focused = focusedRow();
+      // By the element where there is one: a job whose leases expire has several rows.
+      const from = all.findIndex((row) => (focused === undefined ? row.dataset.row === fromId : row === focused));
       if (from === -1) return focusRow(step > 0 ? all[0] : all.at(-1));
       return focusRow(all[Math.min(all.length - 1, Math.max(0, from + step))]);
     },
-    focus(id) {
-      return focusRow(rows().find((row) => row.dataset.row === id)) !== undefined;
-    },
   };
+}
+
+export function rowsOf(container: RefObject<HTMLElement | null>): readonly HTMLElement[] {
+  return [...(container.current?.querySelectorAll<HTMLElement>(ROW) ?? [])];
+}
+
+export function focusedRow(): HTMLElement | undefined {
+  return document.activeElement?.closest<HTMLElement>(ROW) ?? undefined;
+}
+
+export function targetOf(row: HTMLElement | undefined): HTMLElement | undefined {
+  return row?.querySelector<HTMLElement>(ROW_TARGET) ?? undefined;
+}
+
+function focusRow(row: HTMLElement | undefined): string | undefined {
+  const target = targetOf(row);
+  target?.focus();
+  target?.scrollIntoView?.({ block: 'nearest' });
+  return row?.dataset.row;
 }

@@ -27,7 +27,8 @@ export function useSteadyRows<Row extends { readonly id: string }>(
   const list = `${useReleases()} ${family}`;
   const shown = useRef({ list, rows: fresh });
   const [, showAgain] = useReducer((times: number) => times + 1, 0);
-  const steady = held && shown.current.list === list ? mergeInPlace(shown.current.rows, fresh) : inFreshOrder(fresh);
+  const holds = held && shown.current.list === list && shown.current.rows.length > 0;
+  const steady = holds ? mergeInPlace(shown.current.rows, fresh) : inFreshOrder(fresh);
   shown.current = { list, rows: steady.rows };
   const release = () => {
     shown.current = { list, rows: fresh };

@@ -17,6 +17,7 @@ import { useSteadyRows } from '../../live/steady-rows.js';
 import { type CursorPages, pagesBeside, useCursorPages } from '../cursor-pages.js';
 import { useOpenJob } from '../job/open-job.js';
 import { Pager, pagerText } from '../pager.js';
+import { RowFrame } from '../row-frame.js';
 import { paramOf, withParams } from '../search-params.js';
 import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
@@ -102,6 +103,9 @@ function GroupTable({ answer, pages, queue, searched }: GroupTableProps) {
   const fresh = answer.groups.map((group) => ({ id: group.fingerprint, group }));
   const family = JSON.stringify([queue, searched, pages.cursor, pages.isWaiting]);
   const { rows, newer, gone, release } = useSteadyRows(family, fresh, pointed || open.size > 0);
+  // An unfolded error that is shown no more could never be folded, and would hold the others for good.
+  const unfolded = rows.filter(({ id }) => open.has(id));
+  if (unfolded.length < open.size) setOpen(new Set(unfolded.map(({ id }) => id)));
   useGroupKeys(
     frame,
     rows.map((row) => row.group),
@@ -126,32 +130,27 @@ function GroupTable({ answer, pages, queue, searched }: GroupTableProps) {
     setOpen(next);
   };
   return (
-    <>
-      {newer > 0 && <NewerNote label={deadText.newer(newer)} onShow={release} />}
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: only notes whether somebody points at the rows. */}
-      <div
-        ref={frame}
-        className={table.frame}
-        onMouseEnter={() => setPointed(true)}
-        onMouseLeave={() => setPointed(false)}
-      >
-        <table className={`${table.table} ${styles.groups}`} aria-label={deadText.groups}>
-          <GroupHead />
-          <tbody>
-            {rows.map(({ id, group }) => (
-              <DeadGroupRow
-                key={id}
-                group={group}
-                queue={queue}
-                gone={gone.has(id)}
-                open={open.has(id)}
-                onToggle={() => toggle(id)}
-              />
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </>
+    <RowFrame
+      ref={frame}
+      onPointed={setPointed}
+      note={newer > 0 && <NewerNote label={deadText.newer(newer)} onShow={release} />}
+    >
+      <table className={`${table.table} ${styles.groups}`} aria-label={deadText.groups}>
+        <GroupHead />
+        <tbody>
+          {rows.map(({ id, group }) => (
+            <DeadGroupRow
+              key={id}
+              group={group}
+              queue={queue}
+              gone={gone.has(id)}
+              open={open.has(id)}
+              onToggle={() => toggle(id)}
+            />
+          ))}
+        </tbody>
+      </table>
+    </RowFrame>
   );
 }
 

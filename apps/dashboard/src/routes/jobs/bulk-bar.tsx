@@ -4,6 +4,7 @@ import { useFeature } from '../../api/meta.js';
 import { Button } from '../../components/button.js';
 import { showToast } from '../../components/toasts.js';
 import { formatTotal } from '../../format/number.js';
+import { focusedRow } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { ActButton } from '../acts/act-button.js';
 import { actWords } from '../acts/act-text.js';
@@ -99,15 +100,16 @@ function Acts({ selection, state, count, matching }: ActsProps) {
   ));
 }
 
-/** `r` and `#`: the selected jobs, or else the one with focus, or else the open one. Never more than one can see. */
+/** `r` and `#`: the selected jobs, or else the open one, or else the one with focus. Never more than one can see. */
 function useBarKeys(selection: JobSelection, state: JobState | undefined, matching: () => JobFilter): void {
   const { openId } = useOpenJob();
   const { redrive, refusal } = useRedriveIfAllowed();
   const ask = useAskToAct();
   const planned = useFeature('bulk');
   const meant = () => {
-    const focused = document.activeElement?.closest<HTMLElement>('tr[data-row]')?.dataset.row ?? openId;
-    return selection.size > 0 ? selection.ids : focused === undefined ? [] : [focused];
+    // Focus goes to another job by itself when the row of the open one leaves the list.
+    const one = openId ?? focusedRow()?.dataset.row;
+    return selection.size > 0 ? selection.ids : one === undefined ? [] : [one];
   };
   const redriveMeant = () => {
     const ids = meant();

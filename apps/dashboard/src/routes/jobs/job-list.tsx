@@ -4,7 +4,6 @@ import { PAGE_ROWS } from '../../api/jobs.js';
 import { EmptyState } from '../../components/empty-state.js';
 import { NewerNote } from '../../components/newer-note.js';
 import table from '../../components/table.module.css';
-import { useKeptFocus } from '../../keyboard/kept-focus.js';
 import { rowFocus } from '../../keyboard/row-focus.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
 import { useFreshness } from '../../live/freshness.js';
@@ -12,6 +11,7 @@ import { useSteadyRows } from '../../live/steady-rows.js';
 import type { CursorPages } from '../cursor-pages.js';
 import { useOpenJob } from '../job/open-job.js';
 import { Pager, pagerText } from '../pager.js';
+import { RowFrame } from '../row-frame.js';
 import { JobTable } from './job-table.js';
 import { jobsText } from './jobs-text.js';
 import type { JobSelection } from './selection.js';
@@ -25,32 +25,37 @@ interface JobListProps {
   readonly pages: CursorPages;
   readonly empty: ReactNode;
   readonly selection?: JobSelection;
+  /** Above the rows for as long as any are shown, also those that have moved on: they would jump if it went. */
+  readonly bar?: ReactNode;
   /** Lists of one state do not repeat it in every row. */
   readonly showState?: boolean;
 }
 
 /** The table with what makes it live: rows that hold still under the pointer, keys, pages. */
-export function JobList({ answer, family, label, pages, empty, selection, showState = true }: JobListProps) {
+export function JobList({ answer, family, label, pages, empty, selection, bar, showState = true }: JobListProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [pointed, setPointed] = useState(false);
   const { openId, open, hrefOf } = useOpenJob();
-  const held = pointed || (selection?.size ?? 0) > 0 || selection?.all === true;
-  const steady = useSteadyRows(family, answer.rows, held);
+  const selected = (selection?.size ?? 0) > 0 || selection?.all === true;
+  const steady = useSteadyRows(family, answer.rows, pointed || selected);
   const dimmed = useFreshness().kind === 'stale';
   useRowShortcuts(frame, openId, open, selection);
   const ids = steady.rows.map((row) => row.id);
-  const keptFocus = useKeptFocus(frame, ids);
-  if (ids.length === 0) return <NoRows answer={answer} pages={pages} empty={empty} />;
+  if (ids.length === 0) {
+    return (
+      <>
+        {selected && bar}
+        <NoRows answer={answer} pages={pages} empty={empty} />
+      </>
+    );
+  }
   return (
     <>
-      {steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: only notes whether somebody points at the rows. */}
-      <div
+      {bar}
+      <RowFrame
         ref={frame}
-        className={table.frame}
-        {...keptFocus}
-        onMouseEnter={() => setPointed(true)}
-        onMouseLeave={() => setPointed(false)}
+        onPointed={setPointed}
+        note={steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
       >
         <JobTable
           rows={steady.rows}
@@ -71,7 +76,7 @@ export function JobList({ answer, family, label, pages, empty, selection, showSt
                 },
               })}
         />
-      </div>
+      </RowFrame>
       <ListPager answer={answer} pages={pages} />
     </>
   );

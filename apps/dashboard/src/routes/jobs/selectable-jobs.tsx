@@ -22,8 +22,15 @@ export function SelectableJobs(props: SelectableJobsProps) {
   const { answer, filterName, state, matching, label, pages, empty, showState = true } = props;
   const selection = useJobSelection(filterName);
   return (
-    <>
-      {(answer.rows.length > 0 || selection.size > 0) && (
+    <JobList
+      answer={answer}
+      family={JSON.stringify([filterName, pages.cursor, pages.isWaiting])}
+      label={label}
+      pages={pages}
+      empty={empty}
+      selection={selection}
+      showState={showState}
+      bar={
         <BulkBar
           selection={selection}
           state={state}
@@ -31,16 +38,7 @@ export function SelectableJobs(props: SelectableJobsProps) {
           matching={matching}
           shown={answer.rows.length}
         />
-      )}
-      <JobList
-        answer={answer}
-        family={JSON.stringify([filterName, pages.cursor, pages.isWaiting])}
-        label={label}
-        pages={pages}
-        empty={empty}
-        selection={selection}
-        showState={showState}
-      />
-    </>
+      }
+    />
   );
 }

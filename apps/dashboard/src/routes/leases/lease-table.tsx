@@ -1,12 +1,16 @@
 import type { LeaseRow } from '@holdfast/contract';
+import { type ReactNode, useRef, useState } from 'react';
 import { classNames } from '../../components/class-names.js';
 import { EndText } from '../../components/end-text.js';
+import { NewerNote } from '../../components/newer-note.js';
 import table from '../../components/table.module.css';
 import { Age } from '../../components/time-text.js';
 import { TwoLineText } from '../../components/two-line-text.js';
 import { visibleText } from '../../format/hostile-text.js';
 import { useFreshness } from '../../live/freshness.js';
+import { type SteadyRows, useSteadyRows } from '../../live/steady-rows.js';
 import { jobsText } from '../jobs/jobs-text.js';
+import { RowFrame } from '../row-frame.js';
 import { JobCell } from './job-cell.js';
 import { LeaseEnd } from './lease-end.js';
 import styles from './leases.module.css';
@@ -18,12 +22,29 @@ interface LeaseTableProps {
   readonly leases: readonly LeaseRow[];
   /** Server time of the answer: `remainingMs` counts from it. */
   readonly nowMs: number;
+  readonly empty: ReactNode;
 }
 
-/** Those that end first on top, so an overdue one leads. */
-export function LeaseTable({ leases, nowMs }: LeaseTableProps) {
-  const dimmed = useFreshness().kind === 'stale';
+/** Those that end first on top, so an overdue one leads. Every extension changes that order, but not under the pointer. */
+export function LeaseTable({ leases, nowMs, empty }: LeaseTableProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const [pointed, setPointed] = useState(false);
   const ordered = leases.toSorted((a, b) => a.remainingMs - b.remainingMs);
+  const steady = useSteadyRows('leases', ordered, pointed);
+  if (steady.rows.length === 0) return <div className={table.frame}>{empty}</div>;
+  return (
+    <RowFrame
+      ref={frame}
+      onPointed={setPointed}
+      note={steady.newer > 0 && <NewerNote label={jobsText.newer(steady.newer)} onShow={steady.release} />}
+    >
+      <LeaseLines steady={steady} nowMs={nowMs} />
+    </RowFrame>
+  );
+}
+
+function LeaseLines({ steady, nowMs }: { readonly steady: SteadyRows<LeaseRow>; readonly nowMs: number }) {
+  const dimmed = useFreshness().kind === 'stale';
   return (
     <table className={classNames(table.table, styles.leases, dimmed && styles.dimmed)} aria-label={leasesText.title}>
       <thead>
@@ -50,19 +71,35 @@ export function LeaseTable({ leases, nowMs }: LeaseTableProps) {
         </tr>
       </thead>
       <tbody>
-        {ordered.map((lease) => (
-          <LeaseLine key={lease.token} lease={lease} endsAtMs={nowMs + lease.remainingMs} />
+        {steady.rows.map((lease) => (
+          <LeaseLine
+            key={lease.id}
+            gone={steady.gone.has(lease.id)}
+            lease={lease}
+            endsAtMs={nowMs + lease.remainingMs}
+          />
         ))}
       </tbody>
     </table>
   );
 }
 
-function LeaseLine({ lease, endsAtMs }: { readonly lease: LeaseRow; readonly endsAtMs: number }) {
+interface LeaseLineProps {
+  readonly lease: LeaseRow;
+  readonly endsAtMs: number;
+  /** It has ended, and only holds its place. */
+  readonly gone: boolean;
+}
+
+function LeaseLine({ lease, endsAtMs, gone }: LeaseLineProps) {
   return (
     <tr data-row={lease.id}>
       <td className={styles.ends}>
-        <LeaseEnd endsAtMs={endsAtMs} lengthMs={lease.leaseMs} overdue={leasesText.overdue} />
+        {gone ? (
+          <span className={table.muted}>{jobsText.gone}</span>
+        ) : (
+          <LeaseEnd endsAtMs={endsAtMs} lengthMs={lease.leaseMs} overdue={leasesText.overdue} />
+        )}
       </td>
       <td>
         <JobCell id={lease.id} name={lease.name} />

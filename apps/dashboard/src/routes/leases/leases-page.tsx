@@ -52,9 +52,7 @@ function Leases({ answer }: { readonly answer: LeasesAnswer }) {
   return (
     <div ref={page}>
       <h2 className={styles.heading}>{leasesText.live}</h2>
-      <div className={table.frame}>
-        {answer.leases.length === 0 ? <NoLeases /> : <LeaseTable leases={answer.leases} nowMs={answer.serverTimeMs} />}
-      </div>
+      <LeaseTable leases={answer.leases} nowMs={answer.serverTimeMs} empty={<NoLeases />} />
       {readOnly === undefined && <Expiries expiries={answer.expiries} />}
     </div>
   );
