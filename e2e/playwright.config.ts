@@ -23,6 +23,8 @@ export default defineConfig<Fixtures>({
   fullyParallel: true,
   // A page with axe takes seconds on a busy machine.
   timeout: 120_000,
+  // A page that hears of no change asks again only after 8 s, and the default is 5.
+  expect: { timeout: 20_000 },
   forbidOnly: process.env.CI !== undefined,
   reporter: [
     ['list'],

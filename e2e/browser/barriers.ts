@@ -1,12 +1,13 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { expectNothingAwaited } from './loaded.js';
 import { expect } from './mock-fixture.js';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** That axe finds nothing on the page as it is, in both themes: the second one has the same elements in other colours. */
 export async function expectNoBarrier(page: Page, where: string): Promise<void> {
-  await expect(page.getByText(/^(Loading|Counting)/)).toHaveCount(0);
+  await expectNothingAwaited(page);
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   expect.soft(await barriers(page, (axe) => axe.withTags(TAGS)), where).toEqual([]);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
@@ -17,6 +18,8 @@ export async function expectNoBarrier(page: Page, where: string): Promise<void> 
 
 async function barriers(page: Page, choose: (axe: AxeBuilder) => AxeBuilder) {
   // Legacy: without a page of its own for the report, which costs as much as the checks. There are no frames to gather from.
-  const { violations } = await choose(new AxeBuilder({ page }).setLegacyMode()).analyze();
+  const axe = new AxeBuilder({ page }).setLegacyMode();
+  // All is checked, but only what fails is described: naming every element that passes takes long.
+  const { violations } = await choose(axe.options({ resultTypes: ['violations'] })).analyze();
   return violations.map(({ id, nodes }) => ({ id, where: nodes.slice(0, 3).map(({ html }) => html) }));
 }

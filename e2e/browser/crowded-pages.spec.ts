@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
 /** What a page looks like whose names are long and whose queues are full: nothing that tells one from another may be cut. */
@@ -19,7 +20,7 @@ for (const width of [390, 768]) {
     await page.setViewportSize({ width, height: 844 });
     for (const path of PAGES) {
       await page.goto(operated.url + path);
-      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+      await expectLoaded(page);
       const overflow = () => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
       expect(await overflow(), path).toBeLessThanOrEqual(0);
       const theme = await boxOf(page.getByRole('radio', { name: 'Dark' }));

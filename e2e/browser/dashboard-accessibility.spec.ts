@@ -1,5 +1,6 @@
 import type { MockMode, MockRole } from '../dashboard/mock-dashboard.js';
 import { expectNoBarrier } from './barriers.js';
+import { expectLoaded } from './loaded.js';
 import { expect, test } from './mock-fixture.js';
 
 /** Of lists of jobs the few of one queue: axe looks at every cell, and the fiftieth row is like the first. */
@@ -50,7 +51,7 @@ for (const [name, mode, role, pages] of SITUATIONS) {
       test(`/${path} has no barrier, nor is wider than its window`, async ({ page, dashboard }) => {
         await dashboard.become(mode, role);
         await page.goto(`${dashboard.url}${path}`);
-        await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+        await expectLoaded(page);
         await expectNoBarrier(page, path);
       });
     }
@@ -60,6 +61,7 @@ for (const [name, mode, role, pages] of SITUATIONS) {
 for (const [name, path, keys, role] of OVERLAYS) {
   test(`${name} has no barrier`, async ({ page, dashboard }) => {
     await page.goto(`${dashboard.url}${path}`);
+    await expectLoaded(page);
     await expect(page.getByRole('row').nth(1)).toBeVisible();
     for (const key of keys) await page.keyboard.press(key);
     await expect(page.getByRole(role)).toBeVisible();

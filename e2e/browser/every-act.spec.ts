@@ -2,6 +2,7 @@ import type { JobState } from '@holdfast/contract';
 import { createWorker } from '@holdfast/core';
 import type { Page } from '@playwright/test';
 import type { OperatedApp } from '../dashboard/operated-app.js';
+import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
 /** What can be seen and done over any store: each page with something to show, and each act on one job. */
@@ -94,7 +95,7 @@ test('every page has something to show', { tag: '@postgres' }, async ({ page, op
   const shows = async (path: string, ...texts: readonly string[]) => {
     await page.goto(`${operated.url}${path}`);
     for (const text of texts) await expect(page.locator('main')).toContainText(text);
-    await expect(page.getByText(/^Loading/)).toHaveCount(0);
+    await expectLoaded(page);
     await expect(page.getByRole('alert')).toHaveCount(0);
   };
   await shows('', 'New error', 'TypeError: no mailbox', '1 dead job in mail', 'quiet is paused by ada: too loud');

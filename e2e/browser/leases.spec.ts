@@ -10,16 +10,19 @@ test('the countdown of a lease runs, and starts again when the worker extends it
   await expect(row).toBeVisible();
 
   const seconds = async () => Number(/(\d+) s/.exec((await row.textContent()) ?? '')?.[1] ?? Number.NaN);
-  const first = await seconds();
-  expect(first).toBeLessThanOrEqual(15);
-  await expect.poll(seconds, { message: 'the countdown runs' }).toBeLessThan(first);
   let last = await seconds();
-  // A third of the lease after it was given, which is before it could end.
-  const rises = async () => {
-    const before = last;
-    last = await seconds();
-    return last > before;
+  expect(last).toBeLessThanOrEqual(15);
+  // From look to look and in any order: the first look may come just before an extension, when the countdown is at its lowest.
+  const seen = { falls: false, startsAgain: false };
+  const look = async () => {
+    const now = await seconds();
+    seen.falls ||= now < last;
+    // One second more may be no more than the page setting its clock by an answer.
+    seen.startsAgain ||= now > last + 1;
+    last = now;
+    return seen;
   };
-  await expect.poll(rises, { message: 'the lease is extended', timeout: 15_000, intervals: [250] }).toBe(true);
-  expect((await shop.admin.leases()).leases[0]?.extensions).toBeGreaterThanOrEqual(1);
+  await expect.poll(look, { intervals: [250] }).toEqual({ falls: true, startsAgain: true });
+  const { leases } = await shop.admin.leases();
+  expect(leases.find(({ id }) => id === jobId)?.extensions).toBeGreaterThanOrEqual(1);
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { Wire } from '../dashboard/wire.js';
 import { closePages } from './fixture.js';
+import { expectLoaded } from './loaded.js';
 import { expect, test as operatedTest } from './operated-fixture.js';
 
 const TABS = 7;
@@ -71,11 +72,15 @@ test.describe('a wire that is cut', () => {
   test('is told in words where nothing was shown before', async ({ page, wire }) => {
     await page.goto(wire.url);
     await expect(page.getByText('No queue yet')).toBeVisible();
+    await expectLoaded(page);
+    // Else the page may try again by itself, and take the button away before it is pressed.
+    await page.keyboard.press('.');
     wire.cut();
     await page.getByRole('link', { name: 'Leases' }).click();
-    await expect(page.getByRole('alert').first()).toContainText('The server did not answer');
+    // Of the workers, and of the leases.
+    await expect(page.getByRole('alert').filter({ hasText: 'The server did not answer' })).toHaveCount(2);
     wire.mend();
-    await page.getByRole('button', { name: 'Try again' }).first().click();
+    await page.getByRole('button', { name: 'Try again' }).last().click();
     await expect(page.getByText('No job is leased')).toBeVisible();
   });
 });

@@ -1,4 +1,3 @@
-import { expect as baseExpect } from '@playwright/test';
 import { MockDashboard } from '../dashboard/mock-dashboard.js';
 import { test as base } from './fixture.js';
 
@@ -36,5 +35,4 @@ export const test = base.extend<MockFixtures, SharedDashboards>({
   },
 });
 
-/** The made-up store answers at once; a browser on a busy machine of two cores does not. */
-export const expect = baseExpect.configure({ timeout: 20_000 });
+export { expect } from './fixture.js';

@@ -1,9 +1,14 @@
 import { DASHBOARD, expect, test } from './fixture.js';
+import { expectLoaded } from './loaded.js';
 
 test.describe('an order', () => {
   test.use({ demoEnv: { DEMO_SLOW_MS: '6000' } });
 
   test('appears in the dashboard, completes, and its mail is in the mailbox', async ({ page, context, shop }) => {
+    // Before the order, so that loading it takes nothing of the time for which the job is leased.
+    const dashboard = await context.newPage();
+    await dashboard.goto(`${shop.url}${DASHBOARD}/jobs?queue=receipts`);
+    await expectLoaded(dashboard);
     await page.goto(shop.url);
     await page.getByLabel('Name').fill('Grace <b>Hopper</b>');
     await page.getByRole('button', { name: 'Place order' }).click();
@@ -12,11 +17,9 @@ test.describe('an order', () => {
     const [, orderId, jobId] =
       /^Order (\S+) is on disk\. Its receipt is job (\S+)\.$/.exec((await answer.textContent()) ?? '') ?? [];
 
-    const dashboard = await context.newPage();
-    await dashboard.goto(`${shop.url}${DASHBOARD}/jobs?queue=receipts`);
     const row = dashboard.getByRole('row').filter({ hasText: jobId ?? 'the answer names no job' });
     await expect(row).toContainText('leased');
-    await expect(row).toContainText('completed', { timeout: 15_000 });
+    await expect(row).toContainText('completed');
 
     const ordered = page.getByRole('row').filter({ hasText: orderId ?? 'the answer names no order' });
     await ordered.getByRole('link', { name: 'in the mailbox' }).click();
@@ -25,11 +28,13 @@ test.describe('an order', () => {
 });
 
 test('an order that cannot be used is refused by its field, and becomes no job', async ({ page, shop, complaints }) => {
+  const receipts = async () => (await shop.admin.jobs('receipts')).rows.map(({ id }) => id).toSorted();
+  const before = await receipts();
   await page.goto(shop.url);
   await page.getByLabel('Price in cents').fill('-1');
   await page.getByRole('button', { name: 'Place order' }).click();
   await expect(page.getByRole('status')).toContainText('items[0].unitPriceCents must be a whole number');
-  expect(await (await fetch(`${shop.url}/admin/queues/api/v1/jobs`)).json()).toMatchObject({ rows: [] });
+  expect(await receipts()).toEqual(before);
   // The browser itself notes the answer 400 on the console, and nothing else.
   expect(complaints.splice(0)).toEqual([expect.stringContaining('400 (Bad Request)')]);
 });

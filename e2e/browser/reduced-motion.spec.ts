@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { expectLoaded } from './loaded.js';
 import { expect, test } from './mock-fixture.js';
 
 const PAGES = ['', 'jobs?state=dead', 'dead', 'leases', 'storage', 'activity'];
@@ -40,7 +41,7 @@ for (const [preference, moves] of [
           await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
           // Also while it loads.
           await look();
-          await expect(page.getByText(/^Loading/)).toHaveCount(0);
+          await expectLoaded(page);
           await look();
         }
         await page.goto(`${dashboard.url}dead`);

@@ -2,6 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Wire, type WireOptions } from '../dashboard/wire.js';
 import { closePages } from './fixture.js';
+import { expectLoaded } from './loaded.js';
 import { expect, test as operatedTest } from './operated-fixture.js';
 
 /** What users of other dashboards reported about where they are mounted, by whom they may be seen, and what policies they bear. */
@@ -76,8 +77,7 @@ test.describe("under helmet's policy and one of trusted types, beside its own", 
     await operated.bury('mail', [{ class: 'Error', message: 'gone' }]);
     for (const path of PAGES) {
       await page.goto(`${wire.url}${path}`);
-      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-      await expect(page.getByText(/^Loading/)).toHaveCount(0);
+      await expectLoaded(page);
     }
     await page.goto(`${wire.url}dead`);
     await page.getByRole('button', { name: /^Redrive all of/ }).click();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { Wire } from '../dashboard/wire.js';
 import { closePages } from './fixture.js';
+import { expectLoaded } from './loaded.js';
 import { test as mockTest } from './mock-fixture.js';
 import { COUNTED_IN_PART, expect, test as operatedTest } from './operated-fixture.js';
 
@@ -46,7 +47,7 @@ operatedTest(
       'mail',
       Array.from({ length: 60 }, () => ({})),
     );
-    const wire = await Wire.start(operated.url, { delayMs: SLOW_MS });
+    const wire = await Wire.start(operated.url);
     await page.goto(`${wire.url}jobs?queue=mail`);
     const rows = page.getByRole('row').filter({ has: page.getByRole('link') });
     await expect(rows).toHaveCount(50);
@@ -57,6 +58,7 @@ operatedTest(
     const before = await order(page);
     const scrolled = await scrollsOf(page);
 
+    wire.delayMs = SLOW_MS;
     await operated.enqueue('mail', [{}, {}, {}]);
     await expect(page.getByText('3 newer: show')).toBeAttached();
     expect(await order(page)).toEqual(before);
@@ -78,6 +80,7 @@ operatedTest(
     await page.goBack();
     await expect(page).toHaveURL(/queue=mail$/);
     await expect(rows.nth(28).getByRole('checkbox')).toBeChecked();
+    wire.delayMs = 0;
     await page.getByRole('button', { name: 'Cancel', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel 1 job' }).click();
     await expect(page.getByText('1 job cancelled')).toBeVisible();
@@ -107,6 +110,7 @@ mockTest.describe('in the night in which clocks go back, with a browser whose cl
       await expect(page.getByRole('row').nth(1)).toContainText(/held (\d+ s|[12] min)/);
 
       await page.goto(`${dashboard.url}storage?span=5m`);
+      await expectLoaded(page);
       await page.getByRole('button', { name: 'Table' }).first().click();
       const first = page.getByRole('table').first().getByRole('row').nth(1).getByRole('cell').first();
       await expect(first).toHaveText(/^0[23]:/);
@@ -115,8 +119,7 @@ mockTest.describe('in the night in which clocks go back, with a browser whose cl
       await expect(first).toHaveText(/^0[01]:/);
       for (const path of ['storage?span=5m', 'leases', '']) {
         await page.goto(`${dashboard.url}${path}`);
-        await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-        await expect(page.getByText(/^Loading/)).toHaveCount(0);
+        await expectLoaded(page);
         // None of them is of the former zone.
         const labels = await page.getByText(/\b\d\d:\d\d\b/).allTextContents();
         const clocks = labels.flatMap((label) => label.match(/\b\d\d:\d\d/g) ?? []);

@@ -1,5 +1,6 @@
 import type { JobError } from '@holdfast/contract';
 import type { Page } from '@playwright/test';
+import { expectLoaded } from './loaded.js';
 import { expect, test } from './operated-fixture.js';
 
 /** What users of other dashboards reported about what is shown: numbers, large payloads, hostile texts, awkward names, groups of errors. */
@@ -30,7 +31,7 @@ test('4: numbers keep the characters that they were sent with: shown, copied and
   }
   await expect(panel.getByText('"id"', { exact: true })).toHaveCount(2);
   await panel.getByRole('button', { name: 'Copy', exact: true }).click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(NUMBERS);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(NUMBERS);
 
   await panel.getByRole('button', { name: /^Clone/ }).click();
   const payload = page.getByRole('dialog').getByRole('textbox', { name: 'Payload' });
@@ -169,8 +170,7 @@ test('10: text from outside is never markup and never hides, wherever it is show
   ];
   for (const path of [...pages, ...ids.map((id) => `jobs?job=${id}`)]) {
     await page.goto(`${operated.url}${path}`);
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(page.getByText(/^Loading/)).toHaveCount(0);
+    await expectLoaded(page);
     await expectHarmless(page, path);
   }
   await page

@@ -2,6 +2,7 @@ import { eventually } from '../demo/eventually.js';
 import { orderBy, placeOrderSurely, tell } from '../demo/shop-client.js';
 import type { Shop } from '../demo/shops.js';
 import { DASHBOARD, expect, test } from './fixture.js';
+import { expectLoaded } from './loaded.js';
 
 test('a webhook dies, is redriven when the receiver is mended, and completes', async ({ page, shop }) => {
   const id = await deadWebhook(shop);
@@ -43,6 +44,7 @@ test('keys alone lead to the dead letters and redrive what died of one error', a
   await tell(shop.url, '/receiver/mend');
   await page.goto(`${shop.url}${DASHBOARD}`);
   await expect(page.getByRole('heading', { level: 1, name: 'Overview' })).toBeVisible();
+  await expectLoaded(page);
 
   await page.keyboard.press('g');
   await page.keyboard.press('d');
@@ -70,5 +72,5 @@ async function deadIds(shop: Shop): Promise<string[]> {
 }
 
 async function expectCompleted(shop: Shop, id: string): Promise<void> {
-  await expect.poll(async () => (await shop.admin.job(id)).job.state, { timeout: 15_000 }).toBe('completed');
+  await expect.poll(async () => (await shop.admin.job(id)).job.state).toBe('completed');
 }

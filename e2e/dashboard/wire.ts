@@ -15,8 +15,6 @@ export interface WireOptions {
   readonly path?: string;
   /** Put on every answer, beside what the server says; names in small letters. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** How long an answer is held back. */
-  readonly delayMs?: number;
 }
 
 /** What stands between browsers and servers: it counts who listens, cuts wires, hides a prefix, adds headers. */
@@ -29,7 +27,8 @@ export class Wire {
   readonly hellos: string[] = [];
   /** Paths that were asked for. */
   readonly asked: string[] = [];
-  delayMs: number;
+  /** How long an answer is held back. */
+  delayMs = 0;
   #streams = 0;
   #cut = false;
   readonly #server: Server;
@@ -37,12 +36,11 @@ export class Wire {
   readonly #path: string;
   readonly #headers: Readonly<Record<string, string>>;
 
-  private constructor(server: Server, target: URL, { path, headers = {}, delayMs = 0 }: WireOptions) {
+  private constructor(server: Server, target: URL, { path, headers = {} }: WireOptions) {
     this.#server = server;
     this.#target = target;
     this.#path = path ?? target.pathname;
     this.#headers = headers;
-    this.delayMs = delayMs;
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${this.#path}`;
     server.on('request', (request: IncomingMessage, response: ServerResponse) => this.#pass(request, response));
   }
