@@ -321,7 +321,7 @@ async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<voi
       ({ number, queue_id, dedupe_key }) =>
         sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and number = ${number})`,
     );
-    await deleteWindows(work, windows);
+    await deleteWindows(work, windows, sql`number in (${slice})`);
   }
 }
 

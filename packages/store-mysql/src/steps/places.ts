@@ -205,15 +205,18 @@ export interface WindowKey {
 /**
  * Windows of keys. Those that are there are looked for without a lock, and each is removed by itself: under REPEATABLE READ, which a transaction of a caller's has as
  * a rule, whoever locks a key that is not there locks the gap, and holds up all that have to keep a window.
+ * @param still what has to hold when one is removed: a later job of its key may have taken it since the look
  */
-export async function deleteWindows(work: Work, matches: readonly SqlText[]): Promise<void> {
+export async function deleteWindows(work: Work, matches: readonly SqlText[], still = sql`true`): Promise<void> {
   for (const slice of slices(matches, WINDOWS_MAX)) {
     const look = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await work.rows<WindowKey>(look);
     const latest = (await work.latest?.rows<WindowKey>(look)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
-      await work.rows(sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key}`);
+      await work.rows(
+        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still}`,
+      );
     }
   }
 }
