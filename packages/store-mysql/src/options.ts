@@ -82,6 +82,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
  * the driver expects.
  */
 const SETTINGS = [
+  'set session autocommit = 1',
   'set session transaction isolation level read committed',
   `set session sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = ${LOCK_WAIT_S}`,
 ];

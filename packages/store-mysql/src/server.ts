@@ -24,6 +24,7 @@ const NAMES = [
   'read_only',
   'max_allowed_packet',
   'sql_mode',
+  'autocommit',
   'innodb_doublewrite',
 ] as const;
 
@@ -71,6 +72,9 @@ export function problemOf({ kind, version }: Server, settings: Settings, acceptD
   }
   if (settings.sql_mode?.split(',').includes('NO_BACKSLASH_ESCAPES')) {
     return 'the connections of the given pool have sql_mode NO_BACKSLASH_ESCAPES, under which mysql2 cannot write texts. Leave it out.';
+  }
+  if (settings.autocommit === 'OFF') {
+    return 'the connections of the given pool have autocommit off, so what the store writes in one statement would not be committed. Turn it on, or give the store a connectionString.';
   }
   return acceptDataLoss ? undefined : lossOf(settings);
 }

@@ -82,6 +82,8 @@ export class MysqlLink implements SessionLink {
     const { schema, surroundings } = this.#options;
     // The server ends the connection, and with it its locks, when it has heard nothing on it for so long.
     await ask(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
+    // One of a given pool is as its last user has left it.
+    await ask(sql`set session autocommit = 1`);
     const own = sql`select get_lock(${this.#lock(processId)}, ${LOCK_S}) as got`;
     if (Number((await ask<{ got: unknown }[]>(own))[0]?.got) !== 1) throw lockHeld();
     const { affectedRows } = await ask<{ affectedRows: number }>(

@@ -171,7 +171,8 @@ export const queueIds: Step<'queueIds'> = {
 };
 
 export const addQueues: Step<'addQueues'> = {
-  scope: 'separately',
+  // Their numbers are remembered for good, so this does not rely on the autocommit of a connection that others use too.
+  scope: 'together',
   async run(work, [names]) {
     const rows = [...new Set(names)].sort().map((name) => ({ name }));
     await insertRows(work, 'hf.queue', rows, ' on duplicate key update id = id');
