@@ -3,7 +3,7 @@ const KINDS = [
   ['looks for jobs', /insert into \S+\.lease|exists \(select 1 from \S+\.ready/],
   ['looks what is due', /due_in_ms|due_at_ms/],
   ['asks for the lead', /\bas leads$/],
-  ['shows that it is alive', /^select 1$/],
+  ['shows that it is alive', /^select (1|.* as is_read_only)$/],
   ['tells of its workers', /\.crew\b|^select \(timestampdiff.* as heard_until_ms$/],
   [
     'forgets what is old',

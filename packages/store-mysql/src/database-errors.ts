@@ -11,6 +11,8 @@ const REPEATABLE: readonly unknown[] = [1213, 1205, 1020];
 const DENIED: readonly unknown[] = [1044, 1142, 1227];
 /** The server ends the connection with these: it shuts down, somebody has killed it (1927 on MariaDB), or it was idle for too long (4031 on MySQL). */
 const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927, 4031];
+/** The server, the transaction or InnoDB takes no changes. */
+const READ_ONLY: readonly unknown[] = [1290, 1792, 1836];
 
 interface ServerError {
   readonly errno: number;
@@ -25,6 +27,10 @@ function isServerError(error: unknown): error is Error & ServerError {
 /** Whether the user lacks a right. */
 export function isDenied(error: unknown): boolean {
   return isServerError(error) && DENIED.includes(error.errno);
+}
+
+export function isReadOnly(error: unknown): boolean {
+  return isServerError(error) && READ_ONLY.includes(error.errno);
 }
 
 export const mysqlErrors: DriverErrors = {

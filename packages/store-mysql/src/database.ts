@@ -10,7 +10,7 @@ import {
   type StatementName,
   type Statements,
 } from '@holdfast/sql-store';
-import { mysqlErrors } from './database-errors.js';
+import { isReadOnly, mysqlErrors } from './database-errors.js';
 import type { MysqlPool, MysqlPoolConnection } from './pool.js';
 import { inSchema } from './quoted-schema.js';
 import { boundValues, castNumbers } from './rows.js';
@@ -196,6 +196,8 @@ export class Database implements SqlDatabase {
 
 /** Whether the connection that a call failed on cannot be used again: the server did not answer that it refuses something. */
 function isLost(error: unknown): boolean {
+  // After a failover only a new connection finds the new primary.
+  if (isReadOnly(error)) return true;
   return !(error instanceof HoldfastError || mysqlErrors.isRepeatable(error) || mysqlErrors.isRefusal(error));
 }
 

@@ -33,6 +33,8 @@ interface Kept {
 
 /** For the lock of a process, which nobody else wants: a connection that was lost may hold it until the server knows of that. */
 const LOCK_S = 5;
+/** A lock on a former primary means nothing to those on the new one. The setting is read as a number or as a word. */
+const PING = sql`select concat(@@read_only) not in ('0', 'OFF') as is_read_only`;
 
 /** Without the lock others would take this process for ended, and give its jobs to somebody else. */
 function lockHeld(): StoreFailedError {
@@ -100,7 +102,10 @@ export class MysqlLink implements SessionLink {
         run: (name, values) => STEPS[name].run(this.#workOn(kept), values),
       },
       leads: async () => Number((await ask<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
-      ping: () => ask(sql`select 1`),
+      ping: async () => {
+        const [server] = await ask<{ is_read_only: number }[]>(PING);
+        if (server?.is_read_only) throw new Error('it has become read-only');
+      },
       leave: () => ask(sql`delete from hf.process where id = ${processId}`),
       end: () => {
         if (this.#kept === kept) this.#kept = undefined;

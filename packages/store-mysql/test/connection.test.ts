@@ -96,3 +96,17 @@ overRig('a pool of the caller whose only connection would be kept is refused', a
     await pool.end();
   }
 });
+
+overRig('a connection that has become read-only is replaced', async (rig) => {
+  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
+  try {
+    const store = await rig.open({ pool, session: false });
+    await store.sweepNow();
+    await pool.query('set session transaction read only');
+    await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
+    expect(await store.enqueue([JOB])).toHaveLength(1);
+    await store.close();
+  } finally {
+    await pool.end();
+  }
+});

@@ -71,3 +71,11 @@ it.each([0, null] as const)(
     expect([server.closed, link.work]).toEqual([1, undefined]);
   },
 );
+
+it('a connection that is kept fails its ping once the server is read-only', async () => {
+  const server = new SilentServer();
+  const connection = await new MysqlLink({ ...COMMON, pool: server }).connect(1, { lost: () => {}, heard: () => {} });
+  await connection.ping();
+  server.readOnly = 1;
+  await expect(connection.ping()).rejects.toThrow('read-only');
+});

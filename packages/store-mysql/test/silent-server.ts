@@ -3,6 +3,7 @@ import type { MysqlPool, MysqlPoolConnection } from '../src/pool.js';
 /** Answers questions for locks with `lock` and every other one with nothing, until it falls silent: then what was asked is never answered, as on a network that swallows everything. */
 export class SilentServer implements MysqlPool {
   isSilent = false;
+  readOnly: 0 | 1 = 0;
   /** What `get_lock` answers: 1 where it was taken, 0 where somebody else holds it. */
   lock: 0 | 1 | null = 1;
   readonly asked: string[] = [];
@@ -17,6 +18,7 @@ export class SilentServer implements MysqlPool {
       query: ({ sql }) => {
         this.asked.push(sql);
         if (this.isSilent) return new Promise<never>(() => {});
+        if (sql.includes('@@read_only')) return Promise.resolve([[{ is_read_only: this.readOnly }]]);
         return Promise.resolve([sql.includes('get_lock') ? [{ got: this.lock, leads: this.lock }] : []]);
       },
       release: () => {},

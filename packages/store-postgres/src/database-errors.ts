@@ -1,6 +1,7 @@
 import { type DriverErrors, reasonOf } from '@holdfast/sql-store';
 
 const DISK_FULL = '53100';
+const READ_ONLY = '25006';
 const DENIED = '42501';
 /** Deadlock, serialization failure: the database undid the call and asks to repeat it. */
 const REPEATABLE: readonly unknown[] = ['40P01', '40001'];
@@ -18,6 +19,10 @@ function isServerError(error: unknown): error is ServerError {
 /** Whether the role lacks a right. */
 export function isDenied(error: unknown): boolean {
   return isServerError(error) && error.code === DENIED;
+}
+
+export function isReadOnly(error: unknown): boolean {
+  return isServerError(error) && error.code === READ_ONLY;
 }
 
 export const postgresErrors: DriverErrors = {

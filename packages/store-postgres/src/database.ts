@@ -1,7 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, repeated, silenceMsOf } from '@holdfast/sql-store';
 import { boundValues, types } from './bound-values.js';
-import { postgresErrors } from './database-errors.js';
+import { isReadOnly, postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 import type { Statement } from './statement.js';
 
@@ -125,5 +125,7 @@ async function taken(pool: PostgresPool): Promise<PostgresPoolClient> {
 
 /** Whether the connection that a call failed on cannot be used again: the server did not answer that it refuses something. */
 function isLost(error: unknown): boolean {
+  // After a failover only a new connection finds the new primary.
+  if (isReadOnly(error)) return true;
   return !(error instanceof HoldfastError || postgresErrors.isRepeatable(error) || postgresErrors.isRefusal(error));
 }

@@ -3,7 +3,7 @@ import { Calls } from './calls.js';
 import type { PostgresPoolClient } from './pool.js';
 import { PostgresLink } from './session-link.js';
 
-/** Answers in a later turn of the event loop, and counts how many questions it has at once. */
+/** Of a server that has become read-only, so that a ping fails. Answers in a later turn of the event loop, and counts how many questions it has at once. */
 function countingClient() {
   let open = 0;
   const counted = { most: 0, asked: 0 };
@@ -13,8 +13,7 @@ function countingClient() {
       counted.asked++;
       await new Promise((resolve) => setImmediate(resolve));
       open--;
-      if (text === 'select 1') throw new Error('The ping is not answered.');
-      return { rows: [] };
+      return { rows: text.includes('transaction_read_only') ? [{ is_read_only: true }] : [] };
     },
     release: () => {},
     on: () => {},

@@ -21,6 +21,9 @@ export interface PostgresLinkOptions {
   readonly calls: Calls;
 }
 
+/** A lock on a former primary means nothing to those on the new one. */
+const PING = { text: "select current_setting('transaction_read_only') = 'on' as is_read_only" };
+
 /** The connection on which a process listens to the others, and which holds its locks. */
 export class PostgresLink implements SessionLink {
   readonly silenceMs: number;
@@ -60,7 +63,10 @@ export class PostgresLink implements SessionLink {
       lostProcesses: Number(row?.lost ?? 0),
       queries: { run: (name, values) => turns.take(() => this.#run(client, this.#options.calls.of(name, values))) },
       leads: async () => (await ask<{ leads: boolean }>(lead))[0]?.leads === true,
-      ping: () => ask({ text: 'select 1' }),
+      ping: async () => {
+        const [server] = await ask<{ is_read_only: boolean }>(PING);
+        if (server?.is_read_only === true) throw new Error('it has become read-only');
+      },
       tell: (message) => ask({ text: 'select pg_notify($1, $2)' }, [channel, message]),
       leave: () => ask(closed, [processId]),
       end: () => client.release(true),

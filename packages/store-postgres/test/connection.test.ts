@@ -5,6 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { openPostgresStore, type PostgresTransaction, postgresStore } from '../src/index.js';
 import { findTestDatabase, NO_DATABASE, type PostgresRig, rigTests } from './test-database.js';
 
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+
 const database = await findTestDatabase();
 const { url } = database ?? { url: '' };
 
@@ -64,4 +66,18 @@ exerciseConnection<PostgresTransaction, PostgresRig>(rigTests(), {
     };
     return { waiting: async () => (await rig.query(text)).length, release };
   },
+});
+
+rigTests()('a connection that has become read-only is replaced', async (rig) => {
+  const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
+  try {
+    const store = await rig.open({ pool, connectionString: undefined, session: false });
+    await store.sweepNow();
+    await pool.query('set default_transaction_read_only = on');
+    await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
+    expect(await store.enqueue([JOB])).toHaveLength(1);
+    await store.close();
+  } finally {
+    await pool.end();
+  }
 });
