@@ -70,4 +70,4 @@ export {
 } from './store-options.js';
 export type { SqlStoreParts } from './store-run.js';
 export { answeredIn } from './time-limit.js';
-export { Turns, turnsIn } from './turns.js';
+export { inTurnOf, Turns } from './turns.js';

@@ -9,12 +9,26 @@ export class Turns {
   }
 }
 
-const ofTransactions = new WeakMap<object, Turns>();
+/** The last call on each connection that has one under way. */
+const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
 
-/** Shared by all stores of the process, and by all that was made from one object of a library. */
-export function turnsIn(transaction: { readonly source?: object }): Turns {
+/**
+ * Turns are shared by all stores of the process, and by all that was made from one object of a library.
+ * @param connection as the server calls it. One object may be a proxy for many transactions, and one that waits for a lock of another must not hold up its calls.
+ */
+export async function inTurnOf<Answer>(
+  transaction: { readonly source?: object },
+  connection: string,
+  call: () => Promise<Answer>,
+): Promise<Answer> {
   const source = transaction.source ?? transaction;
-  const turns = ofTransactions.get(source) ?? new Turns();
-  ofTransactions.set(source, turns);
-  return turns;
+  const calls = lastCalls.get(source) ?? new Map<string, Promise<unknown>>();
+  lastCalls.set(source, calls);
+  const turn = calls.get(connection)?.then(call, call) ?? call();
+  calls.set(connection, turn);
+  try {
+    return await turn;
+  } finally {
+    if (calls.get(connection) === turn) calls.delete(connection);
+  }
 }

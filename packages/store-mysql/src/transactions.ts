@@ -2,10 +2,10 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import {
   type CallerTransactions,
   type CommitLook,
+  inTurnOf,
   type Queries,
   type StatementName,
   type Statements,
-  turnsIn,
 } from '@holdfast/sql-store';
 import type { Database } from './database.js';
 import { inSchema } from './quoted-schema.js';
@@ -148,8 +148,13 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /** Every call is several statements, each of which relies on what the one before has left. */
-  inTurn<Answer>(transaction: MysqlTransaction, _locksNames: boolean, call: () => Promise<Answer>): Promise<Answer> {
-    return turnsIn(transaction).take(call);
+  async inTurn<Answer>(
+    transaction: MysqlTransaction,
+    _locksNames: boolean,
+    call: () => Promise<Answer>,
+  ): Promise<Answer> {
+    const [connection] = (await transaction.run('select connection_id() as id', [])) as { id: unknown }[];
+    return inTurnOf(transaction, String(connection?.id), call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: MysqlTransaction): CallerQueries {

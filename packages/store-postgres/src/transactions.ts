@@ -2,10 +2,10 @@ import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import {
   type CallerTransactions,
   type CommitLook,
+  inTurnOf,
   type Queries,
   type StatementName,
   type Statements,
-  turnsIn,
 } from '@holdfast/sql-store';
 import { boundValues } from './bound-values.js';
 import type { Calls } from './calls.js';
@@ -145,8 +145,14 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
   }
 
   /** Any other call changes jobs in one statement. That is sent at once: held back, it could come behind the caller's rollback. */
-  inTurn<Answer>(transaction: PostgresTransaction, locksNames: boolean, call: () => Promise<Answer>): Promise<Answer> {
-    return locksNames ? turnsIn(transaction).take(call) : call();
+  async inTurn<Answer>(
+    transaction: PostgresTransaction,
+    locksNames: boolean,
+    call: () => Promise<Answer>,
+  ): Promise<Answer> {
+    if (!locksNames) return call();
+    const [connection] = (await transaction.run('select pg_backend_pid() as id', [])) as { id: unknown }[];
+    return inTurnOf(transaction, String(connection?.id), call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {

@@ -58,6 +58,21 @@ export function exerciseTransactions<Transaction>(
     });
   }
 
+  overRig('transactions that are reached through one object do not take turns', async (rig) => {
+    const store = await rig.open();
+    const [one, other] = [await rig.begin(), await rig.begin()];
+    // As a proxy is that finds the transaction of the current request.
+    const source = {};
+    await store.enqueue([KEYED], { transaction: { ...one.transaction, source } });
+    const waiting = store.enqueue([KEYED], { transaction: { ...other.transaction, source } });
+    for (const key of ['second', 'third']) {
+      await store.enqueue([{ ...JOB, dedupe: { key } }], { transaction: { ...one.transaction, source } });
+    }
+    await one.commit();
+    expect(await waiting).toMatchObject([{ outcome: 'duplicate' }]);
+    await other.commit();
+  });
+
   overRig('refuses what is no transaction', async (rig) => {
     const store = await rig.open();
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
