@@ -1,6 +1,6 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { joined, type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
-import { insert, LAST_INSERTED, type Work } from './work.js';
+import { insert, LAST_INSERTED, unlessUndone, type Work } from './work.js';
 
 /** Rows of one statement, and about how many bytes: far below what a server takes at once, even where every byte has to be escaped. */
 const ROWS_MAX = 500;
@@ -12,7 +12,7 @@ export type NewRow = Readonly<Record<string, SqlValue>>;
 
 /** Inserts rows, in order. All have the columns of the first one. @param orElse what stands behind the values */
 export async function insertRows(work: Work, table: string, rows: readonly NewRow[], orElse = ''): Promise<void> {
-  for (const slice of slicesOf(rows)) await work.rows(insertion(table, slice, orElse));
+  for (const slice of slicesOf(rows)) await work.rows(insertion(work, table, slice, orElse));
 }
 
 /**
@@ -28,7 +28,7 @@ export async function insertNumbered(
 ): Promise<number[]> {
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
-    const { inserted } = await insert(work, insertion(table, slice, ''));
+    const { inserted } = await insert(work, insertion(work, table, slice, ''));
     const check = inserted === undefined && work.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // The numbers of one statement whose rows are known beforehand follow each other, in all modes of innodb_autoinc_lock_mode. In a cluster they are further apart.
     const [first] = await work.rows<{ number: number; step: number }>(
@@ -45,9 +45,14 @@ export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }
 
-function insertion(table: string, rows: readonly NewRow[], orElse: string): SqlText {
+function insertion(work: Work, table: string, rows: readonly NewRow[], orElse: string): SqlText {
   const columns = Object.keys(rows[0] ?? {});
-  const values = rows.map((row) => sql`(${columns.map((column) => row[column] ?? null)})`);
+  const values = rows.map((row, index) => {
+    const all = columns.map((column) => row[column] ?? null);
+    if (index > 0) return sql`(${all})`;
+    const guarded = all.map((value, place) => (place === 0 ? unlessUndone(work, value) : sql`${value}`));
+    return sql`(${joined(guarded, ', ')})`;
+  });
   return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(orElse)}`;
 }
 

@@ -86,6 +86,7 @@ export class MysqlLink implements SessionLink {
     await ask(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
     // One of a given pool is as its last user has left it.
     await ask(sql`set session autocommit = 1`);
+    await ask(sql`set session transaction isolation level read committed`);
     const own = sql`select get_lock(${this.#lock(processId)}, ${LOCK_S}) as got`;
     if (Number((await ask<{ got: unknown }[]>(own))[0]?.got) !== 1) throw lockHeld();
     const { affectedRows } = await ask<{ affectedRows: number }>(

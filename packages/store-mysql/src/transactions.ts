@@ -1,35 +1,12 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import {
-  type CallerTransactions,
-  type CommitLook,
-  inTurnOf,
-  type Queries,
-  type StatementName,
-  type Statements,
-} from '@holdfast/sql-store';
+import { type CallerTransactions, type CommitLook, inTurnOf, type Queries } from '@holdfast/sql-store';
+import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-queries.js';
 import type { Database } from './database.js';
-import { inSchema } from './quoted-schema.js';
-import { boundValues, plainRow } from './rows.js';
 import type { MysqlLink } from './session-link.js';
-import { type SqlText, sql } from './sql-text.js';
-import { STEPS } from './statements.js';
+import { sql } from './sql-text.js';
 import type { Surroundings, Work } from './work.js';
 
-/** What stands at a question mark. */
-export type MysqlValue = string | number | Buffer | null;
-
-/**
- * A transaction of the caller's, in which the store runs statements of its own. It must be on the server of the store, whose tables are named
- * with their schema. One of the functions below makes it from what your library gives you.
- */
-export interface MysqlTransaction {
-  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
-  readonly source?: object;
-  /** Runs SQL with a question mark for each value. @returns its rows; for an insert an object with its `insertId`, if the library tells it */
-  run(text: string, values: readonly MysqlValue[]): Promise<unknown>;
-  /** Asked at the beginning of each call of the store, where it is there. @throws where no transaction is open */
-  requireBegun?(): Promise<void>;
-}
+export type { MysqlTransaction, MysqlValue };
 
 /** `mysql2/promise`: a connection after `beginTransaction`. */
 export interface Mysql2Connection {
@@ -42,21 +19,10 @@ export function mysqlTransaction(connection: Mysql2Connection): MysqlTransaction
   if ('getConnection' in connection) {
     throw new InvalidArgumentError('connection of mysqlTransaction', 'the pool', CONNECTION);
   }
-  return {
-    source: connection,
-    run: async (text, values) => (await connection.query(text, [...values]))[0],
-    async requireBegun() {
-      const [{ serverStatus }] = (await connection.query('do 0', [])) as [{ readonly serverStatus?: number }];
-      if (serverStatus === undefined || (serverStatus & (IN_TRANSACTION | AUTOCOMMIT)) !== AUTOCOMMIT) return;
-      throw new InvalidArgumentError('connection of mysqlTransaction', 'in no transaction', CONNECTION);
-    },
-  };
+  return { source: connection, run: async (text, values) => (await connection.query(text, [...values]))[0] };
 }
 
 const CONNECTION = 'a connection of the pool (pool.getConnection()) after its beginTransaction';
-/** Bits of what the server says of the connection with each answer. Without autocommit the first statement begins a transaction. */
-const IN_TRANSACTION = 1;
-const AUTOCOMMIT = 2;
 
 /** Knex: what `knex.transaction` gives. */
 export interface KnexTransaction {
@@ -165,7 +131,12 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
         'one that mysqlTransaction or another of these functions made',
       );
     }
-    return new CallerQueries(transaction, this.#schema, { ...this.#surroundings, latest: this.#latest });
+    return new CallerQueries(
+      transaction,
+      this.#schema,
+      { ...this.#surroundings, latest: this.#latest },
+      this.#link?.work,
+    );
   }
 
   /**
@@ -183,36 +154,4 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
       return rows.length > 0 ? 'committed' : 'open';
     };
   }
-}
-
-/** For one call of the store. */
-class CallerQueries implements Queries {
-  readonly #work: Work;
-  readonly #begun: () => Promise<void> | undefined;
-
-  constructor(transaction: MysqlTransaction, schema: string, work: Omit<Work, 'rows'>) {
-    const rows = async <Row>(query: SqlText) => {
-      const answer = await transaction.run(inSchema(query.text, schema), boundValues(query));
-      return (Array.isArray(answer) ? answer.map(plainRow) : insertionOf(answer)) as Row[];
-    };
-    this.#work = { ...work, rows };
-    let begun: Promise<void> | undefined;
-    this.#begun = () => {
-      begun ??= transaction.requireBegun?.();
-      return begun;
-    };
-  }
-
-  async run<Name extends StatementName>(
-    name: Name,
-    values: Statements[Name]['values'],
-  ): Promise<readonly Statements[Name]['row'][]> {
-    await this.#begun();
-    return STEPS[name].run(this.#work, values);
-  }
-}
-
-function insertionOf(answer: unknown): object[] {
-  const inserted = typeof answer === 'object' && answer !== null && 'insertId' in answer ? Number(answer.insertId) : 0;
-  return inserted > 0 ? [{ inserted }] : [];
 }

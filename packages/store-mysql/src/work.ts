@@ -1,5 +1,5 @@
 import type { Random } from '@holdfast/contract';
-import { type SqlText, sql } from './sql-text.js';
+import { type SqlText, type SqlValue, sql } from './sql-text.js';
 
 /** What a store takes from the world, so that tests can give it another one. */
 export interface Surroundings {
@@ -16,6 +16,22 @@ export interface Work extends Surroundings {
    * plain reads see what was committed when it began.
    */
   readonly latest?: Work;
+  /**
+   * In a transaction of the caller's: the row of `job_change` with which the call began. The caller may roll back between any two statements, and the rest would
+   * then be committed without the transaction. The row goes with the rollback, so all that an enqueue or an ack writes depends on it.
+   */
+  readonly mark?: number | undefined;
+}
+
+/** A condition for updates and deletes: the mark of the call is still there. */
+export function notUndone({ mark }: Work): SqlText {
+  return mark === undefined ? sql`true` : sql`exists (select 1 from hf.job_change mark where mark.id = ${mark})`;
+}
+
+/** A value that fails its insert where the mark has gone, in every `sql_mode`. An `insert … select … where` would not get numbers that follow each other. */
+export function unlessUndone(work: Work, value: SqlValue): SqlText {
+  if (work.mark === undefined) return sql`${value}`;
+  return sql`if((select 1 union all select 1 from dual where not ${notUndone(work)}), ${value}, null)`;
 }
 
 /** The one time of a call, and whether anybody listens to what happens. */
@@ -54,9 +70,11 @@ export async function changeOf(work: Work): Promise<Change> {
 }
 
 /** For a call that then asks for the number together with something else. */
-export function beginChange(work: Work): Promise<Insertion> {
-  return insert(work, sql`insert into hf.job_change () values ()`);
+export async function beginChange(work: Work): Promise<Insertion> {
+  return work.mark === undefined ? insert(work, NEW_CHANGE) : { inserted: work.mark };
 }
+
+export const NEW_CHANGE = sql`insert into hf.job_change () values ()`;
 
 interface Insertion {
   /** The number of the first row, where the library of a caller tells it. */

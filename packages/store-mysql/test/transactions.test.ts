@@ -153,6 +153,30 @@ for (const [name, library] of Object.entries(libraries)) {
   });
 }
 
+for (const [name, library] of Object.entries(libraries)) {
+  overRig(`${name}: a rollback that does not wait for its enqueues leaves no job`, async (rig) => {
+    const store = await rig.open();
+    const { run, end } = await library(rig.url);
+    const calls: Promise<unknown>[] = [];
+    for (const answered of [0, 1, 2, 4]) {
+      const undone = run(async (transaction) => {
+        const order = async () => {
+          for (let count = 0; count < answered; count++) await transaction.run('select 1', []);
+          throw new Error('Sold out');
+        };
+        const ordered = order();
+        calls.push(...[JOB, KEYED].map((job) => store.enqueue([job], { transaction })));
+        await Promise.all([ordered, ...calls]);
+      });
+      await expect(undone).rejects.toThrow('Sold out');
+      await Promise.allSettled(calls.splice(0));
+    }
+    await end();
+    const left = ['job', 'ready', 'ledger'].map((table) => `select '${table}' from ${rig.schema}.${table}`);
+    expect(await rig.query(left.join(' union '))).toEqual([]);
+  });
+}
+
 /** A transaction that sees what was there when it began, whatever is committed meanwhile. */
 overRig('in a transaction that sees the past, keys and requests are those of now', async (rig) => {
   const connection = await mysql.createConnection({ uri: rig.url });
@@ -320,7 +344,7 @@ rigTests()('refuses a connection on which no transaction is open: each statement
   const lease = { id: other?.id ?? '', token: other?.token ?? '' };
   const connection = await mysql.createConnection({ uri: rig.url });
   const transaction = mysqlTransaction(connection);
-  const refusal = /^connection of mysqlTransaction is "in no transaction", but must be a connection/;
+  const refusal = /^transaction is "not open", but must be/;
   const ready = async () => (await store.queues(['mail'])).map(({ counts }) => counts.ready);
   try {
     for (const jobs of [[JOB], [KEYED], [JOB, KEYED]]) {
@@ -350,7 +374,9 @@ overRig('a rollback in the middle of an enqueue leaves no lease that never ends'
   const undone: MysqlTransaction = {
     async run(text, values) {
       if (/insert into \S+ready /.test(text)) await transaction.run('rollback', []);
-      return transaction.run(text, values);
+      // Without an insertId the store cannot tell that the transaction has ended.
+      const answer = await transaction.run(text, values);
+      return Array.isArray(answer) ? answer : [];
     },
   };
   await store.enqueue([JOB], { transaction: undone });

@@ -3,7 +3,7 @@ import { insertNumbered, insertRows } from '../insert-rows.js';
 import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { tell } from '../telling.js';
-import { type Change, changeOf, LAST_INSERTED, type Moment, momentOf, type Work } from '../work.js';
+import { type Change, changeOf, LAST_INSERTED, type Moment, momentOf, notUndone, type Work } from '../work.js';
 import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from './places.js';
 import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
@@ -139,9 +139,9 @@ async function rewriteJob(work: Work, { number, job }: NumberedRow, { atMs }: Mo
       backoff_jitter = ${j.backoff_jitter}, backoff_name = ${j.backoff_name}, payload_text = ${j.payload_text},
       payload_bytes = ${j.payload_bytes}, payload_size = ${j.payload_size}, headers = ${j.headers},
       timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = null
-    where number = ${number}`);
+    where number = ${number} and ${notUndone(work)}`);
   const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
-  await work.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number}`);
+  await work.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notUndone(work)}`);
   if (job.dedupe_key !== null) await endWindows(work, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
   await deleteHistory(work, number);
 }

@@ -1,6 +1,6 @@
 import { insertRows, type NewRow } from '../insert-rows.js';
 import { joined, SqlText, sql } from '../sql-text.js';
-import type { Change, Work } from '../work.js';
+import { type Change, notUndone, type Work } from '../work.js';
 
 /** A job where it waits or is leased. */
 export interface PlaceRow {
@@ -87,7 +87,7 @@ export async function deleteRows(
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
   for (const slice of slices(keys)) {
-    await work.rows(byIndex(table, by, slice));
+    await work.rows(sql`${byIndex(table, by, slice)} where ${notUndone(work)}`);
   }
 }
 
@@ -215,7 +215,7 @@ export async function deleteWindows(work: Work, matches: readonly SqlText[], sti
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
       await work.rows(
-        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still}`,
+        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notUndone(work)}`,
       );
     }
   }

@@ -3,7 +3,7 @@
  * and until the transaction ends nobody could make a job ready or note an attempt. So rows are first looked up among what is committed, without a lock.
  */
 import { SqlText, sql } from '../sql-text.js';
-import type { Work } from '../work.js';
+import { notUndone, type Work } from '../work.js';
 import { deleteRows, lockJobs, type WaitingRow } from './places.js';
 
 const PLACES = ['ready', 'scheduled'] as const;
@@ -44,7 +44,7 @@ async function lockAsSeen(work: Work, view: Work, number: number): Promise<Waiti
 }
 
 export async function deleteWaiting(work: Work, waiting: Waiting): Promise<void> {
-  await work.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)}`);
+  await work.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notUndone(work)}`);
 }
 
 function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
@@ -60,7 +60,7 @@ export async function deleteHistory(work: Work, number: number): Promise<void> {
     const from = sql`from ${tableOf(table)} where number = ${number}`;
     const rows = await work.latest?.rows<{ id: number }>(sql`select ${key} as id ${from}`);
     if (rows === undefined) await deleteRows(work, table, [number]);
-    else for (const { id } of rows) await work.rows(sql`delete ${from} and ${key} = ${id}`);
+    else for (const { id } of rows) await work.rows(sql`delete ${from} and ${key} = ${id} and ${notUndone(work)}`);
   }
 }
 

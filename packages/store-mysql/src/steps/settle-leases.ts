@@ -139,7 +139,7 @@ export const fail: Step<'fail'> = {
   },
 };
 
-/** A caller who rolls back in the middle of an enqueue leaves a place without a job. Its lease has to end too, or it stays ahead of all overdue ones. */
+/** A caller who rolls back in the middle of an enqueue that has no mark leaves a place without a job. Its lease has to end too, or it stays ahead of all overdue ones. */
 async function tallyJobless(work: Work, rows: readonly LeaseRow[], judged: readonly Judged[], moment: Moment) {
   const withJob = new Set(tokensOf(judged));
   const tally = new Tally();
