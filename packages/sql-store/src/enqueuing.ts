@@ -91,7 +91,8 @@ export class Enqueuing {
     const { plan, taken } = await this.#lastingPlan(open, jobs, queueIds);
     const inserted =
       plan.inserts.length === 0 ? [] : await open.queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
-    const starts = [...inserted, ...taken];
+    // New ones last: a commit may be recognised by the last one.
+    const starts = [...taken, ...inserted];
     const numbers = inserted.map(({ number }) => number);
     const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
       return { id: this.#names.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };

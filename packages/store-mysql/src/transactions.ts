@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { type CallerTransactions, type CommitLook, inTurnOf, type Queries } from '@holdfast/sql-store';
+import { type CallerTransactions, type CommitLook, inTurnOf } from '@holdfast/sql-store';
 import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-queries.js';
 import type { Database } from './database.js';
 import type { MysqlLink } from './session-link.js';
@@ -148,9 +148,12 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /** The server tells nobody else of a transaction, but what it stored is seen when it is committed. That it was rolled back is not seen. */
-  async look(_queries: Queries, { number }: { readonly number: number }): Promise<CommitLook> {
+  async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitLook> {
+    const mark = await queries.mark;
+    // A job that was only held or replaced is seen before the commit too.
+    const stored = mark === undefined ? sql`hf.job where number = ${number}` : sql`hf.job_change where id = ${mark}`;
     return async () => {
-      const rows = await this.#database.ask(sql`select 1 from hf.job where number = ${number}`);
+      const rows = await this.#database.ask(sql`select 1 from ${stored}`);
       return rows.length > 0 ? 'committed' : 'open';
     };
   }
