@@ -31,7 +31,7 @@ it('reads ahead in several places that are asked for in turn', () => {
   const ahead = new ReadAhead();
   for (let step = 0; step < 20_000; step += RECORD_BYTES) {
     for (const offset of [step, step + 300_000, step + 600_000]) {
-      expect(read(ahead, file, offset, RECORD_BYTES)).toEqual(record(offset));
+      expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
     }
   }
   expect(asked.length).toBeLessThan(20);
@@ -48,7 +48,7 @@ it('reads records that follow each other in pieces, with gaps between them', () 
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
-    expect(read(ahead, file, offset, RECORD_BYTES)).toEqual(record(offset));
+    expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
   }
   expect(asked.length).toBeLessThan(12);
 });
@@ -110,5 +110,5 @@ it('reads a record that is larger than a piece whole', () => {
   const { file } = countingFile();
   const ahead = new ReadAhead();
   read(ahead, file, 0, 100);
-  expect(read(ahead, file, 100, 700_000)).toEqual(record(100, 700_000));
+  expect(Buffer.compare(read(ahead, file, 100, 700_000), record(100, 700_000))).toBe(0);
 });
