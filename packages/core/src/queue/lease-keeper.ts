@@ -1,10 +1,16 @@
-import { type Clock, InvalidArgumentError, type JobStore, type SettleAnswer } from '@holdfast/contract';
+import {
+  type Clock,
+  InvalidArgumentError,
+  type JobStore,
+  type SettleAnswer,
+  StoreFailedError,
+} from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
 import type { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
 
 export interface LeaseKeeperOptions {
-  readonly store: Pick<JobStore, 'extend'>;
+  readonly store: Pick<JobStore, 'extend'> & Partial<Pick<JobStore, 'health'>>;
   readonly clock: Clock;
   readonly leaseMs: number;
   /** Those that work are kept alive. */
@@ -115,16 +121,22 @@ export class LeaseKeeper {
     try {
       answers = await store.extend(items);
     } catch (error) {
-      this.#loseOverdue(runs);
+      if (this.#isCutOff(error)) this.#loseOverdue(runs);
       throw error;
     }
     for (const [index, run] of runs.entries()) this.#note(run, answers[index], askedAtMs + items[index]!.leaseMs);
   }
 
   /**
-   * A store that this worker cannot reach may serve others, and give them the job. Only a call that failed shows that: a log that is slow
-   * to answer ends no lease of a process that lives.
+   * Other failures leave open whether a lease lives: a call without an answer may have extended it, and one that a healthy database refused
+   * may have waited for the lock of the handler's own transaction.
    */
+  #isCutOff(error: unknown): boolean {
+    const isRejected = error instanceof StoreFailedError && error.outcome === 'rejected';
+    return isRejected && this.#options.store.health?.().status !== 'open';
+  }
+
+  /** A store that this worker cannot reach may serve others, and give them the job. */
   #loseOverdue(runs: readonly RunningJob[]): void {
     const nowMs = this.#options.clock.monotonicMs();
     for (const run of runs) if (run.leaseEndsAtMs <= nowMs) this.lost(run, undefined);

@@ -13,7 +13,8 @@ import { type AnySchemas, checkSchemas, type OutputSchemas } from './schemas.js'
 export type WorkerStore = Pick<
   JobStore,
   'capabilities' | 'claim' | 'ack' | 'fail' | 'release' | 'extend' | 'note' | 'onLeasesCancelled'
->;
+> &
+  Partial<Pick<JobStore, 'health'>>;
 
 export interface WorkerOptions<Jobs extends object = JobMap> {
   readonly store: WorkerStore;

@@ -410,6 +410,22 @@ describe('leases', () => {
     expect(told).toContainEqual(['leaseLost', 'memory-1']);
   });
 
+  it.each([
+    { outcome: 'unknown', status: 'failed' },
+    { outcome: 'rejected', status: 'open' },
+  ] as const)(
+    'are not given up for calls that end $outcome in a store that is $status',
+    async ({ outcome, status }) => {
+      Object.assign(store, { health: () => ({ status, reopened: 0 }) });
+      store.disturb = (call) =>
+        call === 'extend' ? Promise.reject(new StoreFailedError(outcome, 'Locked.')) : undefined;
+      startWorker({ send: new Gate().handler }, { leaseMs: 3000, concurrency: 1 });
+      await queue.enqueue('send', null);
+      await clock.advance(6000);
+      expect(told.map(([name]) => name)).toEqual(Array(6).fill('error'));
+    },
+  );
+
   it('that are lost abort the handler with the reason, and its end is kept to itself', async () => {
     const reasons: unknown[] = [];
     startWorker(

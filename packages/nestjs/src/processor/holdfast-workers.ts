@@ -14,7 +14,7 @@ import { ProcessorExplorer } from './processor-explorer.js';
 import { QueueWorker, type QueueWorkerReport } from './queue-worker.js';
 import { planWorkers } from './worker-plans.js';
 
-/** With the half second after the abort of handlers, within the three seconds that an end takes beyond `graceMs`. */
+/** How long hooks may go on once the workers are closed. */
 const LAST_HOOKS_MS = 2000;
 
 /**
