@@ -12,7 +12,7 @@ let directory: string;
 beforeAll(async () => {
   parent = mkdtempSync(join(tmpdir(), 'holdfast-compacted-'));
   directory = join(parent, 'log');
-  const store = await openLogStore({ directory, segmentBytes: 64 * 1024 });
+  const store = await openLogStore({ directory, segmentBytes: 64 * 1024, retention: { completed: { count: 20 } } });
   const claim = { limit: 100, leaseMs: 60_000, worker: 'w' };
   await store.enqueue([{ queue: 'rare', name: 'n', payload: '"rare"', delayMs: 3_600_000_000 }]);
   await store.enqueue([{ queue: 'dies', name: 'n', payload: '"dies"', maxAttempts: 1 }]);
