@@ -688,6 +688,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
       typescript:
         specifier: 'catalog:'
         version: 7.0.2
