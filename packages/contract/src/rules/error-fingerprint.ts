@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { JobError } from '../job.js';
 import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
+import { withRecentAnswers } from './recent-answers.js';
 
 /** The first part of every fingerprint: another one where any of the rules below changes, so that groups of two versions are never taken for one. */
 const VERSION = 1;
@@ -27,22 +28,32 @@ export const OTHER_ERRORS: ErrorKind = {
   message: 'Errors of more kinds than are told apart',
 };
 
-/** In this order: what is replaced first is not looked at again. Every pattern takes time that is linear in the text. */
-const PLACEHOLDERS: readonly (readonly [RegExp, string])[] = [
+/**
+ * In this order: what is replaced first is not looked at again. Every pattern takes time that is linear in the text. Its `sign` is part of whatever it
+ * matches, and is found much sooner.
+ */
+const PLACEHOLDERS: readonly (readonly [pattern: RegExp, placeholder: string, sign?: RegExp])[] = [
   [/"[^"]*"|'[^']*'|`[^`]*`|“[^”]*”|«[^»]*»/g, '<text>'],
-  [/\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>]+/gi, '<url>'],
-  [/[^\s<>@,;:()]{1,64}@[^\s<>@,;:()]{1,255}/g, '<address>'],
+  [/\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>]+/gi, '<url>', /:\/\//],
+  [/[^\s<>@,;:()]{1,64}@[^\s<>@,;:()]{1,255}/g, '<address>', /@/],
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, '<uuid>'],
   [/\b\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:Z|[+-]\d\d:?\d\d)?)?/g, '<date>'],
   [/\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?::\d{1,5})?\b/g, '<ip>'],
-  [/(?<![\w<])(?:[A-Za-z]:)?(?:[\\/][\w.@~+-]+){2,}[\\/]?/g, '<path>'],
+  [/(?<![\w<])(?:[A-Za-z]:)?(?:[\\/][\w.@~+-]+){2,}[\\/]?/g, '<path>', /[\\/]/],
   [/\b0x[0-9a-f]+\b/gi, '<hex>'],
   [/\b(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{8,}\b/gi, '<hex>'],
   [/[+-]?\d+(?:[.,]\d+)*/g, '<number>'],
 ];
 
+const FRAME_START = /^\s*at /;
 const OUTSIDE_FRAME = /node_modules|\(node:|at node:|<anonymous>|\(native\)|internal\//;
 const FRAME = /^\s*at (?:(?:async )?(?:new )?(.+?) \()?(.+?)(?::\d+)?(?::\d+)?\)?$/;
+
+// Jobs die by the thousand of one cause, with messages that differ in an id. They have the rest of the stack in common, and what is hashed.
+const framesBelowTitle = withRecentAnswers((lines) => framesAmong(lines.split('\n', STACK_LINES_MAX - 1)));
+const fingerprintOf = withRecentAnswers(
+  (text) => `${VERSION}-${createHash('sha256').update(text).digest('hex').slice(0, HASH_HEX)}`,
+);
 
 /**
  * Class, message without what differs from job to job, and the innermost lines of the stack that belong to the application, without line
@@ -52,28 +63,35 @@ export function errorKind(error: JobError): ErrorKind {
   const message = generalMessage(error.message);
   const frames = ownFrames(error.stack === undefined ? '' : cutText(error.stack, LIMITS.errorStackBytesMax));
   const errorClass = cutText(error.class, LIMITS.errorClassBytesMax);
-  const hash = createHash('sha256')
-    .update([errorClass, message, ...frames].join('\n'))
-    .digest('hex');
-  return {
-    fingerprint: `${VERSION}-${hash.slice(0, HASH_HEX)}`,
-    errorClass,
-    message,
-    ...(frames[0] === undefined ? {} : { frame: frames[0] }),
-  };
+  const fingerprint = fingerprintOf([errorClass, message, ...frames].join('\n'));
+  const [frame] = frames;
+  return frame === undefined ? { fingerprint, errorClass, message } : { fingerprint, errorClass, message, frame };
 }
 
 function generalMessage(message: string): string {
-  const line = message.slice(0, MESSAGE_LENGTH_MAX).trim().split('\n', 1)[0] ?? '';
-  const general = PLACEHOLDERS.reduce((text, [pattern, placeholder]) => text.replace(pattern, placeholder), line);
-  return cutText(general.replace(/\s+/g, ' ').trim(), MESSAGE_BYTES_MAX);
+  let general = firstLine(message.slice(0, MESSAGE_LENGTH_MAX).trim());
+  for (const [pattern, placeholder, sign = pattern] of PLACEHOLDERS) {
+    if (general.search(sign) >= 0) general = general.replace(pattern, placeholder);
+  }
+  return cutText(general.replace(/\s{2,}|[^\S ]/g, ' ').trim(), MESSAGE_BYTES_MAX);
 }
 
-function ownFrames(stack: string): string[] {
+function firstLine(text: string): string {
+  const end = text.indexOf('\n');
+  return end < 0 ? text : text.slice(0, end);
+}
+
+function ownFrames(stack: string): readonly string[] {
+  const title = firstLine(stack);
+  if (FRAME_START.test(title)) return framesAmong(stack.split('\n', STACK_LINES_MAX));
+  return framesBelowTitle(stack.slice(title.length + 1));
+}
+
+function framesAmong(lines: readonly string[]): readonly string[] {
   const frames: string[] = [];
-  for (const line of stack.split('\n', STACK_LINES_MAX)) {
+  for (const line of lines) {
     if (frames.length === FRAMES) break;
-    if (line.length > MESSAGE_LENGTH_MAX || !/^\s*at /.test(line) || OUTSIDE_FRAME.test(line)) continue;
+    if (line.length > MESSAGE_LENGTH_MAX || !FRAME_START.test(line) || OUTSIDE_FRAME.test(line)) continue;
     const [, called = '', place = ''] = line.match(FRAME) ?? [];
     // The directory that holds the application differs from machine to machine; the last two names do not.
     const file = place

@@ -19,11 +19,8 @@ export interface DeadErrors {
   readonly cells: Map<string, DeadCell>;
   count: number;
   /** Ids of those that died last, the latest first; some may be gone. */
-  latest: readonly number[];
+  readonly latest: number[];
 }
-
-/** Kinds of errors that were met lately, so that many deaths of one cause cost one reading of their texts. */
-const REMEMBERED_MAX = 256;
 
 /**
  * Dead jobs by what killed them. A dead job carries the number of its cell in the place where a completed one has its token, so this costs
@@ -35,7 +32,6 @@ export class DeadGroups {
   /** 0 is no cell. */
   readonly #cells: (DeadCell | undefined)[] = [undefined];
   readonly #free: number[] = [];
-  readonly #remembered = new Map<string, ErrorKind>();
 
   get groups(): Iterable<DeadErrors> {
     return this.#groups.values();
@@ -55,13 +51,13 @@ export class DeadGroups {
 
   /** A job has died. @returns the number of its cell */
   enter(queue: string, name: string, error: JobError, id: number, atMs: number): number {
-    const group = this.#groupFor(this.#kindOf(error));
+    const group = this.#groupFor(errorKind(error));
     const cell = this.#cellFor(group, queue, name, atMs);
     cell.count++;
     cell.firstAtMs = Math.min(cell.firstAtMs, atMs);
     cell.lastAtMs = Math.max(cell.lastAtMs, atMs);
     group.count++;
-    group.latest = [id, ...group.latest.filter((other) => other !== id)].slice(0, STORE_LIMITS.deadGroupSamples);
+    putFirst(group.latest, id);
     return cell.number;
   }
 
@@ -97,18 +93,15 @@ export class DeadGroups {
     group.cells.set(key, cell);
     return cell;
   }
+}
 
-  #kindOf(error: JobError): ErrorKind {
-    const key = JSON.stringify([error.class, error.message, error.stack]);
-    const known = this.#remembered.get(key);
-    if (known !== undefined) return known;
-    if (this.#remembered.size === REMEMBERED_MAX) this.#remembered.clear();
-    const kind = errorKind(error);
-    this.#remembered.set(key, kind);
-    return kind;
-  }
+function putFirst(latest: number[], id: number): void {
+  const known = latest.indexOf(id);
+  const freed = known >= 0 ? known : Math.min(latest.length, STORE_LIMITS.deadGroupSamples - 1);
+  for (let index = freed; index > 0; index--) latest[index] = latest[index - 1]!;
+  latest[0] = id;
 }
 
 function keyOf(queue: string, name: string): string {
-  return JSON.stringify([queue, name]);
+  return `${queue.length} ${queue}${name}`;
 }
