@@ -76,7 +76,7 @@ export {
   moveBodyBytes,
   moveHistory,
 } from './state/move-record.js';
-export { decodeNote, encodeNote, type NoteFields, noteBodyBytes, noteContents } from './state/note-record.js';
+export { decodeNote, encodeNote, type NoteFields, noteBodyBytes } from './state/note-record.js';
 export {
   decodePause,
   decodeResume,

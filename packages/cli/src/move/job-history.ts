@@ -25,7 +25,6 @@ import {
   errorBytes,
   type HistoryEntry,
   noteBodyBytes,
-  noteContents,
   queueBytes,
   RECORD,
   RELEASE_BODY_BYTES,
@@ -87,8 +86,8 @@ function noteEntries({ number }: WholeJob, attempt: WholeAttempt): HistoryEntry[
   if (progress === '' && lines.length === 0 && droppedLines === 0) return [];
   const atMs = attempt.endedAtMs ?? attempt.startedAtMs;
   const told = lines.length + droppedLines;
-  const contents = noteContents({ atMs, id: number, token, previous: 0, earlier: 0, told, progress, lines });
-  return [entry(RECORD.note, noteBodyBytes(contents), (body) => encodeNote(body, contents))];
+  const fields = { atMs, id: number, token, previous: 0, earlier: 0, told, progress, lines };
+  return [entry(RECORD.note, noteBodyBytes(fields), (body) => encodeNote(body, fields))];
 }
 
 /** That of an attempt which an operator's cancel ended is the record of the act. */

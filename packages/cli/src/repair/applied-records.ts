@@ -22,7 +22,6 @@ import {
   NONE,
   type NoteFields,
   noteBodyBytes,
-  noteContents,
   RECORD,
   type Remembered,
   redriveBodyBytes,
@@ -187,9 +186,8 @@ export class AppliedRecords {
     const { columns, leases } = this.#table;
     const before = leases.notes(columns.position[slot]!);
     const fields = { ...read, previous: before?.previous ?? columns.history[slot]!, earlier: before?.linesAt ?? 0 };
-    const contents = noteContents(fields);
-    const made = this.#sink.reserve(RECORD.note, noteBodyBytes(contents), 0);
-    encodeNote(made, contents);
+    const made = this.#sink.reserve(RECORD.note, noteBodyBytes(fields), 0);
+    encodeNote(made, fields);
     this.#table.note(slot, fields, made.location);
   }
 

@@ -13,7 +13,7 @@ import {
 import { STATE } from '../state/job-state.js';
 import { ACK_HEAD_BYTES, ATTEMPT_ITEM_BYTES, decodeAckItem, decodeAttemptHead } from '../state/lease-records.js';
 import { decodeMove, type HistoryEntry, moveHistory } from '../state/move-record.js';
-import { decodeNote, encodeNote, noteBodyBytes, noteContents } from '../state/note-record.js';
+import { decodeNote, encodeNote, noteBodyBytes } from '../state/note-record.js';
 import { BodyReader, type RecordBody, readU64 } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
 import { decodeRelease } from '../state/settle-records.js';
@@ -99,7 +99,7 @@ class Bundle {
     const last = this.entries.at(-1);
     const after = last?.kind === RECORD.note ? decodeNote(bodyIn(last.body)) : { ...note, lines: [] };
     const lines = [...this.#allowance.take(note.lines), ...after.lines];
-    const contents = noteContents({ ...after, earlier: 0, lines });
+    const contents = { ...after, earlier: 0, lines };
     const body = new Uint8Array(noteBodyBytes(contents));
     encodeNote(bodyIn(body), contents);
     return body;

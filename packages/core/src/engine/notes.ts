@@ -1,7 +1,7 @@
 import type { Clock, HoldfastError, SettleAnswer } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/job-table.js';
-import { encodeNote, noteBodyBytes, noteContents } from '../state/note-record.js';
+import { encodeNote, noteBodyBytes } from '../state/note-record.js';
 import { RECORD } from '../state/record-kinds.js';
 import type { Commits } from './commits.js';
 import type { EngineNote, SettleDone } from './engine-calls.js';
@@ -51,12 +51,11 @@ export class Notes {
     const told = Math.min(TOLD_MAX, (before?.told ?? 0) + lines.length + note.droppedLines);
     const previous = before?.previous ?? table.columns.history[slot]!;
     const fields = { atMs: clock.now(), id, token, previous, earlier: before?.linesAt ?? 0, told, progress, lines };
-    const contents = noteContents(fields);
-    const bodyBytes = noteBodyBytes(contents);
+    const bodyBytes = noteBodyBytes(fields);
     if (!log.space.admits(bodyBytes)) return false;
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.note, bodyBytes);
-    encodeNote(record, contents);
+    encodeNote(record, fields);
     table.note(slot, fields, record.location);
     return true;
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeNote, encodeNote, noteBodyBytes, noteContents } from './note-record.js';
+import { decodeNote, encodeNote, noteBodyBytes } from './note-record.js';
 import { RecordError } from './record-body.js';
 
 const u64 = fc.maxSafeNat();
@@ -26,9 +26,8 @@ describe('NOTE', () => {
   it('comes back with every field, and is refused when it is cut off or longer', () => {
     fc.assert(
       fc.property(note, (fields) => {
-        const contents = noteContents(fields);
-        const body = bodyOf(noteBodyBytes(contents));
-        encodeNote(body, contents);
+        const body = bodyOf(noteBodyBytes(fields));
+        encodeNote(body, fields);
         expect(decodeNote(body)).toEqual(fields);
         expect(() => decodeNote({ ...body, bodyBytes: body.bodyBytes - 1 })).toThrow(RecordError);
         const longer = bodyOf(body.bodyBytes + 1);
@@ -40,9 +39,9 @@ describe('NOTE', () => {
 
   it('has the bytes that docs/log-format.md draws', () => {
     const head = { atMs: 1, id: 2, token: 3, previous: 4, earlier: 5, told: 6 };
-    const contents = noteContents({ ...head, progress: '0.5', lines: [{ atMs: 7, text: 'ab' }] });
-    const body = bodyOf(noteBodyBytes(contents));
-    encodeNote(body, contents);
+    const fields = { ...head, progress: '0.5', lines: [{ atMs: 7, text: 'ab' }] };
+    const body = bodyOf(noteBodyBytes(fields));
+    encodeNote(body, fields);
     const u64s = [1, 2, 3, 4, 5].map((value) => `0${value}00000000000000`).join('');
     const progress = '0300302e35';
     const lines = '010007000000000000000200' + '6162';

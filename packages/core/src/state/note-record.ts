@@ -24,27 +24,14 @@ export interface NoteFields {
   readonly lines: readonly LogLine[];
 }
 
-/** The same with its texts as they are stored. */
-export interface NoteContents extends Omit<NoteFields, 'progress' | 'lines'> {
-  readonly progress: Uint8Array;
-  readonly lines: readonly { readonly atMs: number; readonly text: Uint8Array }[];
+export function noteBodyBytes({ progress, lines }: NoteFields): number {
+  let bytes = HEAD_BYTES + Buffer.byteLength(progress);
+  for (const { text } of lines) bytes += LINE_HEAD_BYTES + Buffer.byteLength(text);
+  return bytes;
 }
 
-const encoder = new TextEncoder();
-
-export function noteContents({ progress, lines, ...fields }: NoteFields): NoteContents {
-  return {
-    ...fields,
-    progress: encoder.encode(progress),
-    lines: lines.map(({ atMs, text }) => ({ atMs, text: encoder.encode(text) })),
-  };
-}
-
-export function noteBodyBytes({ progress, lines }: NoteContents): number {
-  return lines.reduce((sum, { text }) => sum + LINE_HEAD_BYTES + text.length, HEAD_BYTES + progress.length);
-}
-
-export function encodeNote(body: RecordBody, { lines, ...fields }: NoteContents): void {
+export function encodeNote(body: RecordBody, fields: NoteFields): void {
+  const { progress, lines } = fields;
   const writer = new BodyWriter(body)
     .u64(fields.atMs)
     .u64(fields.id)
@@ -52,19 +39,31 @@ export function encodeNote(body: RecordBody, { lines, ...fields }: NoteContents)
     .u64(fields.previous)
     .u64(fields.earlier)
     .u32(fields.told)
-    .str16(fields.progress)
+    .u16(Buffer.byteLength(progress))
+    .text(progress)
     .u16(lines.length);
-  for (const { atMs, text } of lines) writer.u64(atMs).str16(text);
+  for (const { atMs, text } of lines) writer.u64(atMs).u16(Buffer.byteLength(text)).text(text);
 }
 
 /** @throws RecordError */
 export function decodeNote(body: RecordBody): NoteFields {
   const reader = new BodyReader(body);
-  const head = { atMs: reader.u64(), id: reader.u64(), token: reader.u64(), previous: reader.u64() };
-  const rest = { earlier: reader.u64(), told: reader.u32(), progress: reader.str16() };
-  const count = reader.u16();
-  const lines: LogLine[] = [];
-  for (let index = 0; index < count; index++) lines.push({ atMs: reader.u64(), text: reader.str16() });
+  const note = {
+    atMs: reader.u64(),
+    id: reader.u64(),
+    token: reader.u64(),
+    previous: reader.u64(),
+    earlier: reader.u64(),
+    told: reader.u32(),
+    progress: reader.str16(),
+    lines: readLines(reader),
+  };
   reader.end();
-  return { ...head, ...rest, lines };
+  return note;
+}
+
+function readLines(reader: BodyReader): LogLine[] {
+  const lines: LogLine[] = [];
+  for (let left = reader.u16(); left > 0; left--) lines.push({ atMs: reader.u64(), text: reader.str16() });
+  return lines;
 }
