@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { InvalidArgumentError } from '../errors.js';
 import type { NewJob } from '../job.js';
 import type { AckOptions, EnqueueOptions } from '../job-store.js';
@@ -40,15 +40,22 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
  * kept on the disk, so an option of a later version must leave it as it is where it is not given. The jobs were checked before.
  */
 export function requestFingerprint(jobs: readonly NewJob[]): string {
-  const hash = createHash('sha256');
-  for (const [index, job] of jobs.entries()) {
-    const { payload } = job;
-    const terms = JSON.stringify(termsOf(job, index));
-    const bytes = Buffer.byteLength(payload);
-    hash.update(`${Buffer.byteLength(terms)} ${bytes} ${typeof payload === 'string' ? 'text' : 'bytes'} ${terms}`);
-    hash.update(payload);
+  const [first] = jobs;
+  // Most calls have one job with a text, and to make and collect a Hash takes longer than to hash that.
+  if (jobs.length === 1 && typeof first?.payload === 'string') {
+    return hash('sha256', headOf(first, 0) + first.payload).slice(0, FINGERPRINT_HEX);
   }
-  return hash.digest('hex').slice(0, FINGERPRINT_HEX);
+  const all = createHash('sha256');
+  for (const [index, job] of jobs.entries()) all.update(headOf(job, index)).update(job.payload);
+  return all.digest('hex').slice(0, FINGERPRINT_HEX);
+}
+
+/** What is hashed before the payload of a job. */
+function headOf(job: NewJob, index: number): string {
+  const { payload } = job;
+  const terms = JSON.stringify(termsOf(job, index));
+  const kind = typeof payload === 'string' ? 'text' : 'bytes';
+  return `${Buffer.byteLength(terms)} ${Buffer.byteLength(payload)} ${kind} ${terms}`;
 }
 
 /** In a fixed order. What is undefined is left out of the JSON. */

@@ -23,3 +23,9 @@ export const OUTCOME = { created: 0, duplicate: 1, replaced: 2 } as const;
 export function answeredJobs({ scheduled, each }: EnqueueAnswer): number {
   return each?.ids.length ?? scheduled.length;
 }
+
+/** All its jobs were created, and none waits for its time. */
+export function isAllReady({ scheduled, each }: EnqueueAnswer): boolean {
+  for (let index = 0; index < scheduled.length; index++) if (scheduled[index] === 1) return false;
+  return each === undefined;
+}

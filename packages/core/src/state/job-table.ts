@@ -49,7 +49,7 @@ export class JobTable {
   readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
   /** Every id in the table is below it. */
   nextId = 1;
-  readonly requests = new RequestTable(undefined, this.kept.facts);
+  readonly requests: RequestTable;
   readonly keys: KeyTable;
   readonly ranks = new RankOrder();
   readonly tokens = new TokenOrder();
@@ -60,6 +60,7 @@ export class JobTable {
 
   constructor(retention: Retention, keySeed = 0) {
     this.keys = new KeyTable(this.columns, this.kept.facts, keySeed);
+    this.requests = new RequestTable(undefined, this.kept.facts, keySeed);
     this.shapes = new ShapeTable(this.columns, retention);
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
@@ -347,11 +348,10 @@ export class JobTable {
 
   /** Applies one item of REPRIORITISE. */
   reprioritise(slot: number, priority: number, location: number): void {
-    const { columns } = this;
     this.#refuse(slot, EVENT.reprioritise);
-    columns.priority[slot] = priority;
-    if (columns.state[slot] === STATE.ready) this.waiting.reorder(slot, this.shapeOf(slot).lane);
-    columns.history[slot] = location;
+    this.columns.priority[slot] = priority;
+    if (this.columns.state[slot] === STATE.ready) this.waiting.reorder(slot, this.shapeOf(slot).lane);
+    this.columns.history[slot] = location;
   }
 
   /** Applies one item of TRANSFER. The job keeps its rank, and gives up its key: that is one of the queue that it leaves. */

@@ -7,6 +7,7 @@ export const NO_KEY = 0;
 /** A text in words of four bytes: the number of its queue, how many bytes of UTF-8 it has, and those, filled up with zeros. */
 const TEXT = { queue: 0, bytes: 1, head: 2 } as const;
 const FIRST_WORDS = 256;
+const ASCII_MAX = 0x7f;
 
 /**
  * Gives each key of a queue a small number for as long as somebody uses it. All of it lies in typed arrays: millions of keys are no work for the
@@ -103,7 +104,7 @@ export class KeyIndex {
       this.#soughtBytes = Buffer.from(this.#sought.buffer, 4 * TEXT.head);
     }
     const text = this.#soughtBytes;
-    const bytes = text.write(key);
+    const bytes = writeUtf8(text, key);
     for (let at = bytes; (at & 3) !== 0; at++) text[at] = 0;
     this.#sought[TEXT.queue] = queueNumber;
     this.#sought[TEXT.bytes] = bytes;
@@ -193,6 +194,16 @@ export function unlink(item: number, first: SparseColumn, row: number, next: Spa
   }
   while (before !== 0 && next.at(before) !== item) before = next.at(before);
   if (before !== 0) next.set(before, next.at(item));
+}
+
+/** Most keys are short and ASCII, and for those a call into the runtime takes longer than this loop. @returns bytes */
+function writeUtf8(into: Buffer, text: string): number {
+  for (let at = 0; at < text.length; at++) {
+    const unit = text.charCodeAt(at);
+    if (unit > ASCII_MAX) return into.write(text);
+    into[at] = unit;
+  }
+  return text.length;
 }
 
 function wordsOf(bytes: number): number {

@@ -14,6 +14,8 @@ export class RecordError extends Error {
   override readonly name = 'RecordError';
 }
 
+type TextEncoding = 'utf8' | 'hex';
+
 const WORD = 2 ** 32;
 /** The high half of 2^53: from here on a number is not exact. */
 const HIGH_END = 2 ** 21;
@@ -22,6 +24,11 @@ export function writeU64(view: DataView, at: number, value: number): void {
   const low = value >>> 0;
   view.setUint32(at, low, true);
   view.setUint32(at + 4, (value - low) / WORD, true);
+}
+
+/** Whether `readU64` takes it. */
+export function isExactU64(view: DataView, at: number): boolean {
+  return view.getUint32(at + 4, true) < HIGH_END;
 }
 
 export function readU64(view: DataView, at: number): number {
@@ -96,9 +103,9 @@ export class BodyWriter {
     return this.bytes(text);
   }
 
-  /** In UTF-8, without its length. */
-  text(text: string): this {
-    this.#at += asBuffer(this.#body.buffer).write(text, this.#at);
+  /** Without its length. */
+  text(text: string, encoding: TextEncoding = 'utf8'): this {
+    this.#at += asBuffer(this.#body.buffer).write(text, this.#at, encoding);
     return this;
   }
 
@@ -145,10 +152,10 @@ export class BodyReader {
     return this.text(this.u16());
   }
 
-  text(bytes: number): string {
+  text(bytes: number, encoding: TextEncoding = 'utf8'): string {
     if (bytes === 0) return '';
     const at = this.#take(bytes);
-    return asBuffer(this.#body.buffer).toString('utf8', at, at + bytes);
+    return asBuffer(this.#body.buffer).toString(encoding, at, at + bytes);
   }
 
   /** A copy. */
@@ -157,8 +164,13 @@ export class BodyReader {
     return this.#body.buffer.slice(at, at + bytes);
   }
 
-  skip(bytes: number): void {
-    this.#take(bytes);
+  /** @returns where they begin in the buffer */
+  skip(bytes: number): number {
+    return this.#take(bytes);
+  }
+
+  get view(): DataView {
+    return this.#body.view;
   }
 
   /** Bytes that were not read yet. */

@@ -1,4 +1,4 @@
-import { answeredJobs, type EachAnswer, type EnqueueAnswer, OUTCOMES } from './enqueue-answer.js';
+import { answeredJobs, type EachAnswer, type EnqueueAnswer, isAllReady, OUTCOMES } from './enqueue-answer.js';
 import { STATES } from './job-state.js';
 import type { Window } from './key-table.js';
 import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
@@ -54,7 +54,7 @@ export function requestBytes({ id, answer }: Request): number {
 export function encodeRequests(body: RecordBody, requests: readonly Request[]): void {
   const writer = new BodyWriter(body).u8(WHAT.requests).u32(requests.length);
   for (const { id, fingerprint, atMs, order, answer } of requests) {
-    writer.u64(order).u64(atMs).bytes(Buffer.from(fingerprint, 'hex')).str8(Buffer.from(id));
+    writer.u64(order).u64(atMs).text(fingerprint, 'hex').u8(Buffer.byteLength(id)).text(id);
     writer.u8(formOf(answer)).u32(answeredJobs(answer)).u64(answer.firstId);
     writeAnswer(writer, answer);
   }
@@ -96,7 +96,7 @@ export function decodeRemembered(body: RecordBody, location: number): Remembered
 function readRequest(reader: BodyReader, location: number): Request {
   const order = reader.u64() || location;
   const atMs = reader.u64();
-  const fingerprint = Buffer.from(reader.bytes(FINGERPRINT_BYTES)).toString('hex');
+  const fingerprint = reader.text(FINGERPRINT_BYTES, 'hex');
   const id = reader.str8();
   return { id, fingerprint, atMs, order, answer: readAnswer(reader) };
 }
@@ -105,9 +105,9 @@ function readWindow(reader: BodyReader): Window {
   return { untilMs: reader.u64(), id: reader.u64(), queue: reader.str8(), key: reader.str8() };
 }
 
-function formOf({ scheduled, each }: EnqueueAnswer): number {
-  if (each !== undefined) return FORM.each;
-  return scheduled.includes(1) ? FORM.someScheduled : FORM.allReady;
+function formOf(answer: EnqueueAnswer): number {
+  if (isAllReady(answer)) return FORM.allReady;
+  return answer.each === undefined ? FORM.someScheduled : FORM.each;
 }
 
 function answerBytes(answer: EnqueueAnswer): number {

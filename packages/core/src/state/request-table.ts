@@ -1,15 +1,12 @@
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { answeredJobs } from './enqueue-answer.js';
+import { answeredJobs, type EnqueueAnswer, isAllReady } from './enqueue-answer.js';
+import { KeyIndex, NO_KEY } from './key-index.js';
 import { type Request, requestBytes } from './remembered-record.js';
 import { SegmentBytes } from './segment-bytes.js';
+import { SparseColumn } from './sparse-column.js';
 
-/** A request, and where the record is that says it. */
-interface Entry {
-  readonly request: Request;
-  location: number;
-  readonly bytes: number;
-}
-
+/** Request ids belong to the whole store. */
+const NO_QUEUE = '';
 const WORD = 2 ** 32;
 /** A request that is over by this much stays so, however the clock is set. */
 const CLOCK_SET_MS_MAX = 3_600_000;
@@ -24,32 +21,44 @@ const BOUNDS: RequestBounds = { requests: LIMITS.requestsKept, jobs: LIMITS.requ
 /**
  * The last requests, by id, so that one that is repeated is answered as it was. Which ones are known follows from their order
  * alone: the latest ones that are within the bounds, so a replay knows the same.
+ *
+ * Each is a row in columns, under the number that KeyIndex gives its id: as objects they would live just long enough to cost the garbage collector most.
  */
 export class RequestTable {
   readonly #bounds: RequestBounds;
   readonly #facts: SegmentBytes;
-  /** The oldest first; after a replay only once `settle` was called. */
-  #entries = new Map<string, Entry>();
-  #oldest: Entry | undefined;
-  /** Stands behind the oldest. It is kept because a new iterator would first pass the place of each entry that was deleted: tens of thousands. */
-  #younger = this.#entries.values();
-  #jobs = 0;
+  readonly #ids: KeyIndex;
+  readonly #fingerprints: string[] = [''];
+  readonly #atMs = new SparseColumn('doubles');
+  readonly #order = new SparseColumn('doubles');
+  readonly #firstId = new SparseColumn('doubles');
+  readonly #jobs = new SparseColumn('words');
+  /** Those that say more than that so many jobs, from the first id on, are ready. */
+  readonly #answers = new Map<number, EnqueueAnswer>();
+  /** Where the record is that says it, and how many of its bytes do: none in a free row. */
+  readonly #location = new SparseColumn('doubles');
+  readonly #bytes = new SparseColumn('words');
+  /** A ring from NO_KEY over the oldest to the youngest; after a replay only once `settle` was called. */
+  readonly #younger = new SparseColumn('words');
+  readonly #older = new SparseColumn('words');
+  #size = 0;
+  #allJobs = 0;
 
-  /** @param facts counts what the table remembers where it is said */
-  constructor(bounds = BOUNDS, facts = new SegmentBytes()) {
+  /** @param facts counts what the table remembers where it is said @param seed see KeyIndex */
+  constructor(bounds = BOUNDS, facts = new SegmentBytes(), seed = 0) {
     this.#bounds = bounds;
     this.#facts = facts;
+    this.#ids = new KeyIndex(seed);
   }
 
   get size(): number {
-    return this.#entries.size;
+    return this.#size;
   }
 
   /** What the id stands for at this time, if anything. */
   find(id: string, nowMs: number): Request | undefined {
-    if (this.#entries.size === 0) return undefined;
-    const request = this.#entries.get(id)?.request;
-    return request !== undefined && nowMs < request.atMs + LIMITS.requestKeptMs ? request : undefined;
+    const row = this.#ids.find(NO_QUEUE, id);
+    return row === NO_KEY || this.#isOver(row, nowMs) ? undefined : this.#requestAt(row);
   }
 
   /** Applies a request that was just made. */
@@ -60,19 +69,18 @@ export class RequestTable {
 
   /** Applies a request of a record that is read back: the same one may come again, in another place. */
   restore(request: Request, location: number): void {
-    const known = this.#entries.get(request.id);
-    if (known !== undefined && known.request.order > request.order) return;
     this.#put(request, location);
-    if (this.#entries.size >= 2 * this.#bounds.requests || this.#jobs >= 2 * this.#bounds.jobs) this.settle();
+    if (this.#size >= 2 * this.#bounds.requests || this.#allJobs >= 2 * this.#bounds.jobs) this.settle();
   }
 
   /** A replay has ended. */
   settle(): void {
-    const entries = [...this.#entries].sort(([, one], [, other]) => one.request.order - other.request.order);
-    this.#entries = new Map(entries);
-    this.#oldest = undefined;
-    this.#younger = this.#entries.values();
-    this.#forgetOldest(entries.at(-1)?.[1].request.atMs ?? 0);
+    const rows: number[] = [];
+    for (let row = this.#younger.at(NO_KEY); row !== NO_KEY; row = this.#younger.at(row)) rows.push(row);
+    rows.sort((one, other) => this.#order.at(one) - this.#order.at(other));
+    this.#link(NO_KEY, NO_KEY);
+    for (const row of rows) this.#append(row);
+    this.#forgetOldest(this.#atMs.at(this.#older.at(NO_KEY)));
   }
 
   /**
@@ -81,12 +89,11 @@ export class RequestTable {
    */
   *in(segment: number, nowMs: number, atOnce: number): Generator<readonly Request[]> {
     let found: Request[] = [];
-    let looked = 0;
-    for (const [id, { request, location }] of this.#entries) {
-      const isSaid = Math.floor(location / WORD) <= segment;
-      if (isSaid && isOver(request, nowMs)) this.#forget(id);
-      else if (isSaid) found.push(request);
-      if (++looked % atOnce > 0) continue;
+    for (let row = 1; row < this.#ids.end && this.#size > 0; row++) {
+      const isSaid = this.#bytes.at(row) > 0 && Math.floor(this.#location.at(row) / WORD) <= segment;
+      if (isSaid && this.#isOver(row, nowMs - CLOCK_SET_MS_MAX)) this.#forget(row);
+      else if (isSaid) found.push(this.#requestAt(row));
+      if (row % atOnce > 0) continue;
       yield found;
       found = [];
     }
@@ -96,46 +103,84 @@ export class RequestTable {
   /** They are written again there. */
   moved(requests: readonly Request[], location: number): void {
     for (const { id } of requests) {
-      const entry = this.#entries.get(id);
-      if (entry === undefined) continue;
-      this.#facts.remove(entry.location, entry.bytes);
-      this.#facts.add(location, entry.bytes);
-      entry.location = location;
+      const row = this.#ids.find(NO_QUEUE, id);
+      if (row !== NO_KEY) this.#locate(row, location, this.#bytes.at(row));
     }
   }
 
+  #requestAt(row: number): Request {
+    return {
+      id: this.#ids.textOf(row),
+      fingerprint: this.#fingerprints[row]!,
+      atMs: this.#atMs.at(row),
+      order: this.#order.at(row),
+      answer: this.#answers.get(row) ?? {
+        firstId: this.#firstId.at(row),
+        scheduled: new Uint8Array(this.#jobs.at(row)),
+      },
+    };
+  }
+
+  /** Of two requests with one id the later one stays. */
   #put(request: Request, location: number): void {
-    this.#forget(request.id);
-    const bytes = requestBytes(request);
-    this.#entries.set(request.id, { request, location, bytes });
-    this.#facts.add(location, bytes);
-    this.#jobs += jobsOf(request);
+    const { answer } = request;
+    const row = this.#ids.use(NO_QUEUE, request.id);
+    if (this.#bytes.at(row) > 0) {
+      if (this.#order.at(row) > request.order) {
+        this.#ids.release(row);
+        return;
+      }
+      this.#forget(row);
+    }
+    this.#fingerprints[row] = request.fingerprint;
+    this.#atMs.set(row, request.atMs);
+    this.#order.set(row, request.order);
+    this.#firstId.set(row, answer.firstId);
+    this.#jobs.set(row, answeredJobs(answer));
+    if (!isAllReady(answer)) this.#answers.set(row, answer);
+    this.#locate(row, location, requestBytes(request));
+    this.#append(row);
+    this.#size++;
+    this.#allJobs += answeredJobs(answer);
   }
 
   #forgetOldest(nowMs: number): void {
-    while (this.#entries.size > 0) {
-      this.#oldest ??= this.#younger.next().value!;
-      const { id, atMs } = this.#oldest.request;
-      const fits = this.#entries.size <= this.#bounds.requests && this.#jobs <= this.#bounds.jobs;
-      if (fits && nowMs < atMs + LIMITS.requestKeptMs) return;
-      this.#forget(id);
+    while (this.#size > 0) {
+      const oldest = this.#younger.at(NO_KEY);
+      const fits = this.#size <= this.#bounds.requests && this.#allJobs <= this.#bounds.jobs;
+      if (fits && !this.#isOver(oldest, nowMs)) return;
+      this.#forget(oldest);
     }
   }
 
-  #forget(id: string): void {
-    const entry = this.#entries.get(id);
-    if (entry === undefined) return;
-    this.#jobs -= jobsOf(entry.request);
-    this.#facts.remove(entry.location, entry.bytes);
-    this.#entries.delete(id);
-    if (entry === this.#oldest) this.#oldest = undefined;
+  #forget(row: number): void {
+    this.#size--;
+    this.#allJobs -= this.#jobs.at(row);
+    this.#link(this.#older.at(row), this.#younger.at(row));
+    this.#locate(row, 0, 0);
+    this.#answers.delete(row);
+    this.#fingerprints[row] = '';
+    this.#ids.release(row);
   }
-}
 
-function jobsOf({ answer }: Request): number {
-  return answeredJobs(answer);
-}
+  #locate(row: number, location: number, bytes: number): void {
+    this.#facts.remove(this.#location.at(row), this.#bytes.at(row));
+    this.#facts.add(location, bytes);
+    this.#location.set(row, location);
+    this.#bytes.set(row, bytes);
+  }
 
-function isOver({ atMs }: Request, nowMs: number): boolean {
-  return atMs + LIMITS.requestKeptMs + CLOCK_SET_MS_MAX <= nowMs;
+  #append(row: number): void {
+    this.#link(this.#older.at(NO_KEY), row);
+    this.#link(row, NO_KEY);
+  }
+
+  #link(older: number, younger: number): void {
+    this.#younger.set(older, younger);
+    this.#older.set(younger, older);
+  }
+
+  #isOver(row: number, nowMs: number): boolean {
+    return this.#atMs.at(row) + LIMITS.requestKeptMs <= nowMs;
+  }
 }
