@@ -2,7 +2,7 @@ import type { JobHeaders } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import type { ActBytes } from './act-records.js';
 import type { KeyFields } from './key-table.js';
-import { BodyReader, BodyWriter, type RecordBody, RecordError, readU64 } from './record-body.js';
+import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
 
 /*
  * Options of an ENQUEUE record: tag u8 · length u16 · value
@@ -78,24 +78,43 @@ export function readExpiry(body: RecordBody, from: number, to: number): number {
   return expiresAtMs;
 }
 
-/** Whether the options between two offsets are whole, and only travel with the job: the table of jobs keeps nothing of them. */
-export function areOnlyExtras(view: DataView, from: number, to: number): boolean {
+/** Where the values begin of the options that the table of jobs keeps; 0 for one that is not there. */
+export interface KeptOptions {
+  dedupeAt: number;
+  expiryAt: number;
+}
+
+/** @returns false unless all options between two offsets are whole, well known, and can be read without an error */
+export function findKeptOptions(view: DataView, from: number, to: number, found: KeptOptions): boolean {
+  found.dedupeAt = 0;
+  found.expiryAt = 0;
   let at = from;
   while (at + HEAD_BYTES <= to) {
     const tag = view.getUint8(at);
-    if (tag !== OPTION.headers && tag !== OPTION.timeout) return false;
-    at += HEAD_BYTES + view.getUint16(at + 1, true);
+    const valueAt = at + HEAD_BYTES;
+    const bytes = view.getUint16(at + 1, true);
+    at = valueAt + bytes;
+    if (tag === OPTION.headers || tag === OPTION.timeout) continue;
+    if (at > to || bytes < 8 || !isExactU64(view, valueAt)) return false;
+    if (tag === OPTION.dedupe) found.dedupeAt = valueAt;
+    else if (tag === OPTION.expiresAt && bytes === 8 && found.expiryAt === 0) found.expiryAt = valueAt;
+    else return false;
   }
   return at === to;
+}
+
+/** The key whose value begins there, in an option that is whole. @throws RecordError */
+export function dedupeAt({ buffer, view }: RecordBody, at: number): KeyFields {
+  const bytes = view.getUint16(at - 2, true);
+  if (bytes < 8) throw new RecordError('is shorter than its fields');
+  return { forMs: readU64(view, at), key: asBuffer(buffer).toString('utf8', at + 8, at + bytes) };
 }
 
 /** The key of the job, if it has one. @throws RecordError */
 export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
   let dedupe: KeyFields | undefined;
-  walk(body.view, from, to, (tag, offset, bodyBytes) => {
-    if (tag !== OPTION.dedupe) return;
-    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
-    dedupe = { forMs: reader.u64(), key: reader.text(reader.left) };
+  walk(body.view, from, to, (tag, at) => {
+    if (tag === OPTION.dedupe) dedupe = dedupeAt(body, at);
   });
   return dedupe;
 }

@@ -1,10 +1,11 @@
-import { areOnlyExtras } from './enqueue-options.js';
+import { dedupeAt, findKeptOptions, type KeptOptions } from './enqueue-options.js';
 import { behindNames, OPTIONS_BYTES_AT, PRIORITY_AT, SHAPE_AT } from './enqueue-record.js';
 import type { RecordPlace } from './forgotten-record.js';
 import type { NewRows } from './job-columns.js';
 import { STATE } from './job-state.js';
 import type { JobTable } from './job-table.js';
-import type { RecordBody } from './record-body.js';
+import { type RecordBody, readU64 } from './record-body.js';
+import { SparseColumn } from './sparse-column.js';
 
 /** Few enough to stay in the processor's nearest caches. */
 const RUN_JOBS = 1024;
@@ -16,7 +17,7 @@ const HIGH_BITS = 21;
  * ENQUEUE records of one frame that follow each other, applied together: as `enqueue` and `publish` of the table would apply each, but one
  * structure after the other, and with one count for jobs that are alike. Most of a long log is such runs.
  *
- * A run refuses nothing. It ends before whatever is not ordinary, and leaves that to the table: a key, an expiry, a new shape, anything wrong.
+ * A run refuses nothing. It ends before whatever is not ordinary, and leaves that to the table: a new shape, a clone, anything wrong.
  * Only for a replay, which leaves waiting jobs unordered.
  */
 export class EnqueueRun implements NewRows {
@@ -35,6 +36,13 @@ export class EnqueueRun implements NewRows {
   readonly recordBytes = new Uint32Array(RUN_JOBS);
   readonly payloadBytes = new Uint32Array(RUN_JOBS);
   readonly #table: JobTable;
+  readonly #found: KeptOptions = { dedupeAt: 0, expiryAt: 0 };
+  /** Of each job with a key or an expiry three numbers: its index, and where those are. */
+  readonly #kept = new Int32Array(3 * RUN_JOBS);
+  #keptEnd = 0;
+  /** By shape: jobs that are not counted yet. */
+  readonly #uncounted = new SparseColumn('words');
+  readonly #uncountedShapes = new Uint32Array(RUN_JOBS);
 
   constructor(table: JobTable) {
     this.#table = table;
@@ -48,19 +56,21 @@ export class EnqueueRun implements NewRows {
   apply(record: RecordBody & RecordPlace, from: number, end: number): number {
     const { offsets } = this;
     const table = this.#table;
+    this.#keptEnd = 0;
     const count = this.#readNumbers(record, from, this.#readShapes(record, from, end - from));
     if (count === 0) return 0;
     this.count = count;
-    for (let index = 0; index < count; ) index = this.#arriveAlike(index);
+    for (let index = 0; index < count; ) index = this.#arriveTogether(index);
     table.columns.addRows(this);
     table.ids.insertRows(this);
+    this.#keepOptions(record);
     table.homes.add(this.location[0]!, offsets[from + count]! - offsets[from]!);
     table.nextId = this.id[count - 1]! + 1;
     table.shownBelowId = Math.max(table.shownBelowId, table.nextId);
     return count;
   }
 
-  /** Shapes and sizes. @returns how many records are whole, of known shapes, and without an option that the table keeps */
+  /** Shapes and sizes. @returns how many records are whole, and have known shapes and options */
   #readShapes(record: RecordBody & RecordPlace, from: number, most: number): number {
     const { buffer, view } = record;
     const { offsets, shape, recordBytes, payloadBytes } = this;
@@ -72,7 +82,8 @@ export class EnqueueRun implements NewRows {
       const optionsAt = behindNames(buffer, offset, end);
       if (optionsAt > end) return index;
       const payloadAt = optionsAt + view.getUint16(offset + OPTIONS_BYTES_AT, true);
-      if (payloadAt > end || (payloadAt > optionsAt && !areOnlyExtras(view, optionsAt, payloadAt))) return index;
+      if (payloadAt > end || (payloadAt > optionsAt && !this.#readOptions(view, optionsAt, payloadAt, index)))
+        return index;
       const shapeAt = offset + SHAPE_AT;
       const known = shapes.known(view, shapeAt, optionsAt - shapeAt);
       if (known === undefined) return index;
@@ -85,7 +96,37 @@ export class EnqueueRun implements NewRows {
     return most;
   }
 
-  /** The same for the records behind a leader without options, as long as they repeat its bytes from priority to names. @returns the last */
+  #readOptions(view: DataView, from: number, to: number, index: number): boolean {
+    const found = this.#found;
+    if (!findKeptOptions(view, from, to, found)) return false;
+    if (found.dedupeAt === 0 && found.expiryAt === 0) return true;
+    this.#kept[this.#keptEnd++] = index;
+    this.#kept[this.#keptEnd++] = found.dedupeAt;
+    this.#kept[this.#keptEnd++] = found.expiryAt;
+    return true;
+  }
+
+  /** Keys and expiries, of jobs that have their rows. More may have been read than the run is long. */
+  #keepOptions(record: RecordBody): void {
+    const { keys, expiries, shapes } = this.#table;
+    const kept = this.#kept;
+    for (let at = 0; at < this.#keptEnd && kept[at]! < this.count; ) {
+      const index = kept[at++]!;
+      const keyAt = kept[at++]!;
+      const expiryAt = kept[at++]!;
+      const slot = this.slot[index]!;
+      if (keyAt > 0) {
+        const job = { id: this.id[index]!, enqueuedAtMs: this.enqueuedAtMs[index]!, dedupe: dedupeAt(record, keyAt) };
+        keys.take(slot, job, shapes.at(this.shape[index]!).queue);
+      }
+      const expiresAtMs = expiryAt > 0 ? readU64(record.view, expiryAt) : 0;
+      if (expiresAtMs === 0) continue;
+      expiries.note(slot, expiresAtMs);
+      expiries.enter(slot);
+    }
+  }
+
+  /** Shapes and sizes of the records behind a leader without options, as long as they repeat its bytes from priority to names. @returns the last */
   #readAlike(view: DataView, from: number, leader: number, most: number, namesEnd: number): number {
     const { offsets, shape, recordBytes, payloadBytes } = this;
     const model = offsets[from + leader]!;
@@ -126,25 +167,47 @@ export class EnqueueRun implements NewRows {
     return most;
   }
 
-  /** State, rank and counts of the job at `from`, and of those behind it with its shape and times. @returns where they end */
-  #arriveAlike(from: number): number {
-    const { count, shape, enqueuedAtMs, runAtMs, rankAtMs, state } = this;
-    const shapeIndex = shape[from]!;
+  /** State, rank and counts of the job at `from`, and of those behind it that came at its time and in its state. @returns where they end */
+  #arriveTogether(from: number): number {
+    const { count, enqueuedAtMs, runAtMs, rankAtMs, state } = this;
     const atMs = enqueuedAtMs[from]!;
-    const dueMs = runAtMs[from]!;
-    const arrivesAs = dueMs > atMs ? STATE.scheduled : STATE.ready;
-    const rankMs = dueMs > atMs ? dueMs : this.#table.ranks.next(atMs);
+    const isScheduled = runAtMs[from]! > atMs;
+    const arrivesAs = isScheduled ? STATE.scheduled : STATE.ready;
+    const readyRankMs = isScheduled ? 0 : this.#table.ranks.next(atMs);
     let end = from;
-    for (; end < count && shape[end] === shapeIndex && enqueuedAtMs[end] === atMs && runAtMs[end] === dueMs; end++) {
+    for (; end < count && enqueuedAtMs[end] === atMs && runAtMs[end]! > atMs === isScheduled; end++) {
       state[end] = arrivesAs;
-      rankAtMs[end] = rankMs;
+      rankAtMs[end] = isScheduled ? runAtMs[end]! : readyRankMs;
     }
-    const { shapes } = this.#table;
-    const { lane } = shapes.at(shapeIndex);
-    shapes.addJobs(shapes.at(shapeIndex), end - from);
-    lane.count(arrivesAs, end - from);
-    lane.queue.throughput.countEnqueued(atMs, end - from);
+    this.#countByShape(this.#tally(from, end), arrivesAs, atMs);
     return end;
+  }
+
+  /** @returns how many shapes these jobs have */
+  #tally(from: number, end: number): number {
+    const { shape } = this;
+    let shapes = 0;
+    for (let index = from; index < end; ) {
+      const first = index;
+      const shapeIndex = shape[index++]!;
+      while (index < end && shape[index] === shapeIndex) index++;
+      const before = this.#uncounted.at(shapeIndex);
+      if (before === 0) this.#uncountedShapes[shapes++] = shapeIndex;
+      this.#uncounted.set(shapeIndex, before + index - first);
+    }
+    return shapes;
+  }
+
+  #countByShape(tallied: number, state: number, atMs: number): void {
+    const { shapes } = this.#table;
+    for (let index = 0; index < tallied; index++) {
+      const shape = shapes.at(this.#uncountedShapes[index]!);
+      const jobs = this.#uncounted.at(shape.index);
+      this.#uncounted.set(shape.index, 0);
+      shapes.addJobs(shape, jobs);
+      shape.lane.count(state, jobs);
+      shape.lane.queue.throughput.countEnqueued(atMs, jobs);
+    }
   }
 }
 

@@ -13,7 +13,7 @@ const FIRST_CAPACITY = 1024;
 /** From so many rows on, a copy of each column takes less time than their fields one by one. */
 const COPIED_ROWS_MIN = 32;
 
-/** The first `count` of each array: jobs as they were enqueued, by rising id, none with an expiry. */
+/** The first `count` of each array: jobs as they were enqueued, by rising id, without their expiries. */
 export interface NewRows {
   readonly count: number;
   /** Written by `addRows`. */

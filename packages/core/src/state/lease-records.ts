@@ -137,28 +137,34 @@ export interface AckItem {
 
 /** Reads one item; with `withResult` false its result is passed over. @throws RecordError */
 export function decodeAckItem(reader: BodyReader, item: AckItem, withResult: boolean): void {
-  item.id = reader.u64();
-  item.token = reader.u64();
-  item.previous = reader.u64();
+  const { view } = reader;
+  const at = reader.skip(ACK_ITEM_BYTES);
+  item.id = readU64(view, at);
+  item.token = readU64(view, at + 8);
+  item.previous = readU64(view, at + 16);
   item.result = undefined;
-  const encoding = reader.u8();
-  const bytes = reader.u32();
+  const encoding = view.getUint8(at + 24);
+  const bytes = view.getUint32(at + 25, true);
   item.resultBytes = bytes;
   if (encoding > RESULT_BYTES) throw new RecordError(`has an unknown result encoding ${encoding}`);
   if (!withResult || encoding === RESULT_NONE) reader.skip(bytes);
   else item.result = encoding === RESULT_TEXT ? reader.text(bytes) : reader.bytes(bytes);
 }
 
-let lastWorkerBytes: Uint8Array = new Uint8Array(0);
-let lastWorker = '';
+const RECENT_WORKERS = 64;
+const recentWorkers = new Array<{ readonly bytes: Uint8Array; readonly text: string } | undefined>(RECENT_WORKERS);
 
-/** One worker leases many batches: its name is decoded once and then compared. */
+/** Few workers lease many batches, in turns: the name of each is decoded once and then compared. */
 function workerText(buffer: Uint8Array, at: number, bytes: number): string {
-  let same = bytes === lastWorkerBytes.length;
-  for (let index = 0; same && index < bytes; index++) same = buffer[at + index] === lastWorkerBytes[index];
-  if (!same) {
-    lastWorkerBytes = buffer.slice(at, at + bytes);
-    lastWorker = asBuffer(buffer).toString('utf8', at, at + bytes);
+  let sum = 0;
+  for (let index = 0; index < bytes; index++) sum += buffer[at + index]!;
+  const recent = recentWorkers[sum % RECENT_WORKERS];
+  if (recent?.bytes.length === bytes) {
+    let same = 0;
+    while (same < bytes && buffer[at + same] === recent.bytes[same]) same++;
+    if (same === bytes) return recent.text;
   }
-  return lastWorker;
+  const text = asBuffer(buffer).toString('utf8', at, at + bytes);
+  recentWorkers[sum % RECENT_WORKERS] = { bytes: new Uint8Array(buffer.subarray(at, at + bytes)), text };
+  return text;
 }

@@ -1,6 +1,7 @@
 import { type JobColumns, NONE } from './job-columns.js';
 import { STATE } from './job-state.js';
 import type { Lane, QueueLanes } from './lane.js';
+import { LaneBatches } from './lane-batches.js';
 import { ScheduleWheel } from './schedule-wheel.js';
 
 /** Where the jobs stand that wait: ready ones in their lanes, scheduled ones in the wheel. */
@@ -33,13 +34,14 @@ export class WaitingJobs {
    */
   order(rising: Iterable<Uint32Array>, laneOf: (slot: number) => Lane): void {
     this.#unordered = false;
-    for (const slots of rising) this.#placeAll(slots, laneOf);
+    const batches = new LaneBatches(this.#columns.shape, laneOf, (slots) => this.#placeAll(slots, laneOf));
+    for (const slots of rising) batches.add(slots);
+    batches.end();
   }
 
   #placeAll(slots: Uint32Array, laneOf: (slot: number) => Lane): void {
     for (let from = 0; from < slots.length; ) {
       const slot = slots[from++]!;
-      if (slot === NONE) continue;
       this.#placeIfWaiting(slot, laneOf);
       const end = endOfFollowers(this.#columns, slot, slots, from);
       if (end > from && laneOf(slot).ready.pushBehind(slot, slots, from, end)) from = end;
@@ -132,7 +134,7 @@ function endOfFollowers(columns: JobColumns, leader: number, slots: Uint32Array,
   let end = from;
   for (; end < slots.length; end++) {
     const slot = slots[end]!;
-    if (slot === NONE || shape[slot] !== leaderShape || state[slot] !== ready) break;
+    if (shape[slot] !== leaderShape || state[slot] !== ready) break;
     if (priority[slot] !== leaderPriority || rankAtMs[slot]! < lastMs) break;
     lastMs = rankAtMs[slot]!;
   }
