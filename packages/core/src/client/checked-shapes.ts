@@ -5,6 +5,7 @@ import { ShapeInterner } from '../protocol/shape-column.js';
 
 /** With more names it starts anew, which only costs that their shapes are checked again. */
 const NAMES_MAX = 1000;
+const SHAPES_PER_NAME = 8;
 
 interface Checked {
   readonly shape: JobShape;
@@ -14,25 +15,25 @@ interface Checked {
   readonly given: object;
 }
 
-/** Jobs of one name mostly have one shape, so it is checked only where it differs from that of the last job with the name. */
+/** Jobs of one name have few shapes (a priority or two, a queue or two), so one is checked only where it is none of the last of that name. */
 export class CheckedShapes {
   readonly #interner = new ShapeInterner();
-  readonly #lastByName = new Map<string, Checked>();
+  readonly #lastByName = new Map<string, Checked[]>();
 
   /** @param index of the job in its call, for errors @throws InvalidJobError */
   of(job: NewJob, index: number): JobShape {
     const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
     const backoff = job.backoff ?? DEFAULT_BACKOFF;
-    const last = this.#lastByName.get(name);
-    if (
-      last !== undefined &&
-      queue === last.shape.queue &&
-      priority === last.shape.priority &&
-      maxAttempts === last.shape.maxAttempts &&
-      sameBackoff(backoff, last.backoff) &&
-      (backoff === last.given || hasNoOtherNames(backoff, last.backoff))
-    ) {
-      return last.shape;
+    for (const last of this.#lastByName.get(name) ?? []) {
+      if (
+        queue === last.shape.queue &&
+        priority === last.shape.priority &&
+        maxAttempts === last.shape.maxAttempts &&
+        sameBackoff(backoff, last.backoff) &&
+        (backoff === last.given || hasNoOtherNames(backoff, last.backoff))
+      ) {
+        return last.shape;
+      }
     }
     return this.#remember(checkedShape({ queue, name, priority, maxAttempts, backoff }, index), backoff);
   }
@@ -41,7 +42,9 @@ export class CheckedShapes {
     const { queue, name, priority, maxAttempts, backoff } = checked;
     const shape = this.#interner.intern(queue, name, priority, maxAttempts, backoff, () => checked);
     if (this.#lastByName.size === NAMES_MAX) this.#lastByName.clear();
-    this.#lastByName.set(name, { shape, backoff: { ...given }, given });
+    const last = this.#lastByName.get(name) ?? [];
+    if (last.unshift({ shape, backoff: { ...given }, given }) > SHAPES_PER_NAME) last.pop();
+    this.#lastByName.set(name, last);
     return shape;
   }
 }

@@ -88,6 +88,11 @@ export class PortClient<Calls extends CallTable> {
     return this.#waitingWeight;
   }
 
+  /** How many they are. */
+  get waitingCalls(): number {
+    return this.#waiting.length;
+  }
+
   addSource(source: CallSource): void {
     this.#sources.push(source);
   }

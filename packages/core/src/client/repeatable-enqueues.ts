@@ -6,6 +6,9 @@ import { EnqueueBatching } from './enqueue-batching.js';
 import { appendAll } from './merged-calls.js';
 import type { CallSource, PortClient } from './port-client.js';
 
+/** So many cross without waiting for the end of their turn, so that the engine starts on them meanwhile. */
+const MESSAGE_CALLS_MAX = 64;
+
 /** Enqueues that may be repeated: each is a call of its own, because its answer is remembered as a whole. */
 export class RepeatableEnqueues {
   readonly #calls: PortClient<JobCalls>;
@@ -37,11 +40,14 @@ export class RepeatableEnqueues {
     return new Promise((resolve, reject) => {
       const settled = (error: Error | undefined, answer: unknown) => {
         this.#backlog.remove(count, weight);
-        if (error !== undefined) reject(error);
-        else resolve(Array.from({ length: count }, (_, index) => batching.result(answer as EnqueuedBatch, index)));
+        if (error !== undefined) return reject(error);
+        const results = new Array<Enqueued>(count);
+        for (let index = 0; index < count; index++) results[index] = batching.result(answer as EnqueuedBatch, index);
+        resolve(results);
       };
       this.#calls.addMerged('enqueue', { request, ...args }, weight, { outcomeWhenLost: 'unknown', settled }, transfer);
-      this.#calls.flushSoon();
+      if (this.#calls.waitingCalls >= MESSAGE_CALLS_MAX) this.#calls.flush();
+      else this.#calls.flushSoon();
     });
   }
 }
