@@ -20,6 +20,7 @@ const TEMPLATES = [
   { queue: 'q', name: 'n', maxAttempts: 5, backoff: { ...FIXED, kind: 'named', name: 'slow' } as const },
 ].map((shape) => new JobTable(keeping(0)).shapes.intern(shape).template);
 const EXTRAS = { extras: { timeoutMs: 9, headers: { trace: 'abc' } } };
+const ALL_OPTIONS = { ...EXTRAS, expiresAtMs: NOW_MS * 3, dedupe: { key: 'schlüssel', forMs: 60_000 } };
 
 /** So many jobs that are alike. */
 const anyGroup = fc.record({
@@ -36,6 +37,7 @@ const anyGroup = fc.record({
     EXTRAS,
     { expiresAtMs: NOW_MS * 2 },
     { dedupe: { key: '', forMs: 0 } },
+    ALL_OPTIONS,
   ),
 });
 type Group = typeof anyGroup extends fc.Arbitrary<infer One> ? One : never;
@@ -57,7 +59,8 @@ interface Frame {
 
 function recordOf(group: Group, id: number, payloadBytes: number): Uint8Array {
   const template = TEMPLATES[group.shape]!;
-  const options = group.options.dedupe === undefined ? group.options : { dedupe: { key: `key-${id}`, forMs: 0 } };
+  const { dedupe } = group.options;
+  const options = { ...group.options, dedupe: dedupe && { ...dedupe, key: `${dedupe.key}-${id % 500}` } };
   const bodyBytes = enqueueBodyBytes(template, payloadBytes, options);
   const buffer = new Uint8Array(RECORD_HEADER_BYTES + bodyBytes);
   const view = new DataView(buffer.buffer);
@@ -126,7 +129,13 @@ function contentsOf(table: JobTable) {
     rows: slotsOf(table).map((slot) => [
       ...arrays.map((column) => column[slot]),
       ...[columns.attemptsOf(slot), columns.enqueueBytes.at(slot), columns.payloadBytes.at(slot)],
-      ...[table.keys.keyOf(slot), table.shapeOf(slot).jobs, table.shapeOf(slot).lane.counts],
+      ...[
+        table.keys.keyOf(slot),
+        table.keys.takes(slot),
+        columns.expiryPosition(slot),
+        table.shapeOf(slot).jobs,
+        table.shapeOf(slot).lane.counts,
+      ],
     ]),
     byState: [STATE.ready, STATE.scheduled].map((state) => slotsOf(table, state).length),
     queues: [...table.shapes.queues()].map((queue) => [queue.name, queue.counts(), queue.throughput.read(NOW_MS)]),
@@ -153,6 +162,7 @@ describe('enqueues that are replayed in runs', () => {
       [
         { ...PLAIN, jobs: 5 },
         { ...PLAIN, options: EXTRAS },
+        { ...PLAIN, options: ALL_OPTIONS },
         { ...PLAIN, shape: 4, jobs: 5 },
       ],
     ])[0]!;
@@ -167,10 +177,10 @@ describe('enqueues that are replayed in runs', () => {
     expect(replayed([{ bytes, count }], true)).toContain('a frame holds');
   });
 
-  it('are all but the first of each shape, also with headers, delays and priorities', () => {
+  it('are all but the first of each shape, also with headers, keys, expiries, delays and priorities', () => {
     const table = new JobTable(keeping(2));
     const oneByOne = vi.spyOn(table, 'enqueue');
-    const others = { ...PLAIN, jobs: 1500, shape: 2, options: EXTRAS, delayMs: 5, priority: 1 };
+    const others = { ...PLAIN, jobs: 1500, shape: 2, options: ALL_OPTIONS, delayMs: 5, priority: 1 };
     replayed(framesOf([[PLAIN, others, PLAIN]]), true, table);
     expect([oneByOne.mock.calls.length, table.columns.live]).toEqual([2, 1504]);
   });

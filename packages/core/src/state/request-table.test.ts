@@ -39,6 +39,28 @@ describe('RequestTable', () => {
     expect(table.size).toBe(1);
   });
 
+  it('gives a request nothing of the one whose row it takes', () => {
+    const table = new RequestTable({ requests: 1, jobs: 10 });
+    const delayed = {
+      ...request(1),
+      fingerprint: 'ab'.repeat(16),
+      answer: { firstId: 1, scheduled: Uint8Array.of(0, 1) },
+    };
+    for (const one of [delayed, request(2, { id: 'zwölf' }), request(3, { jobs: 3 }), request(4)]) {
+      table.remember(one, one.order);
+      expect(table.find(one.id, 10)).toEqual(one);
+    }
+  });
+
+  it('keeps the later of two requests with one id, whichever a replay finds first', () => {
+    const table = new RequestTable({ requests: 1, jobs: 10 });
+    for (const order of [1, 3, 2]) table.restore(request(order, { id: 'a' }), order);
+    table.settle();
+    expect(table.find('a', 10)?.order).toBe(3);
+    table.remember(request(4), 4);
+    expect(table.find('a', 10)).toBeUndefined();
+  });
+
   it('gives those of a segment once, to be written again', () => {
     const table = new RequestTable();
     for (const order of [1, 2, 3]) table.remember(request(order), order * SEGMENT);

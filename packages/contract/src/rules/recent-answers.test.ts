@@ -1,0 +1,12 @@
+import { expect, it, vi } from 'vitest';
+import { withRecentAnswers } from './recent-answers.js';
+
+it.each([
+  { texts: 10, calls: 10 },
+  { texts: 100, calls: 200 },
+])('answers $texts texts twice over with $calls calls', ({ texts, calls }) => {
+  const parse = vi.fn((text: string) => Number(text));
+  const numbers = Array.from({ length: 2 * texts }, (_, index) => index % texts);
+  expect(numbers.map(String).map(withRecentAnswers(parse))).toEqual(numbers);
+  expect(parse).toHaveBeenCalledTimes(calls);
+});
