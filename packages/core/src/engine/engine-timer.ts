@@ -1,6 +1,9 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import type { Metrics } from './metrics.js';
 
+/** Node's timers are no more exact. */
+const LATE_MS = 1;
+
 /**
  * The engine's one timer. It is set again only when something has to happen sooner; a call that turns out to be too early sets the
  * next one.
@@ -25,6 +28,13 @@ export class EngineTimer {
     if (atMs === Number.POSITIVE_INFINITY) return;
     this.#atMs = atMs;
     this.#timer = this.#clock.setTimer(Math.max(0, atMs - this.#clock.monotonicMs()), () => this.#fired(), true);
+  }
+
+  /** Calls now if it is late. A thread that always finds another message does not come to its timers. */
+  catchUp(): void {
+    if (this.#timer === undefined || this.#clock.monotonicMs() < this.#atMs + LATE_MS) return;
+    this.#clock.clearTimer(this.#timer);
+    this.#fired();
   }
 
   stop(): void {

@@ -299,6 +299,11 @@ export class LogEngine {
     }
   }
 
+  /** Between two turns: does what its timer is late for, such as compaction and the ends of leases. */
+  catchUp(): void {
+    this.#timer.catchUp();
+  }
+
   /**
    * Takes no more calls, makes everything durable and lets go of the directory. Waiting claims are answered empty. `endTurn` must
    * follow. Always ends, also after a failure.
@@ -395,17 +400,11 @@ export class LogEngine {
       this.#timer.stop();
       return;
     }
-    const { compaction } = this.#parts;
+    const { compaction, commits, expiries, claims, acts, snapshots, events } = this.#parts;
     const forDiskMs = Math.min(compaction.nextMs(), this.#log.space.nextMs());
     const upkeepMs = this.#phase === 'open' ? forDiskMs : Number.POSITIVE_INFINITY;
-    const callsMs = Math.min(
-      this.#parts.commits.nextMs(),
-      this.#parts.expiries.nextMs(),
-      this.#parts.claims.nextMs(),
-      this.#parts.acts.nextMs(),
-      this.#parts.snapshots.nextMs(),
-      this.#parts.events.nextMs(),
-    );
+    const jobsMs = Math.min(commits.nextMs(), expiries.nextMs(), claims.nextMs());
+    const callsMs = Math.min(jobsMs, acts.nextMs(), snapshots.nextMs(), events.nextMs());
     this.#timer.setFor(Math.min(callsMs, upkeepMs, nextWallMs(this.#table, this.#options.clock)));
   }
 

@@ -207,6 +207,9 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   /** Leases end by what the owner writes. */
   expireLeases(): void {}
 
+  /** A view has no timer. */
+  catchUp(): void {}
+
   endTurn(): void {
     for (const answer of this.#answers.splice(0)) answer();
   }

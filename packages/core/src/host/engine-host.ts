@@ -70,6 +70,9 @@ export class EngineHost {
       turnEnds: () => {
         if (!this.#ended) engine.endTurn();
       },
+      betweenTurns: () => {
+        if (!this.#ended) engine.catchUp();
+      },
       pong: () => this.#answered(engine),
       broke: (error) => this.#giveUp(error),
     });

@@ -23,6 +23,8 @@ type CallHandler<Calls extends CallTable, Name extends CallNames<Calls>> = (
 export interface PortServerEvents {
   /** All calls of this turn were given to their handlers. */
   turnEnds(): void;
+  /** Its answers are sent. The next turn may follow before the event loop comes round. */
+  betweenTurns?(): void;
   /** The other side has done all that it was late for when it was pinged. */
   pong(ping: number): void;
   /** A handler threw what is no HoldfastError: its state cannot be trusted any more. The call was answered. */
@@ -92,6 +94,7 @@ export class PortServer<Calls extends CallTable> {
     this.#turnWeight = 0;
     this.#events.turnEnds();
     this.#sendAnswers();
+    this.#events.betweenTurns?.();
   }
 
   #handle<Name extends CallNames<Calls>>({ call, method, args }: Call<Calls, Name>): void {

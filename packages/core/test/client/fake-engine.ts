@@ -198,6 +198,8 @@ export class FakeEngine implements HostedEngine {
     this.told.push('expire');
   }
 
+  catchUp(): void {}
+
   endTurn(): void {
     const due = this.#due;
     this.#due = [];

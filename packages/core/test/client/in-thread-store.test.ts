@@ -97,6 +97,16 @@ describe('the whole store in one thread', () => {
     await rig.until(enqueued);
   });
 
+  it('does what is due also while calls keep its thread from coming to its timers', async () => {
+    const rig = new InThreadRig();
+    const store = await rig.open();
+    await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
+    await store.claim(CLAIM);
+    rig.clock.stall(2 * CLAIM.leaseMs);
+    for (let call = 0; call < 5; call++) await store.queues();
+    expect(await store.leaseExpiries()).toHaveLength(1);
+  });
+
   it('ends a lease once the application has shown that it is alive', async () => {
     const rig = new InThreadRig();
     const store = await rig.open();
