@@ -4,6 +4,8 @@ import type { Clock } from '@holdfast/contract';
 const STEP_BYTES_MIN = 7 * 1024;
 /** And at most, where others write faster than it moves. */
 const STEP_BYTES_MAX = 256 * 1024;
+/** A step that is behind may take as long as others have kept it waiting, up to this: or their long turns would leave it hardly any time. */
+const SHARE_MS_MAX = 16;
 /** When nobody else has written for this long, steps are longer: nobody waits for them. */
 const QUIET_MS = 250;
 const QUIET_STEP_BYTES = 128 * 1024;
@@ -23,6 +25,8 @@ const PAUSE_MS_MAX = 50;
 
 /** What is left of one step. */
 export class StepBudget {
+  /** Live bytes that the step has taken out of old segments. A job writes more than that if it has a history. */
+  clearedBytes = 0;
   readonly #clock: Clock;
   readonly #endMs: number;
   #jobs: number;
@@ -47,13 +51,15 @@ export class StepBudget {
     this.#slots -= slots;
   }
 
-  moved(bytes: number): void {
+  moved(homeBytes: number, bytes: number): void {
+    this.clearedBytes += homeBytes;
     this.#jobs--;
     this.#bytes -= bytes;
   }
 
   /** A piece of what stands beside the jobs. */
   wroteFacts(bytes: number): void {
+    this.clearedBytes += bytes;
     this.#bytes -= bytes;
     this.#slots -= PIECE_SLOTS;
   }
@@ -66,7 +72,7 @@ export class StepBudget {
 
 /**
  * How much compaction does at once. A step is short, whatever there is to do, so that those who wait for the disk hardly notice it. It
- * becomes longer with what others write, if they would outrun it.
+ * becomes longer with what others write, if they would outrun it. What one step could not do of that, for its bounds or a slow disk, is left to the next.
  */
 export class CompactionPace {
   readonly #clock: Clock;
@@ -76,26 +82,32 @@ export class CompactionPace {
   #othersAtMs = 0;
   #startMs = 0;
   #isUrgent = false;
+  /** Live bytes by which it is behind what others have written; `undefined` while it has nothing to keep up with. */
+  #owedBytes: number | undefined;
 
   constructor(clock: Clock, stepJobs: number) {
     this.#clock = clock;
     this.#stepJobs = stepJobs;
   }
 
-  /** @param haste how many times as fast as others write it should move */
-  begin(startMs: number, appendedBytes: number, haste: number): StepBudget {
+  /** @param haste how many times as fast as others write it should move @param lateMs since the step was due */
+  begin(startMs: number, appendedBytes: number, haste: number, lateMs: number): StepBudget {
     const others = appendedBytes - this.#appendedBytes - OWN_FRAME_BYTES;
     if (others > 0) this.#othersAtMs = startMs;
     const isQuiet = startMs - this.#othersAtMs >= QUIET_MS;
-    const wanted = others * Math.max(1, haste);
-    const bytes = isQuiet ? QUIET_STEP_BYTES : Math.min(Math.max(STEP_BYTES_MIN, wanted), STEP_BYTES_MAX);
+    this.#owedBytes = this.#owedBytes === undefined ? 0 : this.#owedBytes + Math.max(0, others) * haste;
+    const wanted = Math.max(others * Math.max(1, haste), this.#owedBytes);
+    const share = Math.min(this.#owedBytes, Math.min(lateMs, SHARE_MS_MAX) * BYTES_A_MS);
+    const most = Math.max(STEP_BYTES_MAX, share);
+    const bytes = isQuiet ? QUIET_STEP_BYTES : Math.min(Math.max(STEP_BYTES_MIN, wanted), most);
     this.#startMs = startMs;
     this.#isUrgent = bytes > STEP_BYTES_MIN;
     return new StepBudget(this.#clock, startMs, bytes, this.#stepJobs);
   }
 
-  /** @returns monotonic time of the next step */
-  end(appendedBytes: number): number {
+  /** @param goesOn there is more to do @returns monotonic time of the next step */
+  end(appendedBytes: number, { clearedBytes }: StepBudget, goesOn: boolean): number {
+    this.#owedBytes = goesOn ? Math.max(0, (this.#owedBytes ?? 0) - clearedBytes) : undefined;
     this.#appendedBytes = appendedBytes;
     const nowMs = this.#clock.monotonicMs();
     const pauseMs = this.#isUrgent ? 0 : (nowMs - this.#startMs) * PAUSE_STEPS;

@@ -21,7 +21,7 @@ export interface CompactionParts {
   readonly stepJobs: number;
 }
 
-export const STEP_JOBS = 512;
+export const STEP_JOBS = 4096;
 /** An emptied segment may wait so long for the next one to be started by what is written anyway. */
 const ROTATE_AFTER_MS = 250;
 /** With this much debt it does not wait. */
@@ -93,14 +93,17 @@ export class Compaction {
   step(): void {
     const { clock, log } = this.#parts;
     const startMs = clock.monotonicMs();
-    if (startMs < this.#notBeforeMs) return;
+    const lateMs = startMs - this.#notBeforeMs;
+    if (lateMs < 0) return;
     this.#notBeforeMs = 0;
     if (this.#stop !== undefined && startMs >= this.#stop.untilMs) this.#stop = undefined;
-    const budget = this.#pace.begin(startMs, log.appendedBytes, this.#outlook.haste());
+    const budget = this.#pace.begin(startMs, log.appendedBytes, this.#outlook.haste(), lateMs);
     for (let task = this.#task(); task !== undefined && this.#do(task, budget); ) {
       task = budget.isOver ? undefined : this.#task();
     }
-    this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes));
+    const goesOn = this.#task() !== undefined;
+    if (!goesOn) this.#mover.rest();
+    this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, goesOn));
   }
 
   /** @returns whether there may be more to do in this step */
@@ -287,7 +290,7 @@ export class Compaction {
       const homeBytes = columns.enqueueBytes.at(slot);
       const bytes = this.#mover.write(slot, contents);
       this.#drain.moved(homeBytes, bytes);
-      budget.moved(bytes);
+      budget.moved(homeBytes, bytes);
       this.#movedJobs++;
       this.#movedBytes += bytes;
       this.#lastAtMs = clock.now();

@@ -11,7 +11,13 @@ import {
   queueBytes,
 } from '../state/act-records.js';
 import { STATE } from '../state/job-state.js';
-import { ACK_HEAD_BYTES, ATTEMPT_ITEM_BYTES, decodeAckItem, decodeAttemptHead } from '../state/lease-records.js';
+import {
+  ACK_HEAD_BYTES,
+  ATTEMPT_ITEM_BYTES,
+  attemptItemOf,
+  decodeAckItem,
+  decodeAttemptHead,
+} from '../state/lease-records.js';
 import { decodeMove, type HistoryEntry, moveHistory } from '../state/move-record.js';
 import { decodeNote, encodeNote, noteBodyBytes } from '../state/note-record.js';
 import { BodyReader, type RecordBody, readU64 } from '../state/record-body.js';
@@ -28,6 +34,10 @@ const ACT_PARTS_OF: Readonly<Record<number, ActParts>> = {
   [RECORD.transfer]: ACT_PARTS.transfer,
   [RECORD.expire]: ACT_PARTS.expire,
 };
+
+export function speaksOfMany(kind: number): boolean {
+  return kind === RECORD.attempt || kind === RECORD.ack || kind in ACT_PARTS_OF;
+}
 
 export const ENTRIES_MAX = 100;
 /** Of all entries but the newest, which may hold a result. */
@@ -57,7 +67,7 @@ export function collectHistory(
   lastLocation: number,
 ): CollectedHistory {
   const bundle = new Bundle();
-  const walk = new HistoryWalk(id);
+  const walk = new HistoryWalk(id, 'withoutTexts');
   let recorded: Recorded | undefined;
   let location = lastLocation;
   while (location !== 0) {
@@ -109,7 +119,7 @@ class Bundle {
   addAll(record: HistoryRecord): 0 {
     const move = decodeMove(record);
     for (const { kind, buffer, offset, bodyBytes } of moveHistory(record, move)) {
-      if (!this.add(kind, buffer.slice(offset, offset + bodyBytes))) return 0;
+      if (!this.add(kind, buffer.subarray(offset, offset + bodyBytes))) return 0;
     }
     this.cut = move.historyCut;
     return 0;
@@ -128,14 +138,13 @@ function bodyFor(record: HistoryRecord, id: number): Uint8Array {
   if (record.kind === RECORD.ack) return ackFor(record, id);
   const parts = ACT_PARTS_OF[record.kind];
   if (parts !== undefined) return actFor(record, parts, id);
-  return buffer.slice(offset, offset + bodyBytes);
+  return buffer.subarray(offset, offset + bodyBytes);
 }
 
 function attemptFor(record: HistoryRecord, id: number): Uint8Array {
-  const { count, itemsAt } = decodeAttemptHead(record);
-  let at = itemsAt;
-  for (let index = 0; index < count - 1 && readU64(record.view, at) !== id; index++) at += ATTEMPT_ITEM_BYTES;
-  return alone(record, itemsAt - record.offset, at - record.offset, ATTEMPT_ITEM_BYTES);
+  const head = decodeAttemptHead(record);
+  const at = attemptItemOf(id, record.view, head);
+  return alone(record, head.itemsAt - record.offset, at - record.offset, ATTEMPT_ITEM_BYTES);
 }
 
 function ackFor(record: HistoryRecord, id: number): Uint8Array {
@@ -161,9 +170,10 @@ function actFor(record: HistoryRecord, parts: ActParts, id: number): Uint8Array 
 
 /** Head and one item; the count of items is the last field of the head. */
 function alone({ buffer, offset }: HistoryRecord, headBytes: number, itemAt: number, itemBytes: number): Uint8Array {
-  const body = new Uint8Array(headBytes + itemBytes);
+  // From Node's pool, which takes less time than memory of its own. Every byte is written.
+  const body = Buffer.allocUnsafe(headBytes + itemBytes);
   body.set(buffer.subarray(offset, offset + headBytes));
-  new DataView(body.buffer).setUint32(headBytes - 4, 1, true);
+  body.writeUInt32LE(1, headBytes - 4);
   body.set(buffer.subarray(offset + itemAt, offset + itemAt + itemBytes), headBytes);
   return body;
 }

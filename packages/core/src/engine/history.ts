@@ -4,8 +4,8 @@ import type { RecordSource } from '../log/log-record.js';
 import { ACT_PARTS, type ActParts, decodeActOf } from '../state/act-records.js';
 import {
   type AckItem,
-  ATTEMPT_ITEM_BYTES,
   type AttemptItem,
+  attemptItemOf,
   decodeAckItem,
   decodeAttemptHead,
   decodeAttemptItem,
@@ -90,10 +90,13 @@ export class HistoryWalk {
   #end: End | undefined;
   #notes: Notes | undefined;
   readonly #allowance: LineAllowance | undefined;
+  readonly #withTexts: boolean;
 
-  constructor(id: number, of: 'whole' | 'withoutLines' = 'whole') {
+  /** @param of `withoutTexts` leaves out errors and results, for those who only follow the chain */
+  constructor(id: number, of: 'whole' | 'withoutLines' | 'withoutTexts' = 'whole') {
     this.#id = id;
-    this.#allowance = of === 'whole' ? new LineAllowance() : undefined;
+    this.#allowance = of === 'withoutLines' ? undefined : new LineAllowance();
+    this.#withTexts = of !== 'withoutTexts';
   }
 
   history(): JobHistory {
@@ -109,9 +112,9 @@ export class HistoryWalk {
       case RECORD.ack:
         return this.#acked(record);
       case RECORD.retry:
-        return this.#failed(decodeRetry(record, true));
+        return this.#failed(decodeRetry(record, this.#withTexts));
       case RECORD.dead:
-        return this.#failed(decodeDead(record, true));
+        return this.#failed(decodeDead(record, this.#withTexts));
       case RECORD.withdraw:
         return this.#withdrawn(record);
       case RECORD.release:
@@ -174,18 +177,15 @@ export class HistoryWalk {
   }
 
   #begun(record: HistoryRecord): number {
-    const { atMs, worker, count, itemsAt } = decodeAttemptHead(record);
+    const head = decodeAttemptHead(record);
     const item: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
-    for (let index = 0; index < count; index++) {
-      decodeAttemptItem(record.view, itemsAt + index * ATTEMPT_ITEM_BYTES, item);
-      if (item.id !== this.#id) continue;
-      const end = this.#end ?? { outcome: 'running' as const };
-      this.#attempts.push({ attempt: item.attempt, worker, startedAtMs: atMs, ...end, ...shownNotes(this.#notes) });
-      this.#end = undefined;
-      this.#notes = undefined;
-      return item.previous;
-    }
-    throw new RecordError(`does not speak of job ${this.#id}`);
+    decodeAttemptItem(record.view, attemptItemOf(this.#id, record.view, head), item);
+    const { atMs, worker } = head;
+    const end = this.#end ?? { outcome: 'running' as const };
+    this.#attempts.push({ attempt: item.attempt, worker, startedAtMs: atMs, ...end, ...shownNotes(this.#notes) });
+    this.#end = undefined;
+    this.#notes = undefined;
+    return item.previous;
   }
 
   #acked(record: HistoryRecord): number {
@@ -194,7 +194,7 @@ export class HistoryWalk {
     const count = reader.u32();
     const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
     for (let index = 0; index < count; index++) {
-      decodeAckItem(reader, item, true);
+      decodeAckItem(reader, item, this.#withTexts);
       if (item.id !== this.#id) continue;
       this.#result = item.result;
       this.#end = { endedAtMs, outcome: 'completed' };

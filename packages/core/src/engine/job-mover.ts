@@ -45,7 +45,9 @@ export class JobMover {
       if (!isKnown || readU64(view, offset) !== id) throw new RecordError('belongs to another job');
       return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);
     });
-    const history = collectHistory(this.#recent, id, columns.history[slot]!);
+    // The history of a job that was moved before ends in the record that was just read.
+    const records = { readRecord: (at: number) => (at === location ? record : this.#recent.readRecord(at)) };
+    const history = collectHistory(records, id, columns.history[slot]!);
     const fields = this.#fields(slot, history);
     const worker = cutBytes(fields.worker, LIMITS.workerNameBytesMax);
     return { fields, worker, enqueue, history: history.entries };
@@ -59,6 +61,11 @@ export class JobMover {
     encodeMove(record, contents);
     this.#table.relocate(slot, record.location, record.recordBytes);
     return record.recordBytes;
+  }
+
+  /** Lets go of what it has read for the jobs to come. */
+  rest(): void {
+    this.#recent.clear();
   }
 
   #fields(slot: number, { recorded, cut }: CollectedHistory): MoveFields {

@@ -1,13 +1,15 @@
 import type { LogRecord } from '../log/log-record.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
+import { speaksOfMany } from './history-entry.js';
 
-/** The largest are acks with their results, of a mebibyte or two; it is they that cost most to read again. */
-const RECORDS_MAX = 8;
+/** The largest are acks with their results, of a mebibyte or two. */
+const BYTES_MAX = 8 * 1024 * 1024;
 
-/** Remembers the records that were read last: one that speaks of many jobs is asked for with each of them. */
+/** Remembers the records of many jobs that were read last: each is asked for with each of its jobs. */
 export class RecentRecords {
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
   readonly #records = new Map<number, LogRecord>();
+  #bytes = 0;
 
   constructor(log: Pick<SegmentedLog, 'readRecord'>) {
     this.#log = log;
@@ -18,15 +20,15 @@ export class RecentRecords {
     const known = this.#records.get(location);
     if (known !== undefined) return known;
     const record = this.#log.readRecord(location);
-    if (this.#records.size === RECORDS_MAX) this.#forgetOldest();
+    if (!speaksOfMany(record.kind)) return record;
+    if (this.#bytes >= BYTES_MAX) this.clear();
     this.#records.set(location, record);
+    this.#bytes += record.buffer.length;
     return record;
   }
 
-  #forgetOldest(): void {
-    for (const location of this.#records.keys()) {
-      this.#records.delete(location);
-      return;
-    }
+  clear(): void {
+    this.#records.clear();
+    this.#bytes = 0;
   }
 }

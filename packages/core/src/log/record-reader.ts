@@ -7,8 +7,8 @@ import { RECORD_HEADER_BYTES, RecordCursor, recordMatches } from './record-codec
 
 /** Descriptors kept open for reading. */
 const OPEN_FILES_MAX = 32;
-/** Read at once when the length is not known: enough for most records. */
-const GUESS_BYTES = 1024;
+/** Read at once when the length is not known: enough for most records, also with the stack of an error. */
+const GUESS_BYTES = 2048;
 
 /** Reads single records of sealed segments. Keeps the files it used last open. */
 export class RecordReader {

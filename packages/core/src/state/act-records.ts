@@ -1,5 +1,5 @@
 import { cutBytes } from '@holdfast/contract/rules';
-import { BodyReader, BodyWriter, type RecordBody, RecordError, readU64 } from './record-body.js';
+import { BodyReader, BodyWriter, itemOf, type RecordBody, RecordError, readU64 } from './record-body.js';
 
 /*
  * CANCEL, RUN_NOW  atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64 · previous u64)
@@ -127,11 +127,8 @@ export function decodeActOf(body: RecordBody, parts: ActParts, id: number): ActH
   const reader = new BodyReader(body);
   const head = decodeActHead(reader, parts);
   const end = body.offset + body.bodyBytes;
-  for (let at = end - reader.left; at < end; at += parts.previous ? 2 * ID_BYTES : ID_BYTES) {
-    if (readU64(body.view, at) !== id) continue;
-    return { id, previous: parts.previous ? readU64(body.view, at + ID_BYTES) : 0, ...head };
-  }
-  throw new RecordError(`does not speak of job ${id}`);
+  const at = itemOf(id, body.view, end - reader.left, end, parts.previous ? 2 * ID_BYTES : ID_BYTES);
+  return { id, previous: parts.previous ? readU64(body.view, at + ID_BYTES) : 0, ...head };
 }
 
 /** A record as a whole. @throws RecordError */

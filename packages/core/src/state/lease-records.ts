@@ -1,6 +1,6 @@
 import type { Payload } from '@holdfast/contract';
 import { payloadLength } from './enqueue-record.js';
-import { asBuffer, type BodyReader, type RecordBody, RecordError, readU64, writeU64 } from './record-body.js';
+import { asBuffer, type BodyReader, itemOf, type RecordBody, RecordError, readU64, writeU64 } from './record-body.js';
 
 /*
  * ATTEMPT  atMs u64 · leaseMs u32 · worker str8 · count u32 · count × (id u64 · token u64 · attempt u32 · previous u64)
@@ -74,6 +74,11 @@ export function decodeAttemptHead(body: RecordBody): AttemptHead {
   }
   const worker = workerText(body.buffer, offset + 13, workerBytes);
   return { atMs: readU64(view, offset), leaseMs: view.getUint32(offset + 8, true), worker, count, itemsAt };
+}
+
+/** Where the item of a job begins in the buffer. @throws RecordError */
+export function attemptItemOf(id: number, view: DataView, { itemsAt, count }: AttemptHead): number {
+  return itemOf(id, view, itemsAt, itemsAt + count * ATTEMPT_ITEM_BYTES, ATTEMPT_ITEM_BYTES);
 }
 
 export interface AttemptItem {

@@ -37,6 +37,15 @@ export function readU64(view: DataView, at: number): number {
   return high * WORD + view.getUint32(at, true);
 }
 
+/** Of items of one size between two offsets, each of which begins with an id: where this one's is. @throws RecordError */
+export function itemOf(id: number, view: DataView, from: number, end: number, itemBytes: number): number {
+  const lowHalf = id | 0;
+  for (let at = from; at < end; at += itemBytes) {
+    if (view.getInt32(at, true) === lowHalf && readU64(view, at) === id) return at;
+  }
+  throw new RecordError(`does not speak of job ${id}`);
+}
+
 /** Apart, so that `readU64` stays small enough to be compiled into its callers. */
 function inexact(view: DataView, at: number): RecordError {
   return new RecordError(`holds the number ${Number(view.getBigUint64(at, true))}, beyond 2^53`);

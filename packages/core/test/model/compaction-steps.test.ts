@@ -11,6 +11,8 @@ const QUIET_STEP_BYTES = 128 * KIB;
 const READ_MS = 0.05;
 /** A step ends with the job at which its time is over: its own record, those of its history, and a length that was not known. */
 const READS_A_JOB_MAX = 5;
+const FAILED_JOBS = 1500;
+const ATTEMPTS = 5;
 const PAYLOAD = JSON.stringify('p'.repeat(200));
 
 /** Makes many times as much dead as live bytes before compaction may begin. */
@@ -51,6 +53,18 @@ function twoThirdsEnd(rig: EngineRig): void {
   }
   for (let jobs = rig.claim({ queues: ['done'] }); jobs.length > 0; jobs = rig.claim({ queues: ['done'] })) {
     rig.ack(...jobs);
+  }
+}
+
+/** Jobs whose histories are many times as large as they are. */
+function failedNight(rig: EngineRig): void {
+  const shape = { ...SHAPE, maxAttempts: ATTEMPTS };
+  for (let call = 0; call < FAILED_JOBS / 100; call++) {
+    rig.enqueue(...Array.from({ length: 100 }, () => ({ shape, payload: PAYLOAD })));
+  }
+  for (let call = 0; call < (ATTEMPTS * FAILED_JOBS) / 100; call++) {
+    rig.fail(rig.claim({ limit: 100 }), { retryInMs: 1 }, { class: 'Error', message: 'm', stack: 's'.repeat(300) });
+    rig.advance(1);
   }
 }
 
@@ -112,6 +126,49 @@ describe('a step of compaction', () => {
     expect(rig.engine.storage().compaction!.movedJobs).toBeGreaterThan(1000);
     expect(most).toBeGreaterThanOrEqual(STEP_MS / READ_MS);
     expect(most).toBeLessThanOrEqual(STEP_MS / READ_MS + READS_A_JOB_MAX);
+  });
+
+  it('reads a record that many jobs share once, however long their histories are', () => {
+    const rig = burdened(failedNight);
+    let reads = 0;
+    rig.files.reading = () => void reads++;
+    stepBytes(rig);
+    expect(rig.engine.storage().compaction!.movedJobs).toBeGreaterThanOrEqual(FAILED_JOBS);
+    expect(reads).toBeLessThan(FAILED_JOBS * (ATTEMPTS + 1));
+  });
+
+  it.each([
+    ['come in bursts', twoThirdsEnd, 0, 2 * SEGMENT_BYTES, 3],
+    ['outrun the reading of histories', failedNight, READ_MS, SEGMENT_BYTES / 4, 20],
+  ])('makes up for what the steps before it left undone, where others %s', (_, make, readMs, burstBytes, burstsMax) => {
+    const rig = burdened(make);
+    rig.files.reading = () => rig.clock.stall(readMs);
+    const last = rig.engine.storage().segments.findLast(({ liveBytes }) => liveBytes! > 0)!.number;
+    let bursts = 0;
+    for (; rig.engine.storage().segments[0]!.number < last && bursts <= burstsMax; bursts++) {
+      rig.enqueue({ payload: 'p'.repeat(burstBytes), shape: { ...SHAPE, queue: 'done' } });
+      rig.ack(...rig.claim({ queues: ['done'] }));
+      for (let ms = 0; ms < 30; ms++) rig.advance(1);
+    }
+    expect(bursts).toBeLessThanOrEqual(burstsMax);
+  });
+
+  it('takes as long as others have kept it waiting, once it is behind', () => {
+    const LATE_MS = 5;
+    const rig = burdened(failedNight);
+    const { clock } = rig;
+    const times: number[] = [];
+    rig.files.reading = () => clock.stall(READ_MS);
+    for (let turn = 0; turn < 4; turn++) {
+      rig.enqueue({ payload: 'p'.repeat(2 * SEGMENT_BYTES), shape: { ...SHAPE, queue: 'done' } });
+      rig.ack(...rig.claim({ queues: ['done'] }));
+      clock.stall(1 + LATE_MS);
+      const startMs = clock.monotonicMs();
+      rig.engine.catchUp();
+      times.push(clock.monotonicMs() - startMs);
+    }
+    expect(times.at(-1)).toBeGreaterThanOrEqual(LATE_MS);
+    expect(times.at(-1)).toBeLessThan(LATE_MS + 1);
   });
 
   it('writes what a segment says beside its jobs in pieces', () => {

@@ -152,8 +152,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'compaction-outrun',
     mistake: 'Compaction is no faster where others write fast.',
     file: `${ENGINE}/compaction-pace.ts`,
-    text: 'others * Math.max(1, haste)',
-    replacement: 'others * Math.min(0, haste)',
+    text: 'Math.max(STEP_BYTES_MIN, wanted)',
+    replacement: 'Math.min(STEP_BYTES_MIN, wanted)',
     caughtBy: steps('moves as much as others write, where that is more, up to a bound'),
   },
   {
