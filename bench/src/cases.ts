@@ -4,12 +4,13 @@ import { busyPool } from './cases/busy-pool.js';
 import { claimBesideSync } from './cases/claim-beside-sync.js';
 import { compaction } from './cases/compaction.js';
 import { concurrentEnqueue } from './cases/concurrent-enqueue.js';
+import { DISK_UNDER_LOAD } from './cases/disk-under-load.js';
 import { drain, drainOnSlowDisk } from './cases/drain.js';
 import { eventLoop } from './cases/event-loop.js';
 import { idle } from './cases/idle.js';
 import { enqueueWithOptions, enqueueWithRequestIds } from './cases/job-options.js';
 import { lightLoad } from './cases/light-load.js';
-import { recovery, recoveryOfBacklog, recoveryOfMix } from './cases/recovery.js';
+import { RECOVERY_BY_KIND, recovery, recoveryOfBacklog } from './cases/recovery.js';
 import { sequentialEnqueue } from './cases/sequential-enqueue.js';
 
 export const CASES: readonly BenchCase[] = [
@@ -27,6 +28,7 @@ export const CASES: readonly BenchCase[] = [
   idle,
   recovery,
   recoveryOfBacklog,
-  recoveryOfMix,
+  ...RECOVERY_BY_KIND,
   compaction,
+  ...DISK_UNDER_LOAD,
 ];

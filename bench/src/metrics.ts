@@ -16,9 +16,10 @@ export const METRICS = {
   cpuMsPerSecond: { title: 'CPU ms/s', format: digits(2) },
   megabytesPerSecond: { title: 'MB/s', format: count },
   bareMegabytesPerSecond: { title: 'MB/s of a bare loop', format: count },
-  /** What a replay would reach whose decoding and deciding took no time at all. */
   coldMegabytesPerSecond: { title: 'MB/s from the disk', format: count },
   coldBareMegabytesPerSecond: { title: 'MB/s of a bare loop from the disk', format: count },
+  /** The size of the log at its worst, where 1 is twice the live bytes and two segments. */
+  diskOfBound: { title: 'log / its bound', format: digits(2) },
 } as const;
 
 export type MetricName = keyof typeof METRICS;

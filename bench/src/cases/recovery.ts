@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLogStore, Queue } from '@holdfast/core';
+import { setTimeout as pause } from 'node:timers/promises';
+import { type LogStore, openLogStore, Queue, startWorker } from '@holdfast/core';
 import { crc32c } from '@holdfast/core/log';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../goals.js';
@@ -70,30 +71,73 @@ export const recoveryOfBacklog: BenchCase = {
   },
 };
 
-/** No job is like the one before it, so an open can take no two together. */
-export const recoveryOfMix: BenchCase = {
-  name: 'recovery-mixed',
-  title: 'open a log of waiting jobs of twelve kinds in turn',
-  peers: ['holdfast'],
-  jobs: 2_000_000,
-  goals: [
-    {
-      title: 'recovery of mixed jobs / bare read + CRC',
-      atLeast: 1 / 3,
-      figure: own('megabytesPerSecond', 'bareMegabytesPerSecond'),
+type Fill = (store: LogStore, jobs: number) => Promise<void>;
+type OptionsOf = (order: Order) => Parameters<Queue['enqueue']>[2];
+
+/** An open costs by the record and by what it says, the bare loop by the byte. */
+export const RECOVERY_BY_KIND: readonly BenchCase[] = [
+  recoveryOf('mixed', 'waiting jobs of twelve kinds in turn', 2_000_000, mixed()),
+  recoveryOf(
+    'keys',
+    'jobs with dedupe keys',
+    500_000,
+    mixed(({ orderId }) => ({ dedupe: { key: orderId } })),
+  ),
+  recoveryOf(
+    'request-ids',
+    'calls with request ids',
+    200_000,
+    mixed(({ orderId }) => ({ requestId: orderId })),
+  ),
+  recoveryOf('dead', 'dead jobs that have logged a line', 100_000, failedNight),
+];
+
+function recoveryOf(name: string, what: string, size: number, fill: Fill): BenchCase {
+  const figure = own('megabytesPerSecond', 'bareMegabytesPerSecond');
+  return {
+    name: `recovery-${name}`,
+    title: `open a log of ${what}`,
+    peers: ['holdfast'],
+    jobs: size,
+    goals: [{ title: `recovery (${name}) / bare read + CRC`, atLeast: 1 / 3, figure }],
+    async run({ directory, jobs }) {
+      const log = join(directory, 'log');
+      const store = await openLogStore({ directory: log });
+      await fill(store, jobs);
+      await store.close();
+      return measureOpens(log);
     },
-  ],
-  async run({ directory, jobs }) {
-    const log = join(directory, 'log');
-    const store = await openLogStore({ directory: log });
+  };
+}
+
+/** No job is like the one before it. */
+function mixed(optionsOf?: OptionsOf): Fill {
+  return (store, jobs) => {
     const queues = QUEUES.map((name) => new Queue<Record<string, Order>>(name, { store }));
     let number = 0;
-    const enqueue = (order: Order) => queues[++number % queues.length]!.enqueue(NAMES[number % NAMES.length]!, order);
-    await enqueueInFlight({ enqueue }, jobs);
-    await store.close();
-    return measureOpens(log);
-  },
-};
+    const enqueue = (order: Order) =>
+      queues[++number % queues.length]!.enqueue(NAMES[number % NAMES.length]!, order, optionsOf?.(order));
+    return enqueueInFlight({ enqueue }, jobs);
+  };
+}
+
+/** All die of one cause, each with a message of its own. */
+async function failedNight(store: LogStore, jobs: number): Promise<void> {
+  const queue = new Queue('mail', { store });
+  await enqueueInFlight({ enqueue: (order) => queue.enqueue('send', order, { maxAttempts: 1 }) }, jobs);
+  let failed = 0;
+  const worker = startWorker({
+    store,
+    queue: queue.name,
+    concurrency: 100,
+    handler(_, { log }) {
+      log('connecting');
+      throw new Error(`connect ECONNREFUSED 127.0.0.1:25 for mail ${++failed}`);
+    },
+  });
+  while (failed < jobs) await pause(20);
+  await worker.close();
+}
 
 async function measureOpens(log: string, beforeEach?: (log: string) => void) {
   const speeds: number[] = [];
