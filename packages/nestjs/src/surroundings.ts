@@ -14,6 +14,8 @@ export interface Surroundings {
   meet(connection: Connection): void;
   /** The store as workers get it. */
   storeOfWorkers(store: JobStore): JobStore;
+  /** Calls a hook of a processor, and hands on how it ends. */
+  runHook(name: string, hook: () => unknown): unknown;
   /** A worker closes, which may take time. */
   letEnd(closing: Promise<void>): Promise<void>;
 }

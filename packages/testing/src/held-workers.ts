@@ -10,9 +10,11 @@ export interface DrainOptions {
    * test runner waits, so that the message is seen.
    */
   readonly timeoutMs?: number;
+  /** How many attempts may begin while no time passes. More are taken for work without an end, and the call rejects. Default 1,000. */
+  readonly attemptsMax?: number;
 }
 
-export interface AdvanceOptions {
+export interface AdvanceOptions extends Pick<DrainOptions, 'attemptsMax'> {
   /**
    * Real milliseconds that time stands still for a handler, so that what it does outside (a request, a query) takes no time. One that takes
    * longer is thought to wait for time itself, or for its signal. Default 1,000.
@@ -20,6 +22,14 @@ export interface AdvanceOptions {
   readonly patienceMs?: number;
 }
 
+/** A handler or a hook that has not ended. No other has its key, whereas two stores may give out the same token. */
+interface Work {
+  readonly key: string;
+  readonly lease?: LeaseRow;
+  readonly hook?: string;
+}
+
+const ATTEMPTS_MAX = 1000;
 /** For handlers at the end. */
 const PATIENCE_MS = 1000;
 const LEASES_MAX = 1000;
@@ -34,7 +44,9 @@ export class HeldWorkers {
   readonly #clock: VirtualClock;
   readonly #gate = new ClaimGate();
   readonly #stores = new Set<JobStore>();
-  /** Leases of handlers that were waited for long enough. */
+  readonly #hooks = new Set<Work>();
+  #hooksBegun = 0;
+  /** Keys of the work that was waited for long enough. */
   readonly #slow = new Set<string>();
 
   constructor(clock: VirtualClock) {
@@ -54,26 +66,36 @@ export class HeldWorkers {
     });
   }
 
+  /** For what a listener of a worker's events goes on doing: it is waited for as a handler is. Hands the promise on, with its failure. */
+  watchHook<Result>(name: string, running: Promise<Result>): Promise<Result> {
+    const work = { key: `hook ${this.#hooksBegun++}`, hook: name };
+    this.#hooks.add(work);
+    return running.finally(() => this.#hooks.delete(work));
+  }
+
   /**
-   * Lets workers work, without any time passing, until no handler is at work and no job is ready for one. Jobs that wait for their time
+   * Lets workers work, without any time passing, until no handler or hook is at work and no job is ready for one. Jobs that wait for their time
    * stay: see `advance`.
-   * @throws StillWorkingError
+   * @throws StillWorkingError, EndlessWorkError
    */
-  drain({ timeoutMs = 4000 }: DrainOptions = {}): Promise<void> {
-    return this.#gate.during(async () => {
+  drain({ timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX }: DrainOptions = {}): Promise<void> {
+    return this.#gate.during(attemptsMax, async () => {
       const stuck = await this.#untilQuiet(timeoutMs, new Set());
       if (stuck.length === 0) return;
-      for (const { token } of stuck) this.#slow.add(token);
-      throw new StillWorkingError(stuck, timeoutMs);
+      for (const { key } of stuck) this.#slow.add(key);
+      const jobs = stuck.flatMap(({ lease }) => lease ?? []);
+      const hooks = stuck.flatMap(({ hook }) => hook ?? []);
+      throw new StillWorkingError(jobs, timeoutMs, hooks);
     });
   }
 
   /**
    * Lets time pass, and workers work on what comes due on the way, each time until nothing is left to do. A handler that waits for time
    * or for its signal may still be at work afterwards.
+   * @throws EndlessWorkError
    */
-  advance(ms: number, { patienceMs = PATIENCE_MS }: AdvanceOptions = {}): Promise<void> {
-    return this.#gate.during(async () => {
+  advance(ms: number, { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX }: AdvanceOptions = {}): Promise<void> {
+    return this.#gate.during(attemptsMax, async () => {
       const endMs = this.#clock.monotonicMs() + ms;
       await this.#letWork(patienceMs);
       for (;;) {
@@ -81,7 +103,9 @@ export class HeldWorkers {
         if ((await this.#busy(this.#slow)).length > 0) await this.#letWork(patienceMs);
         const restMs = endMs - this.#clock.monotonicMs();
         if (restMs <= 0) return;
-        this.#clock.advanceNow(Math.min(restMs, Math.max(0, this.#clock.nextTimerMs)));
+        const stepMs = Math.min(restMs, Math.max(0, this.#clock.nextTimerMs));
+        if (stepMs > 0) this.#gate.countAnew();
+        this.#clock.advanceNow(stepMs);
         await settled();
       }
     });
@@ -103,11 +127,11 @@ export class HeldWorkers {
   }
 
   async #letWork(patienceMs: number): Promise<void> {
-    for (const { token } of await this.#untilQuiet(patienceMs, this.#slow)) this.#slow.add(token);
+    for (const { key } of await this.#untilQuiet(patienceMs, this.#slow)) this.#slow.add(key);
   }
 
-  /** Answers the leases that are left when the real time is over; none when all is quiet. */
-  async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>): Promise<LeaseRow[]> {
+  /** Answers the work that is left when the real time is over; none when all is quiet. */
+  async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>): Promise<Work[]> {
     const startedAtMs = realMs();
     for (let turn = 0, quiet = 0; ; turn++) {
       await realTurn(turn);
@@ -118,9 +142,13 @@ export class HeldWorkers {
     }
   }
 
-  async #busy(ignored: ReadonlySet<string>): Promise<LeaseRow[]> {
-    const open = [...this.#stores].filter((store) => store.health().status === 'open');
-    const leases = await Promise.all(open.map((store) => store.leases(LEASES_MAX)));
-    return leases.flat().filter(({ token }) => !ignored.has(token));
+  async #busy(ignored: ReadonlySet<string>): Promise<Work[]> {
+    const handlers = await Promise.all([...this.#stores].map(workIn));
+    return [...handlers.flat(), ...this.#hooks].filter(({ key }) => !ignored.has(key));
   }
+}
+
+async function workIn(store: JobStore, storeNumber: number): Promise<Work[]> {
+  if (store.health().status !== 'open') return [];
+  return (await store.leases(LEASES_MAX)).map((lease) => ({ key: `${storeNumber} ${lease.token}`, lease }));
 }

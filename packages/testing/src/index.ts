@@ -1,3 +1,4 @@
+export { EndlessWorkError } from './endless-work-error.js';
 export { type EnqueuedJob, EnqueuedJobs, type ExpectedJob } from './enqueued-jobs.js';
 export { type AdvanceOptions, type DrainOptions, HeldWorkers } from './held-workers.js';
 export { MemoryStore, memoryStore } from './memory/memory-store.js';

@@ -1,4 +1,4 @@
-import { HeldWorkers, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { HeldWorkers, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { createWorker, Queue } from '../../src/index.js';
 import type { Handlers } from '../../src/queue/handler.js';
@@ -58,4 +58,47 @@ it('a worker that closes is given the time that it takes, though its handler nev
   await close();
   expect(clock.monotonicMs()).toBeGreaterThanOrEqual(10_000);
   expect(await mail.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
+});
+
+it.each(['drain', 'advance'] as const)(
+  '%s gives up on a job that enqueues itself, and can go on later',
+  async (call) => {
+    let left = 100;
+    const { workers, mail } = start({
+      async again() {
+        if (--left > 0) await mail.enqueue('again', 'a');
+      },
+    });
+    await mail.enqueue('again', 'a', { delayMs: call === 'drain' ? 0 : 5 });
+    const options = { attemptsMax: 20 };
+    const working = call === 'drain' ? workers.drain(options) : workers.advance(10, options);
+    await expect(working).rejects.toThrow(/More than 20 attempts .* \(mail\/again\)/);
+    expect(left).toBe(79);
+    await workers.drain();
+    expect(left).toBe(0);
+  },
+);
+
+it('advance goes on with a job that enqueues itself for later', async () => {
+  const { workers, mail } = start({ again: async () => void (await mail.enqueue('again', 'a', { delayMs: 1 })) });
+  await mail.enqueue('again', 'a');
+  await workers.advance(10, { attemptsMax: 1 });
+  expect(await mail.counts()).toMatchObject({ completed: 11 });
+});
+
+it('time stands still for a handler though one of another store, with the same token, was given up on', async () => {
+  const { clock, workers, mail } = start({ deaf: () => new Promise(() => {}) });
+  await mail.enqueue('deaf', 'a');
+  await workers.advance(0, { patienceMs: 0 });
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  const endedAtMs: number[] = [];
+  const handler = async () => {
+    for (let turn = 0; turn < 20; turn++) await settled();
+    endedAtMs.push(clock.monotonicMs());
+  };
+  const other = createWorker({ store: workers.hold(store), clock, queue: 'mail', handler }).start();
+  onTestFinished(() => workers.during(other.close()));
+  await new Queue('mail', { store }).enqueue('send', 'b');
+  await workers.advance(10, { patienceMs: 60_000 });
+  expect(endedAtMs).toEqual([0]);
 });

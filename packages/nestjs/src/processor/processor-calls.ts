@@ -1,8 +1,9 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { type Handler, type Job, type JobContext } from '@holdfast/core';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
+import { SURROUNDINGS, type Surroundings } from '../surroundings.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
@@ -13,16 +14,24 @@ import { RunningHooks } from './running-hooks.js';
 /** Calls a method for one attempt. */
 type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown;
 
+type ScopedHook = (event: unknown, scope: JobScope) => unknown;
+
 /** Makes calls of the methods of processors: as plain as the method allows. */
 @Injectable()
 export class ProcessorCalls {
   readonly runningHooks = new RunningHooks();
   readonly #modules: ModulesContainer;
   readonly #withGlobals: ExternalContextCreator;
+  readonly #surroundings: Surroundings | undefined;
 
-  constructor(modules: ModulesContainer, withGlobals: ExternalContextCreator) {
+  constructor(
+    modules: ModulesContainer,
+    withGlobals: ExternalContextCreator,
+    @Optional() @Inject(SURROUNDINGS) surroundings?: Surroundings,
+  ) {
     this.#modules = modules;
     this.#withGlobals = withGlobals;
+    this.#surroundings = surroundings;
   }
 
   /**
@@ -38,7 +47,14 @@ export class ProcessorCalls {
   }
 
   /** The hook, in the scope of the attempt that it is told of. */
-  hook({ processor, name }: ProcessorMethod): (event: unknown, scope: JobScope) => unknown {
+  hook(method: ProcessorMethod): ScopedHook {
+    const call = this.#scopedHook(method);
+    const surroundings = this.#surroundings;
+    if (surroundings === undefined) return call;
+    return (event, scope) => surroundings.runHook(`${method.processor.name}.${method.name}`, () => call(event, scope));
+  }
+
+  #scopedHook({ processor, name }: ProcessorMethod): ScopedHook {
     const { instance } = processor;
     if (instance !== undefined) return (event) => this.runningHooks.watch(instance[name]!(event));
     return (event, scope) => this.runningHooks.watch(processor.instanceFor(scope).then((made) => made[name]!(event)));

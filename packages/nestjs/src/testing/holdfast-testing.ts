@@ -33,9 +33,9 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   }
 
   /**
-   * Lets the workers work until no handler is at work and no job is ready for one, and answers what was done. No time passes: jobs that wait for
+   * Lets the workers work until no handler or hook is at work and no job is ready for one, and answers what was done. No time passes: jobs that wait for
    * a delay or a retry stay, and so do those of paused queues, of workers that are not started, and with names that nobody handles.
-   * @throws StillWorkingError if handlers do not end in time.
+   * @throws StillWorkingError if they do not end in time; EndlessWorkError if there is always another job.
    */
   async drain(options?: DrainOptions): Promise<WorkDone> {
     return this.#work(() => this.#surroundings.workers.drain(options));

@@ -1,6 +1,7 @@
 export {
   type AdvanceOptions,
   type DrainOptions,
+  EndlessWorkError,
   type EnqueuedJob,
   type ExpectedJob,
   StillWorkingError,

@@ -48,6 +48,11 @@ export class TestSurroundings implements Surroundings {
     return this.workers.hold(store);
   }
 
+  runHook(name: string, hook: () => unknown): unknown {
+    const returned = this.#inline ? this.#inHandler.run(true, hook) : hook();
+    return returned instanceof Promise ? this.workers.watchHook(name, returned) : returned;
+  }
+
   letEnd(closing: Promise<void>): Promise<void> {
     return this.workers.during(closing);
   }
@@ -57,7 +62,7 @@ export class TestSurroundings implements Surroundings {
     connection.interceptEnqueue(async (jobs, enqueue) => {
       const answers = await enqueue(jobs);
       for (const [index, job] of jobs.entries()) this.#note(job, answers[index]!, connection);
-      // A handler that waited for the end of its own work would wait for ever.
+      // A handler or hook that waited for the end of its own work would wait for ever.
       if (this.#inline && this.#inHandler.getStore() === undefined) await this.afterEnqueue?.();
       return answers;
     });
