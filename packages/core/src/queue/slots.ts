@@ -52,6 +52,11 @@ export class Slots {
     while (this.runs.size > 0) await this.changed();
   }
 
+  /** Resolves when the store knows how all runs ended whose handlers are done. */
+  async settled(): Promise<void> {
+    while (this.runs.size > this.#handling) await this.changed();
+  }
+
   /** Those who wait for a change look again. */
   wake(): void {
     const waiting = this.#waiting;

@@ -216,8 +216,8 @@ it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and
   };
   await clock.advance(950);
   const end = endOf(worker.close({ graceMs: 0 }));
-  await clock.advance(500);
-  expect(end.atMs).toBeLessThanOrEqual(1450);
+  await clock.advance(2500);
+  expect(end.atMs).toBeLessThanOrEqual(failing === 'ack' ? 3450 : 1450);
   const calls = store.calls.length;
   expect(calls).toBeLessThan(12);
   await clock.advance(60_000);
@@ -250,4 +250,22 @@ it('leaves no time limit of a handler that hears nothing, and lets its late end 
   finish();
   await settled();
   expect((await store.queues())[0]?.counts).toMatchObject({ ready: 1, completed: 0 });
+});
+
+it.each([
+  ['ack', { state: 'completed' }],
+  ['release', { state: 'ready', attempts: 0 }],
+] as const)('gives a slow %s of handlers that have ended the time of the last calls', async (slow, job) => {
+  const worker = startWorker(async ({ payload }, { signal }) => {
+    await new Promise<void>((resolve) => clock.setTimer(Number(payload), resolve));
+    if (slow === 'release') signal.throwIfAborted();
+  });
+  for (const workMs of [100, 200, 300]) await queue.enqueue('send', workMs);
+  await settled();
+  store.disturb = (call) => (call === slow ? new Promise((resolve) => clock.setTimer(600, resolve)) : undefined);
+  const end = endOf(worker.close({ graceMs: 0 }));
+  await clock.advance(2000);
+  expect(store.jobs).toMatchObject([job, job, job]);
+  expect(end.atMs).toBe(1300);
+  expect(clock.timers).toBe(0);
 });

@@ -134,7 +134,7 @@ export class Worker<Jobs extends object = JobMap> {
       for (const run of [...this.#slots.runs]) run.abort('shutdown');
       if (!(await endsWithin(clock, ABORT_MS, allDone))) {
         const left = [...this.#slots.runs].filter((run) => run.letGo());
-        await endsWithin(clock, LAST_CALLS_MS, this.#handBackRuns(left));
+        await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#handBackRuns(left), this.#slots.settled()]));
       }
     }
     this.#hearNoMoreCancels?.();
