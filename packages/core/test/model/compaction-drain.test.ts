@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from './engine-rig.js';
+import { EngineRig, type RigOptions, SHAPE } from './engine-rig.js';
 
 const SEGMENT_BYTES = 1024 * 1024;
 const BACKLOG_JOBS = 600;
 const PAYLOAD = JSON.stringify('p'.repeat(10_000));
 
 /** Six segments of waiting jobs, and more than that behind them of jobs that are over: compaction is due. */
-function withBacklog(scheduledBefore = 0): EngineRig {
-  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+function withBacklog(scheduledBefore = 0, options: RigOptions = {}): EngineRig {
+  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...options });
   for (let job = 0; job < scheduledBefore; job++) rig.enqueue({ payload: PAYLOAD, delayMs: 86_400_000 });
   for (let job = 0; job < BACKLOG_JOBS; job++) rig.enqueue({ payload: PAYLOAD });
   for (let job = 0; job < 1.5 * BACKLOG_JOBS; job++) {
@@ -35,6 +35,25 @@ describe('compaction beside workers that drain a backlog', () => {
     const rig = withBacklog();
     workOff(rig, BACKLOG_JOBS, 2);
     expect(rig.engine.storage().compaction!.movedJobs).toBeLessThan(BACKLOG_JOBS / 5);
+  });
+
+  it('does not leave the jobs to them while the disk is full', () => {
+    const [roomy, full] = [false, true].map((isFull) => {
+      const rig = withBacklog(0, { reserveBytes: 4 * SEGMENT_BYTES });
+      rig.disk.capacityBytes = 100 * SEGMENT_BYTES;
+      workOff(rig, 30, 2);
+      if (isFull) rig.disk.capacityBytes -= rig.disk.freeBytes!;
+      // The store looks at the disk once a second, when a job comes.
+      rig.clock.stall(1000);
+      rig.startEnqueue({ payload: PAYLOAD });
+      workOff(rig, 15, 2);
+      const before = rig.engine.storage().compaction!.movedJobs;
+      workOff(rig, 30, 2);
+      expect(rig.engine.full !== undefined).toBe(isFull);
+      return rig.engine.storage().compaction!.movedJobs - before;
+    });
+    expect(roomy).toBe(0);
+    expect(full).toBeGreaterThan(0);
   });
 
   it('goes on by itself when they stop', () => {
