@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { type BeforeApplicationShutdown, Injectable } from '@nestjs/common';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
 import { PLATFORMS, startAdminApp, viewer } from './admin-app.js';
 
@@ -31,12 +31,13 @@ class SlowEnd implements BeforeApplicationShutdown {
 describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
   it('takes no place for those who left before it was known who they are', async () => {
     const known = new Gate();
+    const allCame = new Gate();
     const sockets: Socket[] = [];
     const app = await startAdminApp(platform, {
       settings: {
         authorize: async ({ request }) => {
           const { socket } = request as IncomingMessage;
-          sockets.push(socket);
+          if (sockets.push(socket) === STREAMS_OF_ONE_MAX) allCame.open();
           await known.opened;
           return { role: 'viewer', actor: 'victor@example.org' };
         },
@@ -45,10 +46,10 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
     onTestFinished(() => app.close());
     const leavers = Array.from({ length: STREAMS_OF_ONE_MAX }, () => get(`${app.origin}${EVENTS}`));
     for (const leaver of leavers) leaver.on('error', () => {});
-    await vi.waitFor(() => expect(sockets).toHaveLength(STREAMS_OF_ONE_MAX));
+    await allCame.opened;
     for (const leaver of leavers) leaver.destroy();
     // Only once the server has seen that they are gone does it learn who they were.
-    await vi.waitFor(() => expect(sockets.every(({ closed }) => closed)).toBe(true));
+    await Promise.all(sockets.map((socket) => new Promise((closed) => socket.once('close', closed))));
     known.open();
     const request = get(`${app.origin}${EVENTS}`);
     onTestFinished(() => void request.destroy());
@@ -76,10 +77,7 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
     const [response] = (await once(request, 'response')) as [IncomingMessage];
     response.resume();
     slow.over.open();
-    const outcome = await Promise.race([
-      closed.then(() => 'closed'),
-      new Promise((resolve) => setTimeout(resolve, 3000, 'held up')),
-    ]);
-    expect(outcome).toBe('closed');
+    // The page never leaves by itself: a stream that is left open keeps this from resolving.
+    await expect(closed).resolves.toBeUndefined();
   });
 });
