@@ -11,6 +11,7 @@ test('all jobs of an error are redriven with six presses from any page, and focu
   const errors = page.getByRole('table', { name: 'Errors' });
   await expect(errors).toBeVisible();
   await page.keyboard.press('j');
+  await dashboard.holdOperations();
   await page.keyboard.press('r');
   await expect(page.getByRole('dialog').getByRole('button', { name: /^Redrive [\d,]+ jobs$/ })).toBeVisible();
   await page.keyboard.press('Control+Enter');

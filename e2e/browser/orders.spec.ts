@@ -1,11 +1,17 @@
 import { DASHBOARD, expect, test } from './fixture.js';
 import { expectLoaded } from './loaded.js';
 
-test.describe('an order', () => {
-  test.use({ demoEnv: { DEMO_SLOW_MS: '6000' } });
+const HELD_RECEIPTS = { NODE_OPTIONS: `--import=${new URL('../demo/held-receipts.mjs', import.meta.url)}` };
 
-  test('appears in the dashboard, completes, and its mail is in the mailbox', async ({ page, context, shop }) => {
-    // Before the order, so that loading it takes nothing of the time for which the job is leased.
+test.describe('an order', () => {
+  test.use({ demoEnv: HELD_RECEIPTS });
+
+  test('appears in the dashboard, completes, and its mail is in the mailbox', async ({
+    page,
+    context,
+    shop,
+    shops,
+  }) => {
     const dashboard = await context.newPage();
     await dashboard.goto(`${shop.url}${DASHBOARD}/jobs?queue=receipts`);
     await expectLoaded(dashboard);
@@ -19,6 +25,8 @@ test.describe('an order', () => {
 
     const row = dashboard.getByRole('row').filter({ hasText: jobId ?? 'the answer names no job' });
     await expect(row).toContainText('leased');
+    const { demo } = await shops.of(HELD_RECEIPTS);
+    process.kill(demo.pid, 'SIGUSR2');
     await expect(row).toContainText('completed');
 
     const ordered = page.getByRole('row').filter({ hasText: orderId ?? 'the answer names no order' });

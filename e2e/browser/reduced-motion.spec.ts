@@ -47,6 +47,7 @@ for (const [preference, moves] of [
         await page.goto(`${dashboard.url}dead`);
         await expect(page.getByRole('table', { name: 'Errors' })).toBeVisible();
         await page.keyboard.press('j');
+        await dashboard.holdOperations();
         await page.keyboard.press('r');
         await expect(page.getByRole('dialog').getByRole('button', { name: /^Redrive [\d,]+ jobs$/ })).toBeVisible();
         await look();

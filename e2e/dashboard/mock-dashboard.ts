@@ -43,6 +43,11 @@ export class MockDashboard {
     await fetch(`${this.url}__mock?mode=${mode}&role=${role}`, { method: 'POST' });
   }
 
+  /** Operations that begin stay under way, however long a test takes to look at them. */
+  async holdOperations(): Promise<void> {
+    await fetch(`${this.url}__mock?hold`, { method: 'POST' });
+  }
+
   stop(): void {
     this.#child.kill();
   }

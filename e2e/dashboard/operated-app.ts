@@ -51,6 +51,8 @@ export class OperatedApp {
       ...(closed ? {} : { authorize: () => ({ role: access.role(), actor: OPERATOR }) }),
       environment: { label: environmentLabel, tone: 'caution' },
       allowClone: true,
+      // Longer than any test: an undo never comes too late.
+      undoWindowMs: 3_600_000,
     });
     const root = {
       module: class OperatedModule {},

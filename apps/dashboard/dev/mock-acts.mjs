@@ -11,6 +11,8 @@ const SAMPLES = 5;
 export class MockDesk {
   plans = new Map();
   operations = [];
+  /** Operations get no further. */
+  isHeld = false;
   audit = [];
   #lastId = 0;
 

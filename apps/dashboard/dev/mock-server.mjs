@@ -1,6 +1,6 @@
 // The built dashboard over made-up data, with the headers of the real server: for screenshots and browser checks.
 //   node dev/mock-server.mjs [--port 4600] [--mount /ops/queues/] [--mode data|empty|failing|full|failed-store|closed] [--role viewer|operator|admin] [--skew=-420000]
-// A POST to <mount>__mock?mode=…&role=… changes mode and role while it runs.
+// A POST to <mount>__mock?mode=…&role=… changes mode and role while it runs; with `hold`, operations get no further.
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -30,7 +30,7 @@ const now = () => Date.now() + Number(options.skew);
 const state = { mode: options.mode, role: options.role, ...begin() };
 setInterval(() => {
   state.world.tick(now());
-  state.desk.tick(state.world, now());
+  if (!state.desk.isHeld) state.desk.tick(state.world, now());
 }, TICK_MS).unref();
 
 function begin() {
@@ -56,6 +56,7 @@ server.listen(Number(options.port), '127.0.0.1', () => {
 function change(parameters, response) {
   for (const name of ['mode', 'role']) state[name] = parameters.get(name) ?? state[name];
   if (parameters.has('fresh')) Object.assign(state, begin());
+  if (parameters.has('hold')) state.desk.isHeld = true;
   send(response, 200, 'text/plain', `${state.mode} ${state.role}`);
 }
 

@@ -1,0 +1,15 @@
+// Loaded into the demo before it starts: each receipt stays at work until the process gets SIGUSR2.
+import { once } from 'node:events';
+import { pathToFileURL } from 'node:url';
+import { isMainThread } from 'node:worker_threads';
+
+if (isMainThread) {
+  const { Postman } = await import(new URL('receipts/postman.js', pathToFileURL(process.argv[1] ?? '')).href);
+  const { sendReceipt } = Postman.prototype;
+
+  /** @param {unknown} order */
+  Postman.prototype.sendReceipt = async function (order) {
+    await once(process, 'SIGUSR2');
+    return sendReceipt.call(this, order);
+  };
+}
