@@ -5,6 +5,7 @@ import { inColumns } from '../../src/engine/engine-jobs.js';
 import { parseId } from '../../src/identity.js';
 import type { FaultPlan } from '../sim/sim-file-system.js';
 import { type Answer, EngineRig, eachOf, newAnswer, noteIn, type RigOptions, SHAPE } from './engine-rig.js';
+import { expectEqual } from './expect-equal.js';
 
 const MAX_ATTEMPTS = 3;
 const FINGERPRINT = '5a'.repeat(16);
@@ -87,7 +88,10 @@ export class CrashLife {
       const jobs = this.rig.claim({ queues: [SHAPE.queue, 'other'] });
       for (const job of jobs) this.#leased(job);
       const answers = jobs.length === 0 ? [] : this.rig.ack(...jobs);
-      expect(answers).toEqual(jobs.map(() => 'ok'));
+      expectEqual(
+        answers,
+        jobs.map(() => 'ok'),
+      );
       this.rig.advance(1000);
     }
     for (const [id, { gone }] of this.#known) {
@@ -172,7 +176,7 @@ export class CrashLife {
       const { answer } = rig.startClaim({ limit: 1 + random.below(4), leaseMs: 1000 + random.below(3000) });
       const isPaused = this.#paused === true;
       return () => {
-        if (isPaused) expect(answer.value ?? []).toEqual([]);
+        if (isPaused) expectEqual(answer.value ?? [], []);
         for (const job of answer.value ?? []) this.#leased(job);
       };
     }
@@ -326,7 +330,7 @@ export class CrashLife {
       known = { payload, stored: false, ack: 'none', attempts: 0, gone: undefined, going: 0 };
       this.#known.set(id, known);
     }
-    expect([id, payload]).toEqual([id, known.payload]);
+    expectEqual([id, payload], [id, known.payload]);
     return known;
   }
 
@@ -335,7 +339,7 @@ export class CrashLife {
     expect(job.token).toBeGreaterThan(this.#lastToken);
     this.#lastToken = job.token;
     const known = this.#meet(job.id, String(job.payload));
-    expect([job.id, known.ack, known.gone]).toEqual([job.id, 'none', undefined]);
+    expectEqual([job.id, known.ack, known.gone], [job.id, 'none', undefined]);
     expect(job.attempt).toBeLessThanOrEqual(MAX_ATTEMPTS);
     expect(job.attempt).toBeGreaterThan(known.attempts);
     known.attempts = job.attempt;
@@ -353,8 +357,8 @@ export class CrashLife {
     for (const [id, known] of this.#known) {
       this.#noteActs(known, this.rig.state(id));
       if (known.stored && known.gone !== 'removed') expect([id, this.rig.state(id)]).not.toEqual([id, undefined]);
-      if (known.gone === 'cancelled') expect([id, this.rig.state(id)]).toEqual([id, 'cancelled']);
-      if (known.gone === 'removed') expect([id, this.rig.state(id)]).toEqual([id, undefined]);
+      if (known.gone === 'cancelled') expectEqual([id, this.rig.state(id)], [id, 'cancelled']);
+      if (known.gone === 'removed') expectEqual([id, this.rig.state(id)], [id, undefined]);
     }
     const queues = this.rig.engine.queues();
     const queue = queues.find(({ name }) => name === SHAPE.queue);
@@ -362,7 +366,7 @@ export class CrashLife {
     this.#paused = queue?.paused !== undefined;
     const sumOf = (state: JobDetail['state']) => queues.reduce((sum, { counts }) => sum + counts[state], 0);
     const counted = JOB_STATES.map((state) => [state, sumOf(state)] as const).filter(([, count]) => count > 0);
-    expect(new Map(counted)).toEqual(states);
+    expectEqual(new Map(counted), states);
   }
 
   /** What an open says about an act that was never answered is so from then on. */
@@ -376,7 +380,7 @@ export class CrashLife {
     expect(row.state).not.toBe('leased');
     const isCompleted = row.state === 'completed';
     if (known.ack === 'final' || (known.ack === 'answered' && !mayLose))
-      expect([row.id, row.state]).toEqual([row.id, 'completed']);
+      expectEqual([row.id, row.state], [row.id, 'completed']);
     if (known.ack === 'answered' && !isCompleted) this.lostAcks++;
     known.ack = isCompleted ? 'final' : 'none';
     if (!mayLose) expect(row.attempts).toBeGreaterThanOrEqual(known.attempts);
@@ -384,7 +388,10 @@ export class CrashLife {
     if (row.state === 'dead') expect(row.attempts).toBe(MAX_ATTEMPTS);
     expect(row.attempts).toBeLessThanOrEqual(MAX_ATTEMPTS);
     const begun = row.attemptLog.filter(({ outcome }) => outcome !== 'running');
-    expect(begun.map(({ attempt }) => attempt)).toEqual(Array.from({ length: row.attempts }, (_, index) => index + 1));
+    expectEqual(
+      begun.map(({ attempt }) => attempt),
+      Array.from({ length: row.attempts }, (_, index) => index + 1),
+    );
   }
 
   #allRows(): JobDetail[] {

@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { parseToken } from '../../src/identity.js';
 import { LIMITS } from '../../src/limits.js';
 import { EngineRig, type RigOptions, SHAPE } from './engine-rig.js';
+import { expectEqual } from './expect-equal.js';
 import { BACKOFF_MS, type NaiveAct, NaiveEngine, type NaiveJob, type NaiveTime, targetOf } from './naive-engine.js';
 import type { Operation } from './operations.js';
 
@@ -49,18 +50,21 @@ export class EngineLife {
       expiresAtMs: job.expiresAtMs,
       token: job.state === 'leased' ? job.token : undefined,
     }));
-    expect(rows).toEqual(modelled);
+    expectEqual(rows, modelled);
     const queues = this.rig.engine.queues();
-    expect(this.rig.engine.namedQueues(['b', 'none'])).toEqual(queues.filter(({ name }) => name === 'b'));
+    expectEqual(
+      this.rig.engine.namedQueues(['b', 'none']),
+      queues.filter(({ name }) => name === 'b'),
+    );
     for (const { name, counts, retrying, paused } of queues) {
       const pause = this.model.pauses.get(name);
       const held = pause?.holds === true ? { sinceMs: pause.sinceMs, untilMs: pause.untilMs } : {};
-      expect({ sinceMs: paused?.sinceMs, untilMs: paused?.untilMs }).toEqual({ ...NO_PAUSE, ...held });
+      expectEqual({ sinceMs: paused?.sinceMs, untilMs: paused?.untilMs }, { ...NO_PAUSE, ...held });
       const jobs = this.model.jobs.filter(({ queue }) => queue === name);
       for (const [state, count] of Object.entries(counts)) {
-        expect([name, state, count]).toEqual([name, state, jobs.filter((job) => job.state === state).length]);
+        expectEqual([name, state, count], [name, state, jobs.filter((job) => job.state === state).length]);
       }
-      expect(retrying).toBe(jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length);
+      expectEqual(retrying, jobs.filter(({ state, attempts }) => state === 'scheduled' && attempts > 0).length);
     }
   }
 
@@ -72,11 +76,12 @@ export class EngineLife {
     for (const { id, notes } of this.model.jobs) {
       const { record, attemptLog } = engine.job(this.rig.text(id))!;
       counted.set(record!.file, counted.get(record!.file)! + record!.bytes);
-      expect(attemptLog.map(shownNotes)).toEqual(notes.shown());
+      expectEqual(attemptLog.map(shownNotes), notes.shown());
     }
-    expect(
+    expectEqual(
       new Map(segments.map(({ file, liveBytes, rememberedBytes }) => [file, liveBytes! - rememberedBytes!])),
-    ).toEqual(counted);
+      counted,
+    );
     this.movedJobs = Math.max(this.movedJobs, compaction!.movedJobs);
   }
 
