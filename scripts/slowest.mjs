@@ -15,7 +15,7 @@ function resultsOf(step) {
   return step === 'browser' ? fromPlaywright(results) : results;
 }
 
-const tests = ['unit', 'mutants', 'crash', 'browser'].flatMap(resultsOf);
+const tests = ['unit', 'simulation', 'mutants', 'crash', 'browser'].flatMap(resultsOf);
 for (const { name, seconds } of slowest(tests, Number(process.argv[2] ?? 40))) {
   console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
 }

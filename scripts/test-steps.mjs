@@ -11,14 +11,19 @@ import { build, install, installAside } from './workspace.mjs';
 /** @typedef {import('../tools/test-run/test-servers.mjs').TestServers} TestServers */
 
 /** They get a tenth of a processor beside tests that compute too, and all of it while those wait. */
-const MUTANTS_NICENESS = 10;
+const COMPUTING_NICENESS = 10;
+/** The longest of the unit tests, which waits for nothing. Where its own step runs, `unit` leaves it out. */
+const SIMULATION = 'test/sim/simulation.test.ts';
 
 /**
  * @param {readonly string[]} testArguments What to hand on to the runners: file filters and their own options.
  * @param {TestServers} servers Those that the step of this name finds, for the steps behind it.
+ * @param {readonly string[]} [names] The steps that are going to run.
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
  */
-export function testSteps(testArguments, servers) {
+export function testSteps(testArguments, servers, names = []) {
+  const areSameLivesTested = names.includes('unit') && testArguments.length === 0 && 'HOLDFAST_SEED' in process.env;
+  const unitArguments = names.includes('simulation') ? [...testArguments, `--exclude=${SIMULATION}`] : testArguments;
   return [
     { name: 'install', needs: [], run: () => passes(install) },
     // The first two wait for a registry and for servers, and the build leaves processors idle where packages need each other.
@@ -27,8 +32,20 @@ export function testSteps(testArguments, servers) {
     { name: 'lint', needs: ['install'], isBeside: true, run: lint },
     { name: 'build', needs: ['install'], run: () => passes(() => build()) },
     { name: 'typecheck', needs: ['install', 'build'], after: ['lint'], run: () => passes(typecheck) },
-    // The first of these computes all the time; the two behind it mostly wait: for disks, for servers, and for processes.
-    { name: 'mutants', needs: ['install', 'build'], isBeside: true, run: runMutants },
+    // The first two of these compute all the time; the two behind them mostly wait: for disks, for servers, and for processes.
+    {
+      name: 'mutants',
+      needs: ['install', 'build'],
+      isBeside: true,
+      run: (surroundings) => runMutants(areSameLivesTested, surroundings),
+    },
+    {
+      name: 'simulation',
+      needs: ['install', 'build'],
+      isBeside: true,
+      run: (surroundings) =>
+        runVitest('simulation', [`packages/core/${SIMULATION}`], servers, surroundings, COMPUTING_NICENESS),
+    },
     {
       name: 'crash',
       needs: ['install', 'build'],
@@ -40,7 +57,7 @@ export function testSteps(testArguments, servers) {
       name: 'unit',
       needs: ['install', 'build'],
       after: ['servers', 'prisma'],
-      run: (surroundings) => runVitest('unit', testArguments, servers, surroundings),
+      run: (surroundings) => runVitest('unit', unitArguments, servers, surroundings),
     },
     // A browser needs all that it can get.
     {
@@ -84,8 +101,9 @@ async function installPrisma() {
  * @param {readonly string[]} options
  * @param {TestServers} servers
  * @param {Surroundings} surroundings
+ * @param {number} [niceness]
  */
-function runVitest(name, options, servers, surroundings) {
+function runVitest(name, options, servers, surroundings, niceness) {
   const reporter = join(root, 'tools', 'test-run', 'vitest-reporter.mjs');
   const file = emptyResultsFile(name);
   return testOutcome(
@@ -94,6 +112,7 @@ function runVitest(name, options, servers, surroundings) {
       {
         ...localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]),
         env: { ...servers.environment, TEST_RESULTS_FILE: file },
+        ...(niceness === undefined ? {} : { niceness }),
       },
       surroundings,
     ),
@@ -104,9 +123,10 @@ function runVitest(name, options, servers, surroundings) {
 /**
  * Each planted bug against the test that has to catch it.
  *
+ * @param {boolean} areSameLivesTested Whether this run has all unit tests, with the seed that the mutants get.
  * @param {Surroundings} surroundings
  */
-function runMutants(surroundings) {
+function runMutants(areSameLivesTested, surroundings) {
   const file = emptyResultsFile('mutants');
   const run = join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs');
   return testOutcome(
@@ -115,8 +135,8 @@ function runMutants(surroundings) {
       {
         file: process.execPath,
         args: ['--enable-source-maps', run],
-        env: { TEST_RESULTS_FILE: file },
-        niceness: MUTANTS_NICENESS,
+        env: { TEST_RESULTS_FILE: file, HOLDFAST_SAME_LIVES_TESTED: String(areSameLivesTested) },
+        niceness: COMPUTING_NICENESS,
       },
       surroundings,
     ),

@@ -10,7 +10,7 @@ import { testSteps } from './test-steps.mjs';
 const servers = new TestServers();
 const known = testSteps([], servers).map(({ name }) => name);
 const { names, testArguments } = chooseSteps(process.argv.slice(2), known);
-const chosen = testSteps(testArguments, servers).filter(({ name }) => names.includes(name));
+const chosen = testSteps(testArguments, servers, names).filter(({ name }) => names.includes(name));
 
 const results = await runSteps(chosen, Date.now).finally(() => servers.close());
 process.exitCode = failures(results).length === 0 ? 0 : 1;

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { MUTANTS } from './all-mutants.js';
-import type { Mutant } from './mutant.js';
+import type { CatchingTest, Mutant } from './mutant.js';
 import { Trials } from './trial.js';
 import { cleanProblem, survival } from './verdict.js';
 
@@ -16,6 +16,14 @@ interface Outcome {
   readonly seconds: number;
   /** What is wrong; `undefined` where the mutant was caught. */
   readonly problem: string | undefined;
+}
+
+/**
+ * These take much longer to pass than to catch a mutant. `npm test` says so where its unit tests live the same lives, and they pass or fail
+ * there.
+ */
+function isRunElsewhere({ file }: CatchingTest): boolean {
+  return process.env.HOLDFAST_SAME_LIVES_TESTED === 'true' && /\/test\/(model|sim)\//.test(file);
 }
 
 /** @returns exit code: 0 all are caught, 1 not all are, 2 there is no such mutant */
@@ -40,8 +48,14 @@ async function tryAll(mutants: readonly Mutant[]): Promise<Outcome[]> {
   const files = byCatchingFile(mutants);
   const outcomes: Outcome[] = [];
   const lane = async (): Promise<void> => {
-    for (let next = files.shift(); next !== undefined; next = files.shift())
-      outcomes.push(...(await tryFile(next, (outcome) => console.log(rowOf(mutants, outcome)))));
+    // One for all files of the lane, which then transforms each source once.
+    const trials = await Trials.open(ROOT, [...new Set(mutants.map(({ caughtBy }) => caughtBy.file))]);
+    try {
+      for (let next = files.shift(); next !== undefined; next = files.shift())
+        outcomes.push(...(await tryFile(trials, next, (outcome) => console.log(rowOf(mutants, outcome)))));
+    } finally {
+      await trials.close();
+    }
   };
   await Promise.all(Array.from({ length: Math.min(availableParallelism(), files.length) }, lane));
   return outcomes;
@@ -58,22 +72,21 @@ function byCatchingFile(mutants: readonly Mutant[]): Mutant[][] {
 }
 
 /** @param mutants all of them caught by tests of one file, which first has to pass without any */
-async function tryFile(mutants: readonly Mutant[], tried: (outcome: Outcome) => void): Promise<Outcome[]> {
+async function tryFile(
+  trials: Trials,
+  mutants: readonly Mutant[],
+  tried: (outcome: Outcome) => void,
+): Promise<Outcome[]> {
   const tests = [...new Map(mutants.map(({ caughtBy }) => [JSON.stringify(caughtBy), caughtBy])).values()];
-  const trials = await Trials.open(ROOT, [...new Set(tests.map(({ file }) => file))]);
-  try {
-    const clean = await trials.runClean(tests);
-    const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result)]));
-    const outcomes: Outcome[] = [];
-    for (const mutant of mutants) {
-      const outcome = await tryOne(trials, mutant, broken.get(JSON.stringify(mutant.caughtBy)));
-      tried(outcome);
-      outcomes.push(outcome);
-    }
-    return outcomes;
-  } finally {
-    await trials.close();
+  const clean = tests.every(isRunElsewhere) ? [] : await trials.runClean(tests);
+  const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result)]));
+  const outcomes: Outcome[] = [];
+  for (const mutant of mutants) {
+    const outcome = await tryOne(trials, mutant, broken.get(JSON.stringify(mutant.caughtBy)));
+    tried(outcome);
+    outcomes.push(outcome);
   }
+  return outcomes;
 }
 
 async function tryOne(trials: Trials, mutant: Mutant, brokenTest: string | undefined): Promise<Outcome> {

@@ -22,7 +22,7 @@ it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 
   );
 });
 
-it('lives the same life again from the same seed', { timeout: 300_000 }, () => {
+it('lives the same life again from the same seed', { timeout: 1_800_000 }, () => {
   const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
   const [first, second, other] = [seed, seed, seed + 1].map((lifeSeed) => {
     const simulation = new Simulation(lifeSeed, none);
