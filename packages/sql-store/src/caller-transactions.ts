@@ -5,11 +5,8 @@ import type { Queries } from './statements.js';
 export interface CallerTransactions<Transaction> {
   /** @throws InvalidArgumentError for what is no transaction */
   queriesIn(call: 'enqueue' | 'ack', transaction: Transaction): Queries;
-  /**
-   * Makes a call when no other one in the same transaction is in its way.
-   * @param locksNames whether it locks keys or a request id, which keeps out other transactions only
-   */
-  inTurn<Answer>(transaction: Transaction, locksNames: boolean, call: () => Promise<Answer>): Promise<Answer>;
+  /** Makes a call when those before it in the same transaction have ended: locks keep out other transactions only. */
+  inTurn<Answer>(transaction: Transaction, queries: Queries, call: () => Promise<Answer>): Promise<Answer>;
   /** Called in the transaction, with the last job that it stored. @returns how to find out what became of it */
   look(queries: Queries, job: { readonly number: number }): Promise<CommitLook>;
 }

@@ -190,8 +190,7 @@ export class StoreRun<Transaction> {
   ): Promise<Enqueued[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
-    const locksNames = request !== undefined || jobs.some(({ dedupe }) => dedupe !== undefined);
-    const { answers, starts } = await transactions.inTurn(transaction, locksNames, () =>
+    const { answers, starts } = await transactions.inTurn(transaction, queries, () =>
       this.#enqueuing.enqueueIn(queries, this.#session?.queries, jobs, request),
     );
     const last = starts.at(-1);
@@ -230,7 +229,7 @@ export class StoreRun<Transaction> {
   async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleAnswer[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
-    return (await transactions.inTurn(transaction, false, () => settle(queries, call))).answers;
+    return (await transactions.inTurn(transaction, queries, () => settle(queries, call))).answers;
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {

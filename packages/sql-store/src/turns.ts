@@ -14,7 +14,7 @@ const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /**
  * Turns are shared by all stores of the process, and by all that was made from one object of a library.
- * @param connection as the server calls it. One object may be a proxy for many transactions, and one that waits for a lock of another must not hold up its calls.
+ * @param connection or its transaction, as the server calls it. One object may be a proxy for many transactions, and one that waits for a lock of another must not hold up its calls.
  */
 export async function inTurnOf<Answer>(
   transaction: { readonly source?: object },

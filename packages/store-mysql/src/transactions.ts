@@ -116,7 +116,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   /** Every call is several statements, each of which relies on what the one before has left. */
   async inTurn<Answer>(
     transaction: MysqlTransaction,
-    _locksNames: boolean,
+    _queries: CallerQueries,
     call: () => Promise<Answer>,
   ): Promise<Answer> {
     const [connection] = (await transaction.run('select connection_id() as id', [])) as { id: unknown }[];

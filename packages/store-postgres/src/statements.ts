@@ -18,7 +18,6 @@ import {
   OPENED,
   STORAGE,
   TIME,
-  TRANSACTION,
   TRANSACTION_STATUS,
 } from './sql/session.js';
 import { ACK, ACK_WITH_RESULTS, EXTEND, FAIL, LOCATE, RELEASE } from './sql/settle-leases.js';
@@ -99,7 +98,6 @@ const TEXTS = {
   closed: CLOSED,
   meta: META,
   time: TIME,
-  transaction: TRANSACTION,
   transactionStatus: TRANSACTION_STATUS,
   storage: STORAGE,
   listenOn: LISTEN_ON,

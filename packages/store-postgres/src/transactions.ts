@@ -1,29 +1,16 @@
-import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
-import {
-  type CallerTransactions,
-  type CommitLook,
-  inTurnOf,
-  type Queries,
-  type StatementName,
-  type Statements,
-} from '@holdfast/sql-store';
-import { boundValues } from './bound-values.js';
+import { InvalidArgumentError } from '@holdfast/contract';
+import { type CallerTransactions, type CommitLook, inTurnOf } from '@holdfast/sql-store';
+import { CallerQueries, type PostgresTransaction } from './caller-queries.js';
 import type { Calls } from './calls.js';
 import type { Database } from './database.js';
-import { givenText } from './stored-text.js';
+import { TRANSACTION } from './sql/session.js';
 
-/**
- * A transaction of the caller's, in which the store runs statements of its own. It must be in the database of the store, whose tables are named
- * with their schema. One of the functions below makes it from what your library gives you.
- */
-export interface PostgresTransaction {
-  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
-  readonly source?: object;
-  run(text: string, values: readonly unknown[]): Promise<readonly object[]>;
-}
+export type { PostgresTransaction };
 
 /** `pg`: a client after `begin`. */
 export interface PgClient {
+  /** Tells clients apart where one proxy stands for many. */
+  readonly connection?: object;
   query(text: string, values: unknown[]): Promise<{ rows: unknown[] }>;
   /** `I` outside of every transaction. Clients of pg tell it since its version 8.17. */
   getTransactionStatus?(): string | null;
@@ -34,12 +21,23 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
   // A pool runs each statement wherever it likes: what is stored would stay, whatever becomes of the transaction.
   if ('totalCount' in client) throw new InvalidArgumentError('client of pgTransaction', 'the pool', CLIENT);
   const run = async (text: string, values: readonly unknown[]) => {
-    if (client.getTransactionStatus?.() === 'I') {
-      throw new InvalidArgumentError('client of pgTransaction', 'in no transaction', CLIENT);
-    }
-    return (await client.query(text, [...values])).rows as object[];
+    const { rows } = await (text === TRANSACTION ? askForId(client) : client.query(text, [...values]));
+    return rows as object[];
   };
   return { source: client, run };
+}
+
+const idQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
+
+/** The first query of a call cannot wait for its turn, and pg warns of queries that pile up. So calls that begin together share it. */
+function askForId(client: PgClient): ReturnType<PgClient['query']> {
+  if (client.getTransactionStatus?.() === 'I') {
+    throw new InvalidArgumentError('client of pgTransaction', 'in no transaction', CLIENT);
+  }
+  const { connection = {} } = client;
+  const query = idQueries.get(connection) ?? client.query(TRANSACTION, []).finally(() => idQueries.delete(connection));
+  idQueries.set(connection, query);
+  return query;
 }
 
 const CLIENT = "a client of the pool (pool.connect()) on which query('begin') was awaited";
@@ -144,15 +142,12 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
     this.#calls = calls;
   }
 
-  /** Any other call changes jobs in one statement. That is sent at once: held back, it could come behind the caller's rollback. */
   async inTurn<Answer>(
     transaction: PostgresTransaction,
-    locksNames: boolean,
+    queries: CallerQueries,
     call: () => Promise<Answer>,
   ): Promise<Answer> {
-    if (!locksNames) return call();
-    const [connection] = (await transaction.run('select pg_backend_pid() as id', [])) as { id: unknown }[];
-    return inTurnOf(transaction, String(connection?.id), call);
+    return inTurnOf(transaction, await queries.transactionId, call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {
@@ -168,52 +163,12 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
 
   /** Nothing is notified in the transaction itself: its commit would take a lock of the whole database. */
   async look(queries: CallerQueries): Promise<CommitLook> {
-    const { transaction, transactionStatus } = this.#calls.statements;
-    const [row] = (await queries.ask(transaction)) as { transaction: string }[];
+    const { transactionStatus } = this.#calls.statements;
+    const id = await queries.transactionId;
     return async () => {
-      const [found] = await this.#database.run<{ status: string | null }>(transactionStatus, [row?.transaction]);
+      const [found] = await this.#database.run<{ status: string | null }>(transactionStatus, [id]);
       if (found?.status === 'committed') return 'committed';
       return found?.status === 'in progress' ? 'open' : 'ended';
     };
   }
-}
-
-const ISOLATION = "select current_setting('transaction_isolation') as level";
-
-/** Columns of whole numbers, which drivers give as texts because there are larger ones. */
-const NUMBERS: ReadonlySet<string> = new Set(['number', 'token', 'queue_id', 'waits_ms', 'at_ms']);
-
-class CallerQueries implements Queries {
-  readonly #transaction: PostgresTransaction;
-  readonly #calls: Calls;
-
-  constructor(transaction: PostgresTransaction, calls: Calls) {
-    this.#transaction = transaction;
-    this.#calls = calls;
-  }
-
-  async run<Name extends StatementName>(name: Name, values: Statements[Name]['values']) {
-    if (name === 'keyHolders') await this.#checkSight();
-    const call = this.#calls.of(name, values);
-    const rows = await this.#transaction.run(call.statement.text, boundValues(call.values));
-    const given = rows.map((row) => Object.fromEntries(Object.entries(row).map(givenColumn)));
-    return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
-  }
-
-  /** Under a higher level the transaction would not see who has taken a key since it began, and there would be two jobs of one key. */
-  async #checkSight(): Promise<void> {
-    const [row] = (await this.#transaction.run(ISOLATION, [])) as { readonly level?: string }[];
-    if (row?.level === undefined || row.level.startsWith('read ')) return;
-    const problem = `The transaction's isolation level is ${row.level}, in which it does not see who has taken a dedupe key since it began.`;
-    throw new StoreFailedError('rejected', `${problem} Begin it as READ COMMITTED.`);
-  }
-
-  ask({ text }: { readonly text: string }): Promise<readonly object[]> {
-    return this.#transaction.run(text, []);
-  }
-}
-
-function givenColumn([column, value]: [string, unknown]): [string, unknown] {
-  if (NUMBERS.has(column) && value !== null) return [column, Number(value)];
-  return [column, typeof value === 'string' ? givenText(value) : value];
 }

@@ -1,5 +1,5 @@
 import { STEP_MS } from '@holdfast/sql-store';
-import { counted, isAsSeen, JOB_FACTS, LISTENED, MOMENT, PLACE, PLACED, place, told } from './parts.js';
+import { counted, isAsSeen, JOB_FACTS, LISTENED, MOMENT, PLACE, PLACED, place, STILL_OPEN, told } from './parts.js';
 
 const COLUMNS = [
   ['queue_id', 'int4'],
@@ -54,7 +54,8 @@ const GIVEN = `given as (
     m.at_ms + g.expires_in_ms as expires_at_ms
   from (
     select ord, ${GIVEN_COLUMNS}
-    from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m)`;
+    from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m
+  where ${STILL_OPEN})`;
 
 const TO_PLACES = `
   to_ready as (

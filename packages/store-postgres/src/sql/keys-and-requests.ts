@@ -1,4 +1,4 @@
-import { forgetPiece, MOMENT } from './parts.js';
+import { forgetPiece, MOMENT, STILL_OPEN } from './parts.js';
 
 /**
  * Locks until the end of the transaction, in an order that all share: $1 numbers of a kind of lock, $2 names. Two names of one hash only wait
@@ -6,7 +6,7 @@ import { forgetPiece, MOMENT } from './parts.js';
  */
 export const LOCK_NAMES = `
 select pg_advisory_xact_lock(h)::text from (
-  select distinct hashtextextended(n, $1::int8) as h from unnest($2::text[]) n order by h) x`;
+  select distinct hashtextextended(n, $1::int8) as h from unnest($2::text[]) n where ${STILL_OPEN} order by h) x`;
 
 /** Live jobs that take these keys, and where they are. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
@@ -21,7 +21,8 @@ export const HOLD_WAITING = `
 with ${MOMENT},
 r as (select number, queue_id, run_at_ms from hf.ready where number = any($1::int8[]) and keyed order by number for update),
 s as (select number, queue_id, run_at_ms from hf.scheduled where number = any($1::int8[]) and keyed order by number for update)
-select number, queue_id, run_at_ms - m.at_ms as waits_ms from (select * from r union all select * from s) x cross join moment m`;
+select number, queue_id, run_at_ms - m.at_ms as waits_ms from (select * from r union all select * from s) x cross join moment m
+where ${STILL_OPEN}`;
 
 export const KEY_WINDOWS = `
 with ${MOMENT}
@@ -34,9 +35,9 @@ export const FIND_REQUEST = `
 select fingerprint, answer from hf.request where id = $1 and at_ms > hf.now_ms() - $2::int8`;
 
 export const KEEP_REQUEST = `
-insert into hf.request as r (id, fingerprint, at_ms, jobs, answer) values ($1, $2, hf.now_ms(), $3, $4)
+insert into hf.request as r (id, fingerprint, at_ms, jobs, answer) select $1::text, $2::text, hf.now_ms(), $3::int4, $4::text where ${STILL_OPEN}
 on conflict (id) do update set fingerprint = excluded.fingerprint, at_ms = excluded.at_ms, jobs = excluded.jobs,
-  answer = excluded.answer`;
+  answer = excluded.answer returning jobs`;
 
 /** Too old ($1 milliseconds), or beyond so many ($2) or so many jobs ($3). */
 export const FORGET_REQUESTS = forgetPiece(

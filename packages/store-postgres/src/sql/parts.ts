@@ -3,6 +3,12 @@ import { type Count, FORGOTTEN_ROWS_MAX, STEP_MS } from '@holdfast/sql-store';
 /** Pieces that several statements have in common. `moment` is the one time of a statement, whatever it waits for. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
 
+/**
+ * In a transaction of a caller this becomes the condition that it is still the one in which the call began. Where it is false, the statement must change
+ * nothing and answer no row. An error would not do: the connection may be in somebody else's transaction by then.
+ */
+export const STILL_OPEN = "'open' = 'open'";
+
 const PLACE_COLUMNS = ['number', 'queue_id', 'name', 'priority', 'rank_ms', 'attempts', 'run_at_ms', 'keyed'] as const;
 
 /** What every place of a live job knows, with some of it said otherwise. */

@@ -28,7 +28,8 @@ with first as (update hf.meta set opened = true where not opened returning 1)
 select store_id, cluster, exists (select from first) as is_new, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms from hf.meta`;
 
 export const TRANSACTION = 'select pg_current_xact_id()::text as transaction';
-export const TRANSACTION_STATUS = 'select pg_xact_status($1::text::xid8) as status';
+export const TRANSACTION_STATUS = `
+select pg_xact_status($1::text::xid8) as status, pg_current_xact_id_if_assigned()::text = $1::text as is_own`;
 export const TIME = 'select hf.now_ms() as at_ms';
 
 export const STORAGE = `

@@ -1,4 +1,4 @@
-import { counted, freed, JOB_FACTS, MOMENT, PLACE, PLACED, place, told } from './parts.js';
+import { counted, freed, JOB_FACTS, MOMENT, PLACE, PLACED, place, STILL_OPEN, told } from './parts.js';
 
 const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
@@ -14,7 +14,7 @@ with ${MOMENT},
 gone as (
   delete from hf.lease l
   using unnest($1::int8[], $2::int8[]${parameters}) with ordinality as g(number, token, ${columns}ord)
-  where l.number = g.number and l.token = g.token
+  where l.number = g.number and l.token = g.token and ${STILL_OPEN}
   returning l.number, l.queue_id, l.name, l.priority, l.attempts, l.run_at_ms, l.keyed, l.token, l.worker, l.leased_at_ms, ${columns}g.ord),
 done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number,
@@ -30,7 +30,8 @@ kept as (
   on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms),
 ${counted('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
 told as ${told('gone', { kind: "'completed'", ...JOB_FACTS }, 'x.ord')}
-select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone`;
+select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone
+having ${STILL_OPEN}`;
 }
 
 /** Most jobs have no result. */

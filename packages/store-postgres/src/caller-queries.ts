@@ -1,0 +1,95 @@
+import { StoreFailedError } from '@holdfast/contract';
+import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
+import { boundValues } from './bound-values.js';
+import type { Calls } from './calls.js';
+import { STILL_OPEN } from './sql/parts.js';
+import { TRANSACTION, TRANSACTION_STATUS } from './sql/session.js';
+import { givenText } from './stored-text.js';
+
+/**
+ * A transaction of the caller's, in which the store runs statements of its own. It must be in the database of the store, whose tables are named
+ * with their schema. `pgTransaction` and the functions for other libraries make it from what your library gives you.
+ */
+export interface PostgresTransaction {
+  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
+  readonly source?: object;
+  run(text: string, values: readonly unknown[]): Promise<readonly object[]>;
+}
+
+const ISOLATION = "select current_setting('transaction_isolation') as level";
+const NOT_OPEN =
+  'The transaction had not begun, or ended while this call was under way. Nothing of the call is stored.';
+const HALF_COMMITTED =
+  'The transaction was committed while this call was under way, and a part of the call with it. Await the call before you commit.';
+
+/** Columns of whole numbers, which drivers give as texts because there are larger ones. */
+const NUMBERS: ReadonlySet<string> = new Set(['number', 'token', 'queue_id', 'waits_ms', 'at_ms']);
+const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
+
+/** For one call of the store. The caller may end the transaction between any two statements: see `STILL_OPEN`. */
+export class CallerQueries implements Queries {
+  /** Asked for before the call waits for anything, so that it is ahead of a rollback. */
+  readonly transactionId: Promise<string>;
+  readonly #transaction: PostgresTransaction;
+  readonly #calls: Calls;
+  #hasStored = false;
+
+  constructor(transaction: PostgresTransaction, calls: Calls) {
+    this.#transaction = transaction;
+    this.#calls = calls;
+    this.transactionId = this.#askForId();
+  }
+
+  async run<Name extends StatementName>(name: Name, values: Statements[Name]['values']) {
+    if (name === 'keyHolders') await this.#checkSight();
+    const call = this.#calls.of(name, values);
+    const rows = await this.#whileOpen(name, call.statement.text, boundValues(call.values));
+    this.#hasStored ||= STORING.has(name) && rows.length > 0;
+    const given = rows.map((row) => Object.fromEntries(Object.entries(row).map(givenColumn)));
+    return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
+  }
+
+  async #askForId(): Promise<string> {
+    const [row] = (await this.#transaction.run(TRANSACTION, [])) as { readonly transaction: string }[];
+    if (row === undefined)
+      throw new StoreFailedError('rejected', 'The run function of the transaction answers no rows.');
+    return row.transaction;
+  }
+
+  async #whileOpen(name: StatementName, text: string, values: readonly unknown[]): Promise<readonly object[]> {
+    if (!text.includes(STILL_OPEN)) return this.#transaction.run(text, values);
+    const id = await this.transactionId;
+    const own = `$${values.length + 1}::text`;
+    // Jobs that were committed a moment too early keep their request id, or a repeated call would store them again.
+    const guard =
+      name === 'keepRequest'
+        ? `pg_xact_status(${own}::xid8) <> 'aborted'`
+        : `pg_current_xact_id_if_assigned()::text = ${own}`;
+    const rows = await this.#transaction.run(text.split(STILL_OPEN).join(guard), [...values, id]);
+    if (rows.length === 0) await this.#checkOpen(id);
+    return rows;
+  }
+
+  async #checkOpen(id: string): Promise<void> {
+    const [row] = (await this.#transaction.run(TRANSACTION_STATUS, [id])) as {
+      status: string;
+      is_own: boolean | null;
+    }[];
+    if (row?.is_own) return;
+    if (this.#hasStored && row?.status !== 'aborted') throw new StoreFailedError('unknown', HALF_COMMITTED);
+    throw new StoreFailedError('rejected', NOT_OPEN);
+  }
+
+  /** Under a higher level the transaction would not see who has taken a key since it began, and there would be two jobs of one key. */
+  async #checkSight(): Promise<void> {
+    const [row] = (await this.#transaction.run(ISOLATION, [])) as { readonly level?: string }[];
+    if (row?.level === undefined || row.level.startsWith('read ')) return;
+    const problem = `The transaction's isolation level is ${row.level}, in which it does not see who has taken a dedupe key since it began.`;
+    throw new StoreFailedError('rejected', `${problem} Begin it as READ COMMITTED.`);
+  }
+}
+
+function givenColumn([column, value]: [string, unknown]): [string, unknown] {
+  if (NUMBERS.has(column) && value !== null) return [column, Number(value)];
+  return [column, typeof value === 'string' ? givenText(value) : value];
+}
