@@ -198,3 +198,18 @@ rigTests()('a dedupe key is refused in a transaction that does not see who has t
   }
   expect((await store.browse({ queue: JOB.queue }, { limit: 10 })).total.value).toBe(3);
 });
+
+rigTests()('calls with very many keys take turns in the table of locks, and others pass them', async (rig) => {
+  const store = await rig.open();
+  const jobs = (name: string, length: number) =>
+    Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
+  const [one, other] = [await rig.begin(), await rig.begin()];
+  const [backend] = (await other.transaction.run('select pg_backend_pid() as pid', [])) as { pid: number }[];
+  await store.enqueue(jobs('one', 1001), { transaction: one.transaction });
+  const waiting = store.enqueue(jobs('other', 1001), { transaction: other.transaction });
+  const locks = "select granted from pg_locks where locktype = 'advisory' and pid = $1";
+  await expect.poll(() => rig.query(locks, [backend?.pid]), { timeout: 10_000 }).toEqual([{ granted: false }]);
+  await store.enqueue(jobs('few', 2));
+  await one.commit();
+  expect(await waiting).toHaveLength(1001);
+});

@@ -1,12 +1,19 @@
 import { forgetPiece, MOMENT, STILL_OPEN } from './parts.js';
 
+const MANY_NAMES = 1000;
+/** Ahead of every hash. */
+const TURN_OF_MANY = "'-9223372036854775808'::int8";
+
 /**
  * Locks until the end of the transaction, in an order that all share: $1 numbers of a kind of lock, $2 names. Two names of one hash only wait
  * for each other. It answers texts: Prisma refuses a column of the type void.
+ * Calls with many names take turns, whatever their schema: the server's table of locks has room for one of the largest, but not for two.
  */
 export const LOCK_NAMES = `
 select pg_advisory_xact_lock(h)::text from (
-  select distinct hashtextextended(n, $1::int8) as h from unnest($2::text[]) n where ${STILL_OPEN} order by h) x`;
+  select hashtextextended(n, $1::int8) as h from unnest($2::text[]) n
+  union select ${TURN_OF_MANY} where cardinality($2::text[]) > ${MANY_NAMES} order by h) x
+where ${STILL_OPEN}`;
 
 /** Live jobs that take these keys, and where they are. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
