@@ -69,5 +69,5 @@ export {
   URL_HINT,
 } from './store-options.js';
 export type { SqlStoreParts } from './store-run.js';
-export { answeredIn } from './time-limit.js';
+export { answeredIn, takenIn } from './time-limit.js';
 export { inTurnOf, Turns } from './turns.js';

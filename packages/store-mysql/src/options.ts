@@ -7,6 +7,7 @@ import {
   LOOK_MS_MIN,
   type SqlConnectionOptions,
   type SqlStoreOptions,
+  takenIn,
   URL_HINT,
 } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
@@ -73,7 +74,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     pool: (connectionsMax) =>
       pool === undefined
         ? ownPool({ connectTimeout: connectTimeoutMs, ...config }, connectionsMax, checked.callTimeoutMs)
-        : { pool, end: async () => {} },
+        : givenPool(pool, checked.callTimeoutMs),
   };
 }
 
@@ -100,6 +101,10 @@ function ownPool(config: mysql.PoolOptions, connectionLimit: number, callTimeout
   });
   // A connection that could not even be made is told here too.
   return { pool, end: () => pool.end().catch(() => {}) };
+}
+
+function givenPool(pool: MysqlPool, waitMs: number) {
+  return { pool: { getConnection: () => takenIn(waitMs, pool.getConnection()) }, end: async () => {} };
 }
 
 /** Host, port and database. @throws InvalidArgumentError */

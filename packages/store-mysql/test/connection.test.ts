@@ -110,3 +110,15 @@ overRig('a connection that has become read-only is replaced', async (rig) => {
     await pool.end();
   }
 });
+
+rigTests()('a call gives up on a given pool that is used up, and gives back what comes too late', async (rig) => {
+  await (await rig.open()).close();
+  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
+  const store = await rig.open({ pool, session: false, callTimeoutMs: 1000 });
+  const taken = await pool.getConnection();
+  await expect(store.enqueue([JOB])).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+  taken.release();
+  expect(await store.queues()).toEqual([]);
+  await store.close();
+  await pool.end();
+});

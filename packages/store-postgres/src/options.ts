@@ -5,6 +5,7 @@ import {
   checkedSqlOptions,
   type SqlConnectionOptions,
   type SqlStoreOptions,
+  takenIn,
   URL_HINT,
 } from '@holdfast/sql-store';
 import pg from 'pg';
@@ -55,7 +56,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     pool: (connectionsMax, isSession) =>
       pool === undefined
         ? ownPool({ query_timeout: callTimeoutMs, ...config }, connectionsMax, connectTimeoutMs, isSession)
-        : givenPool(pool),
+        : givenPool(pool, callTimeoutMs),
   };
 }
 
@@ -75,9 +76,10 @@ function ownPool(config: pg.PoolConfig, max: number, connectionTimeoutMillis: nu
   return { pool, end: () => pool.end() };
 }
 
-function givenPool(pool: PostgresPool) {
+function givenPool(pool: PostgresPool, waitMs: number) {
   ignoreErrorEvents(pool);
-  return { pool, end: async () => {} };
+  const connect = () => takenIn(waitMs, pool.connect());
+  return { pool: { options: pool.options ?? {}, on: pool.on.bind(pool), connect }, end: async () => {} };
 }
 
 /** Host, port and database, as the driver understands them. @throws InvalidArgumentError */

@@ -81,3 +81,15 @@ rigTests()('a connection that has become read-only is replaced', async (rig) => 
     await pool.end();
   }
 });
+
+rigTests()('a call gives up on a given pool that is used up, and gives back what comes too late', async (rig) => {
+  await (await rig.open()).close();
+  const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
+  const store = await openPostgresStore({ pool, schema: rig.schema, session: false, callTimeoutMs: 1000 });
+  const taken = await pool.connect();
+  await expect(store.enqueue([JOB])).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+  taken.release();
+  expect(await store.queues()).toEqual([]);
+  await store.close();
+  await pool.end();
+});
