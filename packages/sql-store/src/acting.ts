@@ -1,10 +1,11 @@
 import { type ActedBy, type ActOutcome, type JobState, LIFECYCLE, type Selection } from '@holdfast/contract';
 import type { Browsing } from './browsing.js';
 import { type JobNames, NOBODY } from './job-names.js';
+import type { LeaseKey } from './lease-rows.js';
 import type { Piece, Planning } from './planning.js';
 import type { QueueNames } from './queue-names.js';
 import { locate } from './settling.js';
-import type { ActedRow, ActValues, LeaseKey, SqlDatabase } from './statements.js';
+import type { ActedRow, ActValues, SqlDatabase } from './statements.js';
 
 export type Act =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }

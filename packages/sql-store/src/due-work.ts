@@ -1,7 +1,8 @@
 import { leaseExpiredError } from '@holdfast/contract/rules';
 import { STEP_ROWS } from './counts.js';
+import type { FailedLease } from './lease-rows.js';
 import { errorColumns } from './settling.js';
-import type { FailedLease, LookRow, OverdueRow, SqlDatabase } from './statements.js';
+import type { LookRow, OverdueRow, SqlDatabase } from './statements.js';
 
 /** Whatever else is done, what is due is looked for this often. */
 const LOOK_AGAIN_MS = 100;

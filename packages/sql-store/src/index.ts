@@ -7,6 +7,15 @@ export { IdleConnections } from './idle-connections.js';
 export { NO_STORE } from './job-names.js';
 export type { ActRow, AttemptRow, RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './job-rows.js';
 export type {
+  CompletedLease,
+  ExtendedLease,
+  FailedLease,
+  LeaseKey,
+  ReleasedLease,
+  SettledRow,
+  TriedLease,
+} from './lease-rows.js';
+export type {
   NumberedRow,
   RequestRow,
   RowOfWhole,
@@ -30,16 +39,12 @@ export type {
   Asked,
   BusyRow,
   ClaimRow,
-  CompletedLease,
   DeathRow,
   EventRow,
-  ExtendedLease,
-  FailedLease,
   HeadRow,
   HolderRow,
   JobPlace,
   KeyRow,
-  LeaseKey,
   LocatedRow,
   LookRow,
   MetaRow,
@@ -50,10 +55,8 @@ export type {
   PieceRow,
   PlacedRow,
   Queries,
-  ReleasedLease,
   RowOfFound,
   RowOfNote,
-  SettledRow,
   SqlDatabase,
   StatementName,
   Statements,

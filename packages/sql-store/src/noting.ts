@@ -1,8 +1,12 @@
 import type { Attempt, LogLine, NoteItem, SettleAnswer } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
 import { type JobNames, tokenNumber } from './job-names.js';
+import type { LeaseKey } from './lease-rows.js';
+import { pastLocks } from './locked-leases.js';
 import { answerOf, leaseName, locate } from './settling.js';
-import type { LeaseKey, Queries, RowOfNote, SqlDatabase } from './statements.js';
+import type { Queries, RowOfNote, SqlDatabase } from './statements.js';
+
+const PATIENCE_MS = 100;
 
 interface NotesOfAttempt {
   readonly token: number;
@@ -27,9 +31,22 @@ export function checkedNotes(items: readonly NoteItem[], names: JobNames): NoteC
 }
 
 /** Keeps notes of live leases. They are few beside claims and acks, so that what is too much is cut off here and not in the database. */
-export async function keepNotes(database: SqlDatabase, { leases, notes }: NoteCall): Promise<SettleAnswer[]> {
+export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<SettleAnswer[]> {
+  const { leases } = call;
   if (leases.length === 0) return [];
-  const live = await database.transaction((queries) => keepIn(queries, leases, notes));
+  const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
+  const rows = await pastLocks(database, pairs, PATIENCE_MS, (left) =>
+    database.transaction(async (queries) => {
+      const tried = await queries.run('holdLeases', [left]);
+      const held = tried.filter((row) => !row.is_locked);
+      await keepIn(queries, held, call);
+      return tried;
+    }),
+  );
+  // Without their locks: a worker settles none of the jobs that have notes until this call is answered.
+  const ending = rows.filter((row) => row.is_locked);
+  await keepIn(database, ending, call);
+  const live = new Set(rows.map(leaseName));
   const others = leases.filter((lease) => !live.has(leaseName(lease)));
   const located = await locate(database, others);
   return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : answerOf(located.get(lease.number), undefined)));
@@ -46,14 +63,9 @@ export function toldOf(row: RowOfNote | undefined): Pick<Attempt, 'progress' | '
   };
 }
 
-/** @returns the names of the leases that are live */
-async function keepIn(
-  queries: Queries,
-  leases: readonly LeaseKey[],
-  notes: readonly CheckedNote[],
-): Promise<ReadonlySet<string>> {
-  const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
-  const rows = await queries.run('notedLeases', [pairs]);
+async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, notes }: NoteCall): Promise<void> {
+  if (live.length === 0) return;
+  const rows = await queries.run('notedLeases', [live]);
   const byLease = new Map(rows.map((row): [string, CheckedNote[]] => [leaseName(row), []]));
   for (const [index, lease] of leases.entries()) byLease.get(leaseName(lease))?.push(notes[index]!);
   const kept = rows.flatMap(({ number, token, notes: before }) => {
@@ -68,7 +80,6 @@ async function keepIn(
     }));
   });
   if (kept.length > 0) await queries.run('keepNotes', [kept]);
-  return new Set(byLease.keys());
 }
 
 /** All attempts of a job together keep so many lines: those of the newest. */

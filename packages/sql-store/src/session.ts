@@ -1,6 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
+import type { LeaseKey } from './lease-rows.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
-import type { LeaseKey, Queries } from './statements.js';
+import type { Queries } from './statements.js';
 import { answeredIn } from './time-limit.js';
 
 const RECONNECT_MS_MIN = 100;

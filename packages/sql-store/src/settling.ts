@@ -21,8 +21,10 @@ import {
   shortened,
 } from '@holdfast/contract/rules';
 import { type JobNames, NOBODY, tokenNumber } from './job-names.js';
+import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow } from './lease-rows.js';
+import { pastLocks } from './locked-leases.js';
 import { payloadColumns } from './payload-columns.js';
-import type { CompletedLease, FailedLease, LeaseKey, LocatedRow, Queries, SettledRow } from './statements.js';
+import type { LocatedRow, Queries } from './statements.js';
 
 /** What was settled, beside the answers. */
 export interface Settled {
@@ -123,9 +125,10 @@ export class SettleChecks {
       isAck: false,
       run: (queries, places) => {
         const all = items.length === places.length ? places.map((place) => [place]) : places.map(same);
-        return queries.run('extend', [
+        return extendLeases(
+          queries,
           all.map((ones) => ({ ...leases[ones[0]!]!, lease_ms: lengths[ones.at(-1)!]!, times: ones.length })),
-        ]);
+        );
       },
     };
   }
@@ -133,6 +136,15 @@ export class SettleChecks {
   #leases(items: readonly LeaseRef[]): LeaseKey[] {
     return items.map(({ id, token }) => ({ number: this.#names.number(id), token: tokenNumber(token) }));
   }
+}
+
+const PATIENCE_MS_MAX = 1000;
+
+/** A lease that an open transaction is ending counts as extended: it cannot run out while it is locked. */
+function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
+  // Well before the next extension of the others is due.
+  const patienceMs = leases.reduce((least, { lease_ms }) => Math.min(least, lease_ms / 10), PATIENCE_MS_MAX);
+  return pastLocks(queries, leases, patienceMs, (left) => queries.run('extend', [left]));
 }
 
 function resultColumns(result: Payload) {

@@ -1,6 +1,15 @@
 import type { JobState } from '@holdfast/contract';
 import type { Count } from './counts.js';
 import type { RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './job-rows.js';
+import type {
+  CompletedLease,
+  ExtendedLease,
+  FailedLease,
+  LeaseKey,
+  ReleasedLease,
+  SettledRow,
+  TriedLease,
+} from './lease-rows.js';
 import type { PauseRow, QueueRow } from './queue-rows.js';
 
 /**
@@ -46,10 +55,15 @@ export interface Statements {
   ack: Asked<[leases: readonly CompletedLease[]], SettledRow>;
   fail: Asked<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;
   release: Asked<[leases: readonly ReleasedLease[]], SettledRow>;
-  extend: Asked<[leases: readonly ExtendedLease[]], LeaseKey & { readonly worker: string }>;
+  /** Waits for no lock. */
+  extend: Asked<[leases: readonly ExtendedLease[]], TriedLease & { readonly worker: string }>;
+  /** Of these leases the live ones. Those that nobody else has locked are held until the end of the transaction. */
+  holdLeases: Asked<[leases: readonly LeaseKey[]], TriedLease>;
+  /** Of these leases the live ones that no open transaction is ending. */
+  stayingLeases: Asked<[leases: readonly LeaseKey[]], LeaseKey>;
   /** Where jobs are. */
   locate: Asked<[numbers: readonly number[]], LocatedRow>;
-  /** Of these leases the live ones, held until the end of the transaction, with the notes of all attempts of their jobs by token. */
+  /** These leases with the notes of all attempts of their jobs by token. */
   notedLeases: Asked<[leases: readonly LeaseKey[]], LeaseKey & { readonly notes: readonly RowOfNote[] | null }>;
   keepNotes: Asked<[notes: readonly NoteRow[]], object>;
 
@@ -260,47 +274,6 @@ export interface ClaimRow {
   readonly timeout_ms: number | null;
   readonly enqueued_at_ms: number;
   readonly backoff_name: string | null;
-}
-
-export interface LeaseKey {
-  readonly number: number;
-  readonly token: number;
-}
-
-export interface CompletedLease extends LeaseKey {
-  readonly result_text: string | null;
-  readonly result_bytes: Uint8Array | null;
-  readonly result_size: number;
-}
-
-export interface FailedLease extends LeaseKey {
-  readonly ending: 'backoff' | 'dead' | 'cancel' | 'delay';
-  /** Where it ends with a delay. */
-  readonly retry_ms: number;
-  readonly late_ms: number;
-  readonly error_class: string;
-  readonly error_message: string;
-  readonly error_stack: string | null;
-  /** What is alike in errors of one kind: see `errorKind`. */
-  readonly kind: string;
-  readonly kind_message: string;
-  readonly kind_frame: string | null;
-}
-
-export interface ReleasedLease extends LeaseKey {
-  readonly delay_ms: number;
-}
-
-export interface ExtendedLease extends LeaseKey {
-  readonly lease_ms: number;
-  /** So many extensions in one. */
-  readonly times: number;
-}
-
-export interface SettledRow extends LeaseKey {
-  readonly queue_id: number;
-  /** Of a job that waits again; null where it came to an end. */
-  readonly waits_ms: number | null;
 }
 
 export interface LocatedRow {

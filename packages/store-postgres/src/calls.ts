@@ -10,8 +10,6 @@ import { type StoreStatements, storeStatements } from './statements.js';
 export interface Call {
   readonly statement: Statement | { readonly text: string };
   readonly values: readonly unknown[];
-  /** Runs first, with the same values. */
-  readonly lock?: Statement;
   /** Rows of the question that was asked, from an answer that says the same in fewer. */
   readonly read?: (rows: readonly object[]) => object[];
 }
@@ -42,6 +40,8 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     fail: ([leases, outcome]) => [...columns(leases, [...LEASE, ...ENDING]), outcome, ...columns(leases, ERROR)],
     release: ([leases]) => columns(leases, [...LEASE, 'delay_ms']),
     extend: ([leases]) => columns(leases, [...LEASE, 'lease_ms', 'times']),
+    holdLeases: ([leases]) => columns(leases, LEASE),
+    stayingLeases: ([leases]) => columns(leases, LEASE),
     notedLeases: ([leases]) => columns(leases, LEASE),
     keepNotes: ([notes]) => columns(notes, [...LEASE, ...NOTE]),
     // Their limit stands in the text.
@@ -90,7 +90,6 @@ export class Calls {
     const parameters = PARAMETERS[name] as ((values: Values<Name>, schema: string) => readonly unknown[]) | undefined;
     const statement = this.statements[name as Exclude<StatementName, Written>];
     const call = { statement, values: parameters === undefined ? values : parameters(values, this.#schema) };
-    if (name === 'notedLeases') return { ...call, lock: this.statements.holdLeases };
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;
   }

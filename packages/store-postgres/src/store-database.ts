@@ -43,8 +43,7 @@ export class StoreDatabase implements SqlDatabase {
   }
 }
 
-async function answered<Row>(connection: Connection, { statement, values, lock, read }: Call): Promise<Row[]> {
-  if (lock !== undefined) await connection.run(lock, values);
+async function answered<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
   const rows = await connection.run<object>(statement, values);
   return (read === undefined ? rows : read(rows)) as Row[];
 }

@@ -1,11 +1,12 @@
 import type { Backoff } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
-import type { FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
+import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
 import { insertNumbered, insertRows, updating } from '../insert-rows.js';
 import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { type Happening, ofJob, tell } from '../telling.js';
 import { type Change, changeOf, type Moment, momentOf, type Work } from '../work.js';
+import { tryLeases } from './hold-leases.js';
 import {
   BY_TOKEN,
   cameIn,
@@ -43,7 +44,7 @@ function settled({ number, token, queue_id }: LeaseRow, waitsMs: number | null):
   return { number, token, queue_id, waits_ms: waitsMs };
 }
 
-function tokensOf(rows: readonly LeaseRow[]): number[] {
+function tokensOf(rows: readonly LeaseKey[]): number[] {
   return rows.map(({ token }) => token);
 }
 
@@ -300,23 +301,24 @@ export const release: Step<'release'> = {
 export const extend: Step<'extend'> = {
   scope: 'together',
   async run(work, [items]) {
-    const rows = await liveLeases(work, items);
-    if (rows.length === 0) return [];
+    const tried = await tryLeases(work, items);
+    const rows = tried.filter((row) => !row.is_locked);
+    if (rows.length === 0) return tried;
     const { atMs } = await momentOf(work);
-    const alike = new Map<string, Settling<(typeof items)[number]>[]>();
+    const alike = new Map<string, ExtendedLease[]>();
     for (const row of rows) {
-      const name = `${row.item.lease_ms} ${row.item.times}`;
+      const name = `${row.lease_ms} ${row.times}`;
       alike.set(name, [...(alike.get(name) ?? []), row]);
     }
     for (const group of alike.values()) {
-      const { lease_ms, times } = group[0]!.item;
+      const { lease_ms, times } = group[0]!;
       for (const slice of slices(tokensOf(group))) {
         await work.rows(sql`
           update hf.lease force index (primary)
           set lease_ms = ${lease_ms}, deadline_ms = ${atMs + lease_ms}, extensions = extensions + ${times} where token in (${slice})`);
       }
     }
-    return rows.map(({ number, token, worker }) => ({ number, token, worker }));
+    return tried;
   },
 };
 

@@ -1,12 +1,17 @@
 const LIVE =
   'hf.lease l join unnest($1::int8[], $2::int8[]) as g(number, token) on l.number = g.number and l.token = g.token';
 
-/** A statement of its own: one that waits for a lease sees the notes as they were before it waited. */
-export const HOLD_LEASES = `select 1 from ${LIVE} order by l.number for update of l`;
+export const HOLD_LEASES = `
+with held as materialized (select l.number from ${LIVE} for no key update of l skip locked)
+select l.number, l.token, l.number not in (select number from held) as is_locked from ${LIVE}`;
 
-/** Of these pairs of job and token, the live leases, with what is known of all attempts of their jobs. They are held by now. */
+/** The weakest lock: a delete is in its way, but no note and no extension. */
+export const STAYING_LEASES = `select l.number, l.token from ${LIVE} for key share of l skip locked`;
+
+/** A statement of its own: the one that locks a lease sees the notes as they were before it had the lock. */
 export const NOTED_LEASES = `
-select l.number, l.token, (select json_agg(n order by n.token) from hf.note n where n.number = l.number) as notes from ${LIVE}`;
+select g.number, g.token, (select json_agg(n order by n.token) from hf.note n where n.number = g.number) as notes
+from unnest($1::int8[], $2::int8[]) as g(number, token)`;
 
 export const KEEP_NOTES = `
 insert into hf.note (number, token, progress, lines, dropped_lines)

@@ -136,12 +136,17 @@ ${counted('gone', {
 })}
 select number, token, queue_id, delay_ms as waits_ms from gone`;
 
+const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)
+  join hf.lease l on l.number = g.number and l.token = g.token`;
+
 /** Leases last from now. No index holds a deadline, so this changes none. */
 export const EXTEND = `
-with ${MOMENT}
-update hf.lease l set lease_ms = g.lease_ms, deadline_ms = m.at_ms + g.lease_ms, extensions = l.extensions + g.times
-from unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times) cross join moment m
-where l.number = g.number and l.token = g.token returning l.number, l.token, l.worker`;
+with ${MOMENT},
+held as materialized (select g.* from ${TO_EXTEND} for no key update of l skip locked),
+extended as (
+  update hf.lease l set lease_ms = g.lease_ms, deadline_ms = m.at_ms + g.lease_ms, extensions = l.extensions + g.times
+  from held g cross join moment m where l.number = g.number returning l.number)
+select l.number, l.token, l.worker, l.number not in (select number from extended) as is_locked from ${TO_EXTEND}`;
 
 /** Where jobs are: for those whose lease was not found, and those that an act did not fit. */
 export const LOCATE = `

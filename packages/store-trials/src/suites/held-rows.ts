@@ -18,6 +18,8 @@ export function exerciseHeldRows(overRig: OverRig): void {
   overRig('a sweep leaves an expired request id to the transaction that uses it again', besideRequest);
   overRig('a sweep leaves an expired window to the transaction that takes its key', besideWindow);
   overRig('a sweep ends leases and forgets jobs beside an ack that is not committed', besideAck);
+  overRig('extensions and notes do not wait for an ack that is not committed, and its lease is not lost', pastAck);
+  overRig('extensions and notes that meet at one lease are all kept', amongNotes);
   for (const count of [1, 40]) {
     overRig(`a sweep does what is due beside new jobs and acks that are not committed (${count} due)`, (rig) =>
       besideNewJobs(rig, count),
@@ -95,6 +97,34 @@ async function besideAck(rig: Rig): Promise<void> {
   await swept(rig, { retention: { completed: { count: 0 } } });
   await commit();
   expect((await store.queues())[0]?.counts).toMatchObject({ completed: 2, dead: 1, leased: 0 });
+}
+
+async function pastAck(rig: Rig): Promise<void> {
+  const store = await swept(rig, { callTimeoutMs: 5000 });
+  await store.enqueue([JOB, JOB, JOB, JOB]);
+  const leases = await store.claim(CLAIM);
+  await store.release(leases.slice(3));
+  const { transaction, rollback } = await rig.begin();
+  await store.ack(leases.slice(1, 2), { transaction });
+  const answers = ['ok', 'ok', 'ok', 'stale'];
+  expect(await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 1000 })))).toEqual(answers);
+  expect(await store.note(leases.map(({ id, token }) => ({ id, token, progress: '1' })))).toEqual(answers);
+  await rollback();
+  expect(await ask(rig, 'select number from hf.lease where lease_ms = 1000')).toHaveLength(2);
+  expect(await ask(rig, 'select number from hf.note')).toHaveLength(3);
+}
+
+async function amongNotes(rig: Rig): Promise<void> {
+  const store = await swept(rig);
+  await store.enqueue([JOB]);
+  const { id = '', token = '' } = (await store.claim(CLAIM))[0] ?? {};
+  const calls = [1, 2, 3, 4, 5].flatMap((atMs) => [
+    store.note([{ id, token, lines: [{ atMs, text: 'line' }] }]),
+    store.extend([{ id, token, leaseMs: STORE_LIMITS.leaseMsMin }]),
+  ]);
+  await Promise.all(calls);
+  expect(await ask(rig, 'select number from hf.lease where extensions = 5')).toHaveLength(1);
+  expect((await store.job(id))?.attemptLog[0]?.lines).toHaveLength(5);
 }
 
 /** How a server finds rows, and which others it reads on the way, depends on how many there are. */

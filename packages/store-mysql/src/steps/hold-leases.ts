@@ -1,0 +1,43 @@
+import type { LeaseKey, TriedLease } from '@holdfast/sql-store';
+import { sql } from '../sql-text.js';
+import type { Work } from '../work.js';
+import { slices } from './places.js';
+import type { Step } from './step.js';
+
+type Found<Item> = Item & { readonly worker: string };
+
+export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
+
+export const stayingLeases: Step<'stayingLeases'> = {
+  scope: 'seeingUncommitted',
+  run: (work, [leases]) => findLeases(work, leases),
+};
+
+/** The live ones. Those that nobody else has locked are held until the end of the transaction. */
+export async function tryLeases<Item extends LeaseKey>(
+  work: Work,
+  items: readonly Item[],
+): Promise<(Found<Item> & TriedLease)[]> {
+  const held = await findLeases(work, items, sql`for update skip locked`);
+  const tokens = new Set(held.map(({ token }) => token));
+  const others = items.filter(({ token }) => !tokens.has(token));
+  return [...held, ...(await findLeases(work, others))].map((row) => ({ ...row, is_locked: !tokens.has(row.token) }));
+}
+
+async function findLeases<Item extends LeaseKey>(
+  work: Work,
+  items: readonly Item[],
+  lock = sql``,
+): Promise<Found<Item>[]> {
+  const rows = new Map<number, Found<LeaseKey>>();
+  for (const slice of slices(items.map(({ token }) => token))) {
+    const found = await work.rows<Found<LeaseKey>>(
+      sql`select number, token, worker from hf.lease force index (primary) where token in (${slice}) ${lock}`,
+    );
+    for (const row of found) rows.set(row.token, row);
+  }
+  return items.flatMap((item) => {
+    const row = rows.get(item.token);
+    return row?.number === item.number ? [{ ...item, worker: row.worker }] : [];
+  });
+}
