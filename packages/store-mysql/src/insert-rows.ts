@@ -31,6 +31,7 @@ export async function insertNumbered(
     const { inserted } = await insert(work, insertion(work, table, slice, ''));
     const check = inserted === undefined && work.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // The numbers of one statement whose rows are known beforehand follow each other, in all modes of innodb_autoinc_lock_mode. In a cluster they are further apart.
+    // The manual says so only of values without a subquery, but the server just counts the rows: test/early-rollback.test.ts holds it to that.
     const [first] = await work.rows<{ number: number; step: number }>(
       sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
     );

@@ -48,3 +48,14 @@ for (const [behind, ending] of [
     }
   });
 }
+
+it('the server reserves all numbers of a guarded insert at once, so that no other insert gets between them', async (rig) => {
+  const store = await rig.open();
+  const { transaction, commit } = await rig.begin();
+  // A server that did not know the count would reserve 1, 2 and 4 numbers, and leave two unused.
+  await store.enqueue([JOB, JOB, JOB, JOB, JOB], { transaction });
+  await commit();
+  await store.enqueue([JOB]);
+  const span = `select (max(number) - min(number)) div @@auto_increment_increment as steps from ${rig.schema}.job`;
+  expect(await rig.query(span)).toEqual([{ steps: 5 }]);
+});
