@@ -59,3 +59,20 @@ it('the server reserves all numbers of a guarded insert at once, so that no othe
   const span = `select (max(number) - min(number)) div @@auto_increment_increment as steps from ${rig.schema}.job`;
   expect(await rig.query(span)).toEqual([{ steps: 5 }]);
 });
+
+it('a commit that cuts an enqueue does not leave its key taken for ever', async (rig) => {
+  const store = await rig.open();
+  const { run } = (await rig.begin()).transaction;
+  const transaction: MysqlTransaction = {
+    async run(text, values) {
+      if (/^insert into \S+key_holder/.test(text)) {
+        await run('commit', []);
+        expect(await store.ack(await store.claim(CLAIM))).toEqual(['ok']);
+      }
+      return run(text, values);
+    },
+  };
+  const job = { ...JOB, dedupe: { key: 'report' } };
+  await store.enqueue([job], { transaction });
+  expect(await store.enqueue([job])).toMatchObject([{ outcome: 'created' }]);
+});

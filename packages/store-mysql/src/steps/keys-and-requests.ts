@@ -56,6 +56,10 @@ export const keyHolders: Step<'keyHolders'> = {
   },
 };
 
+/** A caller who commits in the middle of an enqueue can leave a holder whose job is not live, and nothing would ever free its key. */
+const IS_LIVE = sql`coalesce(r.number, s.number,
+  (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
+
 async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<HolderRow[]> {
   const rows: HolderRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
@@ -65,7 +69,7 @@ async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<HolderRow
         select k.queue_id, k.dedupe_key as ${KEY}, k.number,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
-        where ${anyOf(pairs)} order by k.number`)),
+        where ${anyOf(pairs)} and ${IS_LIVE} order by k.number`)),
     );
   }
   return rows;
