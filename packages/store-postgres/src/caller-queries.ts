@@ -3,7 +3,7 @@ import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import { boundValues } from './bound-values.js';
 import type { Calls } from './calls.js';
 import { STILL_OPEN } from './sql/parts.js';
-import { TRANSACTION, TRANSACTION_STATUS } from './sql/session.js';
+import { CALL_STATUS, isMarked, TRANSACTION } from './sql/session.js';
 import { givenText } from './stored-text.js';
 
 /**
@@ -14,6 +14,12 @@ export interface PostgresTransaction {
   /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
   readonly source?: object;
   run(text: string, values: readonly unknown[]): Promise<readonly object[]>;
+}
+
+interface Begun {
+  /** Of the outermost transaction. */
+  readonly id: string;
+  readonly mark: string;
 }
 
 const ISOLATION = "select current_setting('transaction_isolation') as level";
@@ -29,7 +35,7 @@ const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 
 /** For one call of the store. The caller may end the transaction between any two statements: see `STILL_OPEN`. */
 export class CallerQueries implements Queries {
   /** Asked for before the call waits for anything, so that it is ahead of a rollback. */
-  readonly transactionId: Promise<string>;
+  readonly begun: Promise<Begun>;
   readonly #transaction: PostgresTransaction;
   readonly #calls: Calls;
   #hasStored = false;
@@ -37,7 +43,7 @@ export class CallerQueries implements Queries {
   constructor(transaction: PostgresTransaction, calls: Calls) {
     this.#transaction = transaction;
     this.#calls = calls;
-    this.transactionId = this.#askForId();
+    this.begun = this.#begin();
   }
 
   async run<Name extends StatementName>(name: Name, values: Statements[Name]['values']) {
@@ -49,34 +55,32 @@ export class CallerQueries implements Queries {
     return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
   }
 
-  async #askForId(): Promise<string> {
-    const [row] = (await this.#transaction.run(TRANSACTION, [])) as { readonly transaction: string }[];
+  async #begin(): Promise<Begun> {
+    const [row] = (await this.#transaction.run(TRANSACTION, [])) as Begun[];
     if (row === undefined)
       throw new StoreFailedError('rejected', 'The run function of the transaction answers no rows.');
-    return row.transaction;
+    return row;
   }
 
   async #whileOpen(name: StatementName, text: string, values: readonly unknown[]): Promise<readonly object[]> {
     if (!text.includes(STILL_OPEN)) return this.#transaction.run(text, values);
-    const id = await this.transactionId;
-    const own = `$${values.length + 1}::text`;
+    const { id, mark } = await this.begun;
+    const all = [...values, mark];
+    let guard = isMarked(all.length);
     // Jobs that were committed a moment too early keep their request id, or a repeated call would store them again.
-    const guard =
-      name === 'keepRequest'
-        ? `pg_xact_status(${own}::xid8) <> 'aborted'`
-        : `pg_current_xact_id_if_assigned()::text = ${own}`;
-    const rows = await this.#transaction.run(text.split(STILL_OPEN).join(guard), [...values, id]);
-    if (rows.length === 0) await this.#checkOpen(id);
+    if (name === 'keepRequest') {
+      all.push(id);
+      guard = `(${guard} or pg_xact_status($${all.length}::text::xid8) = 'committed')`;
+    }
+    const rows = await this.#transaction.run(text.split(STILL_OPEN).join(guard), all);
+    if (rows.length === 0) await this.#checkOpen({ id, mark });
     return rows;
   }
 
-  async #checkOpen(id: string): Promise<void> {
-    const [row] = (await this.#transaction.run(TRANSACTION_STATUS, [id])) as {
-      status: string;
-      is_own: boolean | null;
-    }[];
-    if (row?.is_own) return;
-    if (this.#hasStored && row?.status !== 'aborted') throw new StoreFailedError('unknown', HALF_COMMITTED);
+  async #checkOpen({ id, mark }: Begun): Promise<void> {
+    const [row] = (await this.#transaction.run(CALL_STATUS, [id, mark])) as { status: string; is_open: boolean }[];
+    if (row?.is_open) return;
+    if (this.#hasStored && row?.status === 'committed') throw new StoreFailedError('unknown', HALF_COMMITTED);
     throw new StoreFailedError('rejected', NOT_OPEN);
   }
 

@@ -147,7 +147,7 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
     queries: CallerQueries,
     call: () => Promise<Answer>,
   ): Promise<Answer> {
-    return inTurnOf(transaction, await queries.transactionId, call);
+    return inTurnOf(transaction, (await queries.begun).id, call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {
@@ -164,7 +164,7 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
   /** Nothing is notified in the transaction itself: its commit would take a lock of the whole database. */
   async look(queries: CallerQueries): Promise<CommitLook> {
     const { transactionStatus } = this.#calls.statements;
-    const id = await queries.transactionId;
+    const { id } = await queries.begun;
     return async () => {
       const [found] = await this.#database.run<{ status: string | null }>(transactionStatus, [id]);
       if (found?.status === 'committed') return 'committed';

@@ -30,6 +30,7 @@ function endedBefore(client: pg.Client, ending: string, isLate: (text: string) =
 for (const [behind, ending, firstCut] of [
   ['no transaction', 'rollback', 0],
   ['the next transaction', 'rollback and chain', 1],
+  ['the outer transaction', 'rollback to nested', 1],
 ] as const) {
   it(`wherever a rollback cuts a call, the rest of it changes nothing in ${behind}`, async (rig, client) => {
     const store = await rig.open();
@@ -50,7 +51,7 @@ for (const [behind, ending, firstCut] of [
     for (const call of calls) {
       for (let cut: number = firstCut; ; cut++) {
         let sent = 0;
-        await client.query('begin');
+        await client.query('begin; savepoint nested');
         const answer = await call(endedBefore(client, ending, () => sent++ === cut)).catch((error: unknown) => error);
         if (sent <= cut) break;
         // A transaction in which a statement has failed answers ROLLBACK.
@@ -73,6 +74,19 @@ it('calls that a failed Promise.all leaves behind store nothing in the next tran
   await Promise.allSettled(calls);
   await client.query('commit');
   expect((await store.browse({}, { limit: 10 })).rows).toEqual([]);
+});
+
+it('of nested transactions, only the one that is rolled back loses its calls', async (rig, client) => {
+  const store = await rig.open();
+  const enqueue = (name: string) => store.enqueue([{ ...JOB, name }], { transaction: pgTransaction(client) });
+  await client.query('begin; savepoint nested');
+  await enqueue('before');
+  await client.query('release nested; savepoint nested');
+  const undone = Promise.allSettled(['one', 'two', 'three'].map(enqueue));
+  await client.query('rollback to nested');
+  await Promise.all([undone, enqueue('after')]);
+  await client.query('commit');
+  expect((await store.claim(CLAIM)).map(({ name }) => name)).toEqual(['before', 'after']);
 });
 
 it('a call that a commit cuts can be repeated under its request id', async (rig, client) => {

@@ -4,7 +4,7 @@ import { type Count, FORGOTTEN_ROWS_MAX, STEP_MS } from '@holdfast/sql-store';
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
 
 /**
- * In a transaction of a caller this becomes the condition that it is still the one in which the call began. Where it is false, the statement must change
+ * In a transaction of a caller this becomes the condition that the one in which the call began, nested or not, goes on. Where it is false, the statement must change
  * nothing and answer no row. An error would not do: the connection may be in somebody else's transaction by then.
  */
 export const STILL_OPEN = "'open' = 'open'";

@@ -27,9 +27,20 @@ export const META = `
 with first as (update hf.meta set opened = true where not opened returning 1)
 select store_id, cluster, exists (select from first) as is_new, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms from hf.meta`;
 
-export const TRANSACTION = 'select pg_current_xact_id()::text as transaction';
-export const TRANSACTION_STATUS = `
-select pg_xact_status($1::text::xid8) as status, pg_current_xact_id_if_assigned()::text = $1::text as is_own`;
+
+const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
+
+/** Leaves a random mark in a local setting. The end of the transaction takes it away, and so does a rollback to a savepoint, which keeps the id. */
+export const TRANSACTION = `
+select pg_current_xact_id()::text as id,
+  left(set_config('holdfast.calls', left(gen_random_uuid()::text, 9) || ${MARKS}, true), 9) as mark`;
+
+export function isMarked(parameter: number): string {
+  return `strpos(${MARKS}, $${parameter}::text) > 0`;
+}
+
+export const TRANSACTION_STATUS = 'select pg_xact_status($1::text::xid8) as status';
+export const CALL_STATUS = `${TRANSACTION_STATUS}, ${isMarked(2)} as is_open`;
 export const TIME = 'select hf.now_ms() as at_ms';
 
 export const STORAGE = `
