@@ -2,6 +2,7 @@ import { StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import { boundValues } from './bound-values.js';
 import type { Calls } from './calls.js';
+import { LOCK_NAMES_OF_CALLER } from './sql/keys-and-requests.js';
 import { STILL_OPEN } from './sql/parts.js';
 import { CALL_STATUS, isMarked, TRANSACTION } from './sql/session.js';
 import { givenText } from './stored-text.js';
@@ -49,7 +50,8 @@ export class CallerQueries implements Queries {
   async run<Name extends StatementName>(name: Name, values: Statements[Name]['values']) {
     if (name === 'keyHolders') await this.#checkSight();
     const call = this.#calls.of(name, values);
-    const rows = await this.#whileOpen(name, call.statement.text, boundValues(call.values));
+    const text = name === 'lockNames' ? LOCK_NAMES_OF_CALLER : call.statement.text;
+    const rows = await this.#whileOpen(name, text, boundValues(call.values));
     this.#hasStored ||= STORING.has(name) && rows.length > 0;
     const given = rows.map((row) => Object.fromEntries(Object.entries(row).map(givenColumn)));
     return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];

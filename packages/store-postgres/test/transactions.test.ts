@@ -199,17 +199,33 @@ rigTests()('a dedupe key is refused in a transaction that does not see who has t
   expect((await store.browse({ queue: JOB.queue }, { limit: 10 })).total.value).toBe(3);
 });
 
+function keyedJobs(name: string, length: number) {
+  return Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
+}
+
+rigTests()('transactions whose keys fit into the table of locks together do not deadlock over a turn', async (rig) => {
+  const store = await rig.open();
+  const [one, other] = [await rig.begin(), await rig.begin()];
+  await store.enqueue(keyedJobs('one', 1001), { transaction: one.transaction });
+  await store.enqueue(keyedJobs('shared', 1), { transaction: other.transaction });
+  const [shared] = await Promise.all([
+    store.enqueue(keyedJobs('shared', 1), { transaction: one.transaction }),
+    store.enqueue(keyedJobs('other', 1001), { transaction: other.transaction }).then(other.commit),
+  ]);
+  expect(shared).toMatchObject([{ outcome: 'duplicate' }]);
+});
+
 rigTests()('calls with very many keys take turns in the table of locks, and others pass them', async (rig) => {
   const store = await rig.open();
-  const jobs = (name: string, length: number) =>
-    Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
+  const half = "current_setting('max_locks_per_transaction')::int4 * current_setting('max_connections')::int4 / 2";
+  const many = (await rig.query<{ many: number }>(`select least(${half}, 9999) + 1 as many`))[0]?.many ?? 0;
   const [one, other] = [await rig.begin(), await rig.begin()];
   const [backend] = (await other.transaction.run('select pg_backend_pid() as pid', [])) as { pid: number }[];
-  await store.enqueue(jobs('one', 1001), { transaction: one.transaction });
-  const waiting = store.enqueue(jobs('other', 1001), { transaction: other.transaction });
+  await store.enqueue(keyedJobs('one', many), { transaction: one.transaction });
+  const waiting = store.enqueue(keyedJobs('other', many), { transaction: other.transaction });
   const locks = "select granted from pg_locks where locktype = 'advisory' and pid = $1";
   await expect.poll(() => rig.query(locks, [backend?.pid]), { timeout: 10_000 }).toEqual([{ granted: false }]);
-  await store.enqueue(jobs('few', 2));
+  await store.enqueue(keyedJobs('few', 2));
   await one.commit();
-  expect(await waiting).toHaveLength(1001);
+  expect(await waiting).toHaveLength(many);
 });

@@ -1,6 +1,5 @@
 import { forgetPiece, MOMENT, STILL_OPEN } from './parts.js';
 
-const MANY_NAMES = 1000;
 /** Ahead of every hash. */
 const TURN_OF_MANY = "'-9223372036854775808'::int8";
 
@@ -9,11 +8,20 @@ const TURN_OF_MANY = "'-9223372036854775808'::int8";
  * for each other. It answers texts: Prisma refuses a column of the type void.
  * Calls with many names take turns, whatever their schema: the server's table of locks has room for one of the largest, but not for two.
  */
-export const LOCK_NAMES = `
+function lockNames(many: string): string {
+  return `
 select pg_advisory_xact_lock(h)::text from (
   select hashtextextended(n, $1::int8) as h from unnest($2::text[]) n
-  union select ${TURN_OF_MANY} where cardinality($2::text[]) > ${MANY_NAMES} order by h) x
+  union select ${TURN_OF_MANY} where cardinality($2::text[]) > ${many} order by h) x
 where ${STILL_OPEN}`;
+}
+
+export const LOCK_NAMES = lockNames('1000');
+
+/** A caller holds other locks, so waiting for a turn can end in a deadlock. That is risked only where two such calls are not sure to fit. */
+export const LOCK_NAMES_OF_CALLER = lockNames(
+  "current_setting('max_locks_per_transaction')::int8 * current_setting('max_connections')::int8 / 2",
+);
 
 /** Live jobs that take these keys, and where they are. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
