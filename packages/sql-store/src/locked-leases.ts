@@ -9,7 +9,7 @@ const WAIT_MS_MAX = 30_000;
 /**
  * Does something to leases without standing in line for their locks. An ack in a caller's transaction holds its lease for as long as the caller likes, and a
  * worker whose call waited for it would lose its other leases. All other locks are brief, so those leases are tried again.
- * @param patienceMs for a transaction that is ending a lease; one of the store's own has ended by then
+ * @param patienceMs for a transaction that is ending a lease. A sweep is waited for beyond that: it gives the job to somebody else.
  * @param attempt leaves out the leases that are locked, and answers all live ones
  * @returns the live ones. Those that are locked still are being ended.
  */
@@ -24,11 +24,13 @@ export async function pastLocks<Lease extends LeaseKey, Row extends TriedLease>(
     const tokens = new Map(rows.filter((row) => row.is_locked).map(({ number, token }) => [number, token]));
     if (tokens.size === 0) return rows;
     const locked = leases.filter(({ number, token }) => tokens.get(number) === token);
-    if (waitedMs >= patienceMs && (await queries.run('stayingLeases', [locked])).length === 0) return rows;
+    // One more attempt follows even so: a lease may have ended since the last one.
+    const isLast = waitedMs >= patienceMs && (await queries.run('leasesToAwait', [locked])).length === 0;
     const pauseMs = Math.min(PAUSE_MS_MIN + waitedMs, PAUSE_MS_MAX);
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    if (!isLast) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     waitedMs += pauseMs;
     rows = [...rows.filter((row) => !row.is_locked), ...(await attempt(locked))];
+    if (isLast) return rows;
   }
   throw new StoreFailedError('unknown', `Another transaction has kept a lease locked for ${WAIT_MS_MAX} ms.`);
 }

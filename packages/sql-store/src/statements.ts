@@ -59,8 +59,8 @@ export interface Statements {
   extend: Asked<[leases: readonly ExtendedLease[]], TriedLease & { readonly worker: string }>;
   /** Of these leases the live ones. Those that nobody else has locked are held until the end of the transaction. */
   holdLeases: Asked<[leases: readonly LeaseKey[]], TriedLease>;
-  /** Of these leases the live ones that no open transaction is ending. */
-  stayingLeases: Asked<[leases: readonly LeaseKey[]], LeaseKey>;
+  /** Of these locked leases the ones to wait for: none that is being acked, and all that stay or that a sweep is ending. */
+  leasesToAwait: Asked<[leases: readonly LeaseKey[]], LeaseKey>;
   /** Where jobs are. */
   locate: Asked<[numbers: readonly number[]], LocatedRow>;
   /** These leases with the notes of all attempts of their jobs by token. */

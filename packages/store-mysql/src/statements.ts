@@ -4,7 +4,7 @@ import { claim } from './steps/claim-jobs.js';
 import * as deadGroups from './steps/dead-groups.js';
 import * as enqueue from './steps/enqueue-jobs.js';
 import * as events from './steps/events.js';
-import { holdLeases, stayingLeases } from './steps/hold-leases.js';
+import { holdLeases, leasesToAwait } from './steps/hold-leases.js';
 import * as keys from './steps/keys-and-requests.js';
 import * as notes from './steps/note-attempts.js';
 import * as plans from './steps/plans.js';
@@ -35,7 +35,7 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   extend: settle.extend,
   locate: settle.locate,
   holdLeases,
-  stayingLeases,
+  leasesToAwait,
   notedLeases: notes.notedLeases,
   keepNotes: notes.keepNotes,
   cancel: acts.cancel,

@@ -31,3 +31,25 @@ rigTests({ pollMs: 60_000, pollMsMin: 60_000 })('a commit wakes who waits for a 
   await commit();
   expect(await waiting).toHaveLength(1);
 });
+
+overRig('an extension does not take a slow sweep for an ack', async (rig) => {
+  const seen = { looks: 0, isOverdue: false, isEnding: false, isAnswered: false };
+  const pool = overheardPool(rig.url, async (text) => {
+    if (seen.isEnding && text.includes('read uncommitted')) seen.looks++;
+    if (!/insert into \S+ledger/.test(text) || !seen.isOverdue) return;
+    seen.isEnding = true;
+    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+  });
+  const store = await rig.open({ pool });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  await store.sweepNow();
+  seen.isOverdue = true;
+  await rig.query(`update ${rig.schema}.lease set deadline_ms = 0`);
+  const sweep = store.sweepNow();
+  await vi.waitUntil(() => seen.isEnding, 10_000);
+  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 })));
+  seen.isAnswered = true;
+  await sweep;
+  expect(answers).toEqual(['stale']);
+});

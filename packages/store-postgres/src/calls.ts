@@ -41,7 +41,7 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     release: ([leases]) => columns(leases, [...LEASE, 'delay_ms']),
     extend: ([leases]) => columns(leases, [...LEASE, 'lease_ms', 'times']),
     holdLeases: ([leases]) => columns(leases, LEASE),
-    stayingLeases: ([leases]) => columns(leases, LEASE),
+    leasesToAwait: ([leases]) => columns(leases, LEASE),
     notedLeases: ([leases]) => columns(leases, LEASE),
     keepNotes: ([notes]) => columns(notes, [...LEASE, ...NOTE]),
     // Their limit stands in the text.

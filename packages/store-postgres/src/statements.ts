@@ -4,7 +4,7 @@ import * as deaths from './sql/dead-groups.js';
 import { CLONE, ENQUEUE, ENQUEUE_ALIKE, ENQUEUE_KEYED, REPLACE } from './sql/enqueue-jobs.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from './sql/events.js';
 import * as keys from './sql/keys-and-requests.js';
-import { HOLD_LEASES, KEEP_NOTES, NOTED_LEASES, STAYING_LEASES } from './sql/note-attempts.js';
+import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from './sql/note-attempts.js';
 import * as plans from './sql/plans.js';
 import { DETAIL, LEASE_EXPIRIES, LEASES } from './sql/read-jobs.js';
 import * as queues from './sql/read-queues.js';
@@ -46,7 +46,7 @@ const TEXTS = {
   extend: EXTEND,
   locate: LOCATE,
   holdLeases: HOLD_LEASES,
-  stayingLeases: STAYING_LEASES,
+  leasesToAwait: LEASES_TO_AWAIT,
   notedLeases: NOTED_LEASES,
   keepNotes: KEEP_NOTES,
   cancel: acts.CANCEL,

@@ -8,9 +8,18 @@ type Found<Item> = Item & { readonly worker: string };
 
 export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
 
-export const stayingLeases: Step<'stayingLeases'> = {
+export const leasesToAwait: Step<'leasesToAwait'> = {
   scope: 'seeingUncommitted',
-  run: (work, [leases]) => findLeases(work, leases),
+  async run(work, [leases]) {
+    const acked = new Set<number>();
+    for (const slice of slices(leases.map(({ number }) => number))) {
+      const rows = await work.rows<LeaseKey>(
+        sql`select number, token from hf.ended where number in (${slice}) and state = 'completed'`,
+      );
+      for (const { token } of rows) acked.add(token);
+    }
+    return leases.filter(({ token }) => !acked.has(token));
+  },
 };
 
 /** The live ones. Those that nobody else has locked are held until the end of the transaction. */

@@ -27,7 +27,6 @@ export const META = `
 with first as (update hf.meta set opened = true where not opened returning 1)
 select store_id, cluster, exists (select from first) as is_new, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms from hf.meta`;
 
-
 const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
 
 /** Leaves a random mark in a local setting. The end of the transaction takes it away, and so does a rollback to a savepoint, which keeps the id. */

@@ -30,10 +30,13 @@ ${counted('gone', {
 })}
 select queue_id, count(*) as count from gone group by queue_id`;
 
+/** The key of a lock that all transactions share which end overdue leases. */
+export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
+
 /** Leases whose time is over, a step of them, held until they are ended in the same transaction. */
 export const OVERDUE_LEASES = `
 select l.number, l.token, l.worker, l.lease_ms, m.at_ms - l.deadline_ms as late_ms
-from hf.lease l cross join (select hf.now_ms() as at_ms) m
+from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${STEP_ROWS} for update of l skip locked`;
 
 /** Jobs that came to an end, by queue and state: how many, and when the first of them ended. */
