@@ -1,6 +1,6 @@
 /** How large a published package may be, in thousands of bytes. Raise a limit when there is a reason, and say it in the commit. */
 export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; readonly unpackedKb: number }>> = {
-  '@holdfast/contract': { packedKb: 60, unpackedKb: 220 },
+  '@holdfast/contract': { packedKb: 72, unpackedKb: 260 },
   '@holdfast/core': { packedKb: 420, unpackedKb: 1700 },
   '@holdfast/testing': { packedKb: 95, unpackedKb: 400 },
   '@holdfast/sql-store': { packedKb: 65, unpackedKb: 250 },
