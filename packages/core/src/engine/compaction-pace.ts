@@ -1,4 +1,5 @@
 import type { Clock } from '@holdfast/contract';
+import { CompactionDebt } from './compaction-debt.js';
 
 /** What one step writes at least: an enqueue of the same moment waits for it. Its frame is small enough for the room that is written ahead. */
 const STEP_BYTES_MIN = 7 * 1024;
@@ -82,8 +83,8 @@ export class CompactionPace {
   #othersAtMs = 0;
   #startMs = 0;
   #isUrgent = false;
-  /** Live bytes by which it is behind what others have written; `undefined` while it has nothing to keep up with. */
-  #owedBytes: number | undefined;
+  /** None while it has nothing to do: what is written then is not owed. */
+  #debt: CompactionDebt | undefined;
 
   constructor(clock: Clock, stepJobs: number) {
     this.#clock = clock;
@@ -95,9 +96,10 @@ export class CompactionPace {
     const others = appendedBytes - this.#appendedBytes - OWN_FRAME_BYTES;
     if (others > 0) this.#othersAtMs = startMs;
     const isQuiet = startMs - this.#othersAtMs >= QUIET_MS;
-    this.#owedBytes = this.#owedBytes === undefined ? 0 : this.#owedBytes + Math.max(0, others) * haste;
-    const wanted = Math.max(others * Math.max(1, haste), this.#owedBytes);
-    const share = Math.min(this.#owedBytes, Math.min(lateMs, SHARE_MS_MAX) * BYTES_A_MS);
+    this.#debt?.incur(Math.max(0, others), haste, startMs);
+    const owed = this.#debt?.bytes ?? 0;
+    const wanted = Math.max(others * Math.max(1, haste), owed);
+    const share = Math.min(owed, Math.min(lateMs, SHARE_MS_MAX) * BYTES_A_MS);
     const most = Math.max(STEP_BYTES_MAX, share);
     const bytes = isQuiet ? QUIET_STEP_BYTES : Math.min(Math.max(STEP_BYTES_MIN, wanted), most);
     this.#startMs = startMs;
@@ -107,7 +109,8 @@ export class CompactionPace {
 
   /** @param goesOn there is more to do @returns monotonic time of the next step */
   end(appendedBytes: number, { clearedBytes }: StepBudget, goesOn: boolean): number {
-    this.#owedBytes = goesOn ? Math.max(0, (this.#owedBytes ?? 0) - clearedBytes) : undefined;
+    this.#debt = goesOn ? (this.#debt ?? new CompactionDebt()) : undefined;
+    this.#debt?.pay(clearedBytes);
     this.#appendedBytes = appendedBytes;
     const nowMs = this.#clock.monotonicMs();
     const pauseMs = this.#isUrgent ? 0 : (nowMs - this.#startMs) * PAUSE_STEPS;
