@@ -3,7 +3,7 @@ import type { SealedSegment } from '../log/recovery.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
-import type { MoveContents } from '../state/move-record.js';
+import { type MoveContents, moveBodyBytes } from '../state/move-record.js';
 import type { Commits } from './commits.js';
 import { CompactionOutlook } from './compaction-outlook.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
@@ -61,6 +61,8 @@ export class Compaction {
   /** The segment that is being emptied, and how far. */
   #moving = 0;
   #cursor = 0;
+  /** With so many bytes appended to the log, the room is used up that the disk had at the last look. */
+  #roomEndBytes = 0;
   /** The oldest segments that hold no home any more, and the commit up to which all must be durable before each can go. */
   readonly #emptied: { readonly segmentNumber: number; readonly seq: number }[] = [];
   /** Since when segments wait for the next one to be started. */
@@ -186,7 +188,7 @@ export class Compaction {
     }
     const deadBytes = bytes - (kept.total - kept.of(log.activeSegment));
     // A full disk is worth more work.
-    const bearable = log.space.isFull ? kept.total / 4 : kept.total;
+    const bearable = log.space.isShort ? kept.total / 4 : kept.total;
     if (deadBytes > bearable + segmentBytes / 2) return true;
     if (deadBytes > Math.max(bearable, segmentBytes) / 2 && this.#outlook.mustStart) return true;
     return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
@@ -286,7 +288,7 @@ export class Compaction {
       const slot = this.#nextHome(segmentNumber, budget);
       if (slot === undefined) continue;
       const contents = this.#read(slot, segmentNumber);
-      if (contents === undefined) return;
+      if (contents === undefined || !this.#fits(contents, segmentNumber)) return;
       const homeBytes = columns.enqueueBytes.at(slot);
       const bytes = this.#mover.write(slot, contents);
       this.#drain.moved(homeBytes, bytes);
@@ -326,11 +328,21 @@ export class Compaction {
     return true;
   }
 
+  /** A job takes its history along, which was not counted as live: it may need many times the room that was expected. */
+  #fits(contents: MoveContents, segmentNumber: number): boolean {
+    const { log, commits } = this.#parts;
+    const bytes = moveBodyBytes(contents);
+    if (log.appendedBytes + bytes <= this.#roomEndBytes) return true;
+    // The disk does not count what is pending.
+    commits.write();
+    return this.#hasRoom(segmentNumber, bytes);
+  }
+
   /** @returns whether there is room on the disk for what has to be written before anything can be removed */
-  #hasRoom(segmentNumber: number): boolean {
-    const { log, table, clock } = this.#parts;
-    const wanted = 2 * table.kept.of(segmentNumber);
+  #hasRoom(segmentNumber: number, wanted = 2 * this.#parts.table.kept.of(segmentNumber)): boolean {
+    const { log, clock } = this.#parts;
     const room = wanted === 0 ? 0 : log.space.available();
+    this.#roomEndBytes = log.appendedBytes + room;
     if (room >= wanted) return true;
     const problem = `what it holds has to be written again, and there is room for ${Math.max(0, room)} bytes on the disk`;
     this.#stopAt(segmentNumber, problem, clock.monotonicMs() + LOOK_FOR_ROOM_MS);

@@ -43,6 +43,7 @@ export class DiskSpace {
   #freeBytes: number | undefined;
   /** Admitted, and not written yet. */
   #promisedBytes = 0;
+  #refusedBytes = Number.NEGATIVE_INFINITY;
   #lookAfterBytes = 0;
   #lookedMs = 0;
   #fullSinceMs: number | undefined;
@@ -66,6 +67,11 @@ export class DiskSpace {
     return this.#fullSinceMs !== undefined;
   }
 
+  /** Full, or still without room for what was refused last: where all that comes is large, the disk never becomes full. */
+  get isShort(): boolean {
+    return this.isFull || this.#roomBytes < this.#refusedBytes;
+  }
+
   /** Without the reserve; `undefined` where the system does not say. */
   freeBytes(): number | undefined {
     this.#look();
@@ -85,7 +91,10 @@ export class DiskSpace {
     if (bytes > this.#roomBytes || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
       this.#look();
       if (this.#roomBytes <= 0) this.#setFull();
-      if (bytes > this.#roomBytes) return false;
+      if (bytes > this.#roomBytes) {
+        this.#refusedBytes = bytes;
+        return false;
+      }
     }
     this.#roomBytes -= bytes;
     this.#promisedBytes += bytes;

@@ -109,8 +109,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'compaction-fills-the-disk',
     mistake: 'Compaction begins without a look at the room that it needs.',
     file: `${ENGINE}/compaction.ts`,
-    text: 'const wanted = 2 * table.kept.of(segmentNumber);',
-    replacement: 'const wanted = 0 * table.kept.of(segmentNumber);',
+    text: 'if (room >= wanted) return true;',
+    replacement: 'if (wanted >= 0) return true;',
     caughtBy: keeps('waits while there is no room for what it has to write, says so, and goes on when there is'),
   },
   {

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { EngineRig } from './engine-rig.js';
+
+const KIB = 1024;
+const OPTIONS = { segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, completedKept: 0 };
+
+/** Compaction has not begun, and the disk has so much room beside the reserve. */
+function withRoom(roomBytes: number, make: (rig: EngineRig) => void): EngineRig {
+  const rig = new EngineRig({ ...OPTIONS, compactionStepJobs: 0 });
+  make(rig);
+  rig.advance(1000);
+  rig.options = OPTIONS;
+  rig.reopen('closed');
+  rig.disk.capacityBytes = rig.disk.usedBytes + roomBytes;
+  rig.clock.stall(1000);
+  return rig;
+}
+
+function letCompact(rig: EngineRig): void {
+  for (let step = 0; step < 300; step++) rig.advance(20);
+}
+
+describe('compaction with little room', () => {
+  it.each([40, 100, 160])('stops before histories take the last of %i KiB and the reserve', (roomKib) => {
+    const rig = withRoom(roomKib * KIB, (made) => {
+      made.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
+      made.fail(made.claim({ limit: 150 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(3 * KIB) });
+    });
+    letCompact(rig);
+    expect(rig.fatal).toEqual([]);
+    expect(rig.engine.storage().compaction!.stoppedBy?.problem).toContain('there is room for');
+    rig.disk.capacityBytes += 1024 * KIB;
+    letCompact(rig);
+    expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(400 * KIB);
+  });
+
+  it('makes room for calls that are refused, though smaller ones would fit', () => {
+    const payload = 'p'.repeat(4 * KIB);
+    const large = { payload: payload.repeat(16) };
+    const rig = withRoom(72 * KIB, (made) => {
+      for (let round = 0; round < 80; round++) {
+        made.enqueue({ payload, delayMs: 86_400_000 }, { payload: payload.slice(KIB) });
+        made.ack(...made.claim({ limit: 1 }));
+      }
+    });
+    letCompact(rig);
+    expect(() => rig.enqueue(large)).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
+    expect(rig.engine.full).toBeUndefined();
+    letCompact(rig);
+    expect(() => rig.enqueue(large)).not.toThrow();
+  });
+});
