@@ -177,7 +177,7 @@ export class Compaction {
   }
 
   /** Dead bytes exceed the live ones, or will before what is live among them has been moved; or segments are many and small. */
-  #isWorthIt(): boolean {
+  #isWorthIt(alsoLiveBytes = 0): boolean {
     const { log, table, segmentBytes } = this.#parts;
     const { kept } = table;
     const { sealed } = log;
@@ -186,7 +186,7 @@ export class Compaction {
       bytes -= sealed.needed(index)?.bytes ?? 0;
       count--;
     }
-    const deadBytes = bytes - (kept.total - kept.of(log.activeSegment));
+    const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
     // A full disk is worth more work.
     const bearable = log.space.isShort ? kept.total / 4 : kept.total;
     if (deadBytes > bearable + segmentBytes / 2) return true;
@@ -284,6 +284,7 @@ export class Compaction {
     if (this.#moving !== segmentNumber && !this.#begin(segmentNumber)) return;
     // Others may have filled the disk since, and the reserve is for the ends of jobs.
     if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;
+    if (!this.#errorsFit(segmentNumber)) return;
     while (this.#cursor < columns.slotsEnd && !budget.isOver) {
       const slot = this.#nextHome(segmentNumber, budget);
       if (slot === undefined) continue;
@@ -326,6 +327,19 @@ export class Compaction {
     this.#moving = segmentNumber;
     this.#cursor = 0;
     return true;
+  }
+
+  /**
+   * After many failures most of what seems dead is errors, which lie behind their jobs: all are copied before any is freed. Without room for that,
+   * and some to spare, the copies would only fill the disk.
+   */
+  #errorsFit(segmentNumber: number): boolean {
+    const { log, table, segmentBytes } = this.#parts;
+    const { errorBytes } = table.kept;
+    if (errorBytes < segmentBytes) return true;
+    const wanted = errorBytes + segmentBytes;
+    if (log.appendedBytes + wanted <= this.#roomEndBytes) return true;
+    return this.#isWorthIt(errorBytes) || this.#hasRoom(segmentNumber, wanted);
   }
 
   /** A job takes its history along, which was not counted as live: it may need many times the room that was expected. */

@@ -129,14 +129,14 @@ export class Replay implements LogReplay {
     switch (record.kind) {
       case RECORD.retry: {
         const { id, token, runAtMs, atMs } = decodeRetry(record, false);
-        const slot = this.#slot(id);
+        const slot = this.#failedSlot(id, record);
         if (slot === NONE) table.tokens.raise(token);
         else table.retry(slot, token, runAtMs, atMs, record.location);
         break;
       }
       case RECORD.dead: {
         const { id, token, atMs, error } = decodeDead(record, true);
-        const slot = this.#slot(id);
+        const slot = this.#failedSlot(id, record);
         if (slot === NONE) table.tokens.raise(token);
         else table.dead(slot, token, atMs, record.location, error);
         break;
@@ -373,6 +373,13 @@ export class Replay implements LogReplay {
     throw new RecordError(
       `moves job ${id} as ${stateName(move.state)}, but it is ${stateName(state)} or differs otherwise`,
     );
+  }
+
+  /** As `#slot`, of a job whose error this record holds. */
+  #failedSlot(id: number, { recordBytes }: LogRecord): number {
+    const slot = this.#slot(id);
+    if (slot !== NONE) this.#table.kept.addError(slot, recordBytes);
+    return slot;
   }
 
   /** NONE where the job may be unknown, because the segments that knew it were retired. */

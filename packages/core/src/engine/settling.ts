@@ -132,6 +132,7 @@ export class Settling {
       commits.room(bodyBytes);
       const record = commits.reserve(RECORD.dead, bodyBytes);
       encodeDead(record, { atMs, id, token, previous, cause }, texts);
+      table.kept.addError(slot, record.recordBytes);
       table.dead(slot, token, atMs, record.location, error);
       metrics.totals.dead++;
       return 'dead';
@@ -142,6 +143,7 @@ export class Settling {
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.retry, bodyBytes);
     encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
+    table.kept.addError(slot, record.recordBytes);
     table.retry(slot, token, runAtMs, atMs, record.location);
     return 'scheduled';
   }

@@ -97,7 +97,7 @@ export class JobTable {
       this.expiries.drop(slot);
     }
     this.keys.free(slot);
-    this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
+    this.kept.leaveHome(slot, columns);
     this.#fill(slot, fields, shape, location, recordBytes);
     this.shapes.removeJob(former);
     this.#arrive(slot, fields, shape);
@@ -135,7 +135,7 @@ export class JobTable {
   /** Applies MOVE to a job that is known: from now on its record is the one at this location. */
   relocate(slot: number, location: number, recordBytes: number): void {
     const { columns } = this;
-    this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
+    this.kept.leaveHome(slot, columns);
     columns.enqueueLocation[slot] = location;
     columns.enqueueBytes.set(slot, recordBytes);
     columns.history[slot] = location;
@@ -493,7 +493,7 @@ export class JobTable {
     shape.lane.count(state, -1);
     this.shapes.removeJob(shape);
     this.ids.remove(id, state);
-    this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
+    this.kept.leaveHome(slot, columns);
     columns.free(slot);
     return id;
   }

@@ -3,6 +3,7 @@ import { EngineRig } from './engine-rig.js';
 
 const KIB = 1024;
 const OPTIONS = { segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, completedKept: 0 };
+const LONG_ERROR = { class: 'Error', message: 'm', stack: 's'.repeat(3 * KIB) };
 
 /** Compaction has not begun, and the disk has so much room beside the reserve. */
 function withRoom(roomBytes: number, make: (rig: EngineRig) => void): EngineRig {
@@ -24,7 +25,9 @@ describe('compaction with little room', () => {
   it.each([40, 100, 160])('stops before histories take the last of %i KiB and the reserve', (roomKib) => {
     const rig = withRoom(roomKib * KIB, (made) => {
       made.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
-      made.fail(made.claim({ limit: 150 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(3 * KIB) });
+      made.fail(made.claim({ limit: 150 }), 'dead', LONG_ERROR);
+      made.enqueue({ payload: 'p'.repeat(200 * KIB) });
+      made.ack(...made.claim());
     });
     letCompact(rig);
     expect(rig.fatal).toEqual([]);
@@ -33,6 +36,25 @@ describe('compaction with little room', () => {
     letCompact(rig);
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(400 * KIB);
   });
+
+  it.each(['before', 'after'])(
+    'copies no errors that would only fill the disk, of jobs that failed %s the open',
+    (when) => {
+      const failAll = (rig: EngineRig) => {
+        rig.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
+        rig.fail(rig.claim({ limit: 75 }), 'dead', LONG_ERROR);
+        rig.fail(rig.claim({ limit: 75 }), { retryInMs: 86_400_000 }, LONG_ERROR);
+      };
+      const rig = when === 'before' ? withRoom(350 * KIB, failAll) : withRoom(830 * KIB, () => {});
+      if (when === 'after') failAll(rig);
+      letCompact(rig);
+      expect(rig.engine.full).toBeUndefined();
+      expect(rig.engine.storage().compaction).toMatchObject({ movedJobs: 0, stoppedBy: expect.anything() });
+      rig.disk.capacityBytes += 250 * KIB;
+      letCompact(rig);
+      expect(rig.engine.storage().compaction!.movedJobs).toBe(150);
+    },
+  );
 
   it('makes room for calls that are refused, though smaller ones would fit', () => {
     const payload = 'p'.repeat(4 * KIB);
