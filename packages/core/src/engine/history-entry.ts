@@ -170,10 +170,9 @@ function actFor(record: HistoryRecord, parts: ActParts, id: number): Uint8Array 
 
 /** Head and one item; the count of items is the last field of the head. */
 function alone({ buffer, offset }: HistoryRecord, headBytes: number, itemAt: number, itemBytes: number): Uint8Array {
-  // From Node's pool, which takes less time than memory of its own. Every byte is written.
-  const body = Buffer.allocUnsafe(headBytes + itemBytes);
+  const body = new Uint8Array(headBytes + itemBytes);
   body.set(buffer.subarray(offset, offset + headBytes));
-  body.writeUInt32LE(1, headBytes - 4);
+  new DataView(body.buffer).setUint32(headBytes - 4, 1, true);
   body.set(buffer.subarray(offset + itemAt, offset + itemAt + itemBytes), headBytes);
   return body;
 }
