@@ -34,7 +34,7 @@ export class Dice implements Random {
   }
 }
 
-/** Stands still but for what the test adds; no timer fires. */
+/** Only its wall time moves, by what the test adds. No timer fires or becomes late, so nothing is compacted. */
 class StillClock implements Clock {
   elapsedMs = 0;
 
@@ -43,7 +43,7 @@ class StillClock implements Clock {
   }
 
   monotonicMs(): number {
-    return this.elapsedMs;
+    return 0;
   }
 
   setTimer() {

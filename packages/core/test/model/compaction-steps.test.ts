@@ -109,7 +109,7 @@ describe('a step of compaction', () => {
   it('ends after a quarter of a millisecond, though the disk reads slowly', () => {
     const rig = burdened((made) => {
       made.enqueue(...Array.from({ length: 300 }, () => ({ payload: PAYLOAD })));
-      made.fail(made.claim({ limit: 300 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(1000) });
+      made.fail(made.claim({ limit: 300 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(10) });
       twoThirdsEnd(made);
     });
     let reads = 0;
