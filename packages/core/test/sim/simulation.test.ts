@@ -6,7 +6,8 @@ import { Simulation, seedOfLife } from './simulation.js';
 const STATES = Number(process.env.HOLDFAST_STATES ?? 20_000);
 const seed = chooseSeed();
 
-it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 1_800_000 }, () => {
+// With low priority beside the other tests it lasts as long as all of them.
+it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 4_800_000 }, () => {
   const simulation = new Simulation(seed, DEPTH);
   while (simulation.states.states < STATES) simulation.liveOnce();
   console.log(simulation.summary());
