@@ -28,11 +28,35 @@ test.describe('an order', () => {
     const { demo } = await shops.of(HELD_RECEIPTS);
     process.kill(demo.pid, 'SIGUSR2');
     await expect(row).toContainText('completed');
+    await dashboard.close();
 
     const ordered = page.getByRole('row').filter({ hasText: orderId ?? 'the answer names no order' });
     await ordered.getByRole('link', { name: 'in the mailbox' }).click();
     await expect(page.getByText(`Message-ID: <order-${orderId}@shop.holdfast.example>`)).toBeVisible();
   });
+});
+
+test('a row of the shop stays the same element, and keeps the focus, while later orders come', async ({
+  page,
+  shop,
+}) => {
+  await page.goto(shop.url);
+  const place = async (name: string) => {
+    await page.getByLabel('Name').fill(name);
+    await page.getByRole('button', { name: 'Place order' }).click();
+    const link = page.getByRole('row').filter({ hasText: name }).getByRole('link', { name: 'in the mailbox' });
+    await expect(link).toBeVisible();
+    return link;
+  };
+  const first = await (await place('Mary Anning')).elementHandle();
+  await place('Emmy Noether');
+  expect(await first?.evaluate((link) => link.isConnected)).toBe(true);
+
+  await page.getByLabel('Name').fill('Lise Meitner');
+  await first?.focus();
+  await page.getByRole('button', { name: 'Place order' }).dispatchEvent('click');
+  await expect(page.getByRole('cell', { name: 'Lise Meitner' })).toBeVisible();
+  expect(await first?.evaluate((link) => link.matches(':focus'))).toBe(true);
 });
 
 test('an order that cannot be used is refused by its field, and becomes no job', async ({ page, shop, complaints }) => {

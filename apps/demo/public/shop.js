@@ -115,23 +115,29 @@ function cell(text, { address, kind } = {}) {
 }
 
 /**
+ * A row that has not changed stays the element that it is, so that it keeps a selection, the focus, and a click that has begun.
+ *
  * @param {string} id
  * @param {HTMLTableCellElement[][]} rows
  * @param {string} whenEmpty
  */
 function fill(id, rows, whenEmpty) {
   const body = element(id);
-  // Rebuilding the table would take the focus off a link in it.
-  if (body.contains(document.activeElement)) return;
   const empty = cell(whenEmpty, { kind: 'empty' });
   empty.colSpan = 4;
-  body.replaceChildren(
-    ...(rows.length === 0 ? [[empty]] : rows).map((cells) => {
-      const row = document.createElement('tr');
-      row.append(...cells);
-      return row;
-    }),
-  );
+  const shown = [...body.children];
+  const wanted = (rows.length === 0 ? [[empty]] : rows).map((cells) => {
+    const row = document.createElement('tr');
+    row.append(...cells);
+    return shown.find((other) => other.isEqualNode(row)) ?? row;
+  });
+  const outdated = shown.filter((row) => !wanted.includes(row));
+  // The table waits for somebody whose focus would go with a row.
+  if (outdated.some((row) => row.contains(document.activeElement))) return;
+  for (const row of outdated) row.remove();
+  for (const [place, row] of wanted.entries()) {
+    if (body.children[place] !== row) body.insertBefore(row, body.children[place] ?? null);
+  }
 }
 
 /**
