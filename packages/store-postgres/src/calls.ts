@@ -63,10 +63,10 @@ type Written = keyof typeof WRITTEN;
 /** How the store asks for something, in its schema. */
 export class Calls {
   readonly statements: StoreStatements;
-  readonly #schema: string;
+  readonly schema: string;
 
   constructor(schema: string) {
-    this.#schema = schema;
+    this.schema = schema;
     this.statements = storeStatements(schema);
   }
 
@@ -84,12 +84,12 @@ export class Calls {
     if (isWritten(name)) {
       const write = WRITTEN[name] as (values: Values<Name>) => { readonly text: string; readonly values: unknown[] };
       const written = write(values);
-      return { statement: { text: inSchema(written.text, this.#schema) }, values: written.values };
+      return { statement: { text: inSchema(written.text, this.schema) }, values: written.values };
     }
     if (name === 'queues') return this.#queues(values as Values<'queues'>);
     const parameters = PARAMETERS[name] as ((values: Values<Name>, schema: string) => readonly unknown[]) | undefined;
     const statement = this.statements[name as Exclude<StatementName, Written>];
-    const call = { statement, values: parameters === undefined ? values : parameters(values, this.#schema) };
+    const call = { statement, values: parameters === undefined ? values : parameters(values, this.schema) };
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;
   }

@@ -102,6 +102,43 @@ it('a call that a commit cuts can be repeated under its request id', async (rig,
   expect(await store.claim(CLAIM)).toHaveLength(2);
 });
 
+for (const [what, job] of [
+  ['new job', { ...JOB, payload: '"new"' }],
+  ['replacement', { ...keyed('waiting'), payload: '"new"' }],
+] as const) {
+  for (const [how, ending, outcome] of [
+    ['just before the commit', 'rollback to nested; commit', 'unknown'],
+    ['by a nested transaction beside it', 'rollback to beside', 'rejected'],
+  ] as const) {
+    it(`a call keeps no request id for a ${what} that is undone ${how}`, async (rig, client) => {
+      const [store, requestId] = [await rig.open(), 'order'];
+      await store.enqueue([keyed('waiting')]);
+      await client.query(`update ${rig.schema}.job set enqueued_at_ms = enqueued_at_ms - 1`);
+      await client.query('begin; savepoint nested');
+      const cut = endedBefore(client, ending, (text) => /insert into \S+request/.test(text));
+      const run: PostgresTransaction['run'] = async (text, values) => {
+        if (/insert into \S+ready/.test(text)) await client.query('savepoint beside');
+        return cut.run(text, values);
+      };
+      const answer = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);
+      await client.query('commit');
+      await store.enqueue([job], { requestId });
+      expect((await store.claim(CLAIM)).filter(({ payload }) => payload === job.payload)).toHaveLength(1);
+      expect(answer).toMatchObject({ code: 'STORE_FAILED', outcome });
+    });
+  }
+}
+
+it('a call keeps no request id for the duplicate of a job that is undone just before the commit', async (rig, client) => {
+  const [store, requestId] = [await rig.open(), 'order'];
+  const jobs = [{ ...JOB, dedupe: { key: 'report' } }];
+  const transaction = endedBefore(client, 'rollback to nested; commit', (text) => /insert into \S+request/.test(text));
+  await client.query('begin; savepoint nested');
+  await store.enqueue(jobs, { transaction });
+  await expect(store.enqueue(jobs, { requestId, transaction })).rejects.toMatchObject(REJECTED);
+  expect(await store.enqueue(jobs, { requestId })).toMatchObject([{ outcome: 'created' }]);
+});
+
 it('calls that are made at once send a client of pg one query at a time', async (rig, client) => {
   const store = await rig.open();
   const queries = { open: 0, most: 0 };

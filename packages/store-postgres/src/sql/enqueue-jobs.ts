@@ -170,7 +170,7 @@ ${counted('numbered', {
   scheduled: 'sum((x.run_at_ms > x.at_ms)::int - (not x.was_ready)::int)',
   retrying: '-sum((not x.was_ready and x.had_attempts > 0)::int)',
 })}
-select number, queue_id, run_at_ms - at_ms as waits_ms from numbered`;
+select number, queue_id, run_at_ms - at_ms as waits_ms, at_ms from numbered`;
 
 /** A new job like another one, with another payload if one is given. */
 export const CLONE = `

@@ -54,6 +54,13 @@ insert into hf.request as r (id, fingerprint, at_ms, jobs, answer) select $1::te
 on conflict (id) do update set fingerprint = excluded.fingerprint, at_ms = excluded.at_ms, jobs = excluded.jobs,
   answer = excluded.answer returning jobs`;
 
+/** Whether all of these jobs are there. Three parameters from the given one on: their queues, their numbers, and since when at least they are what they are. */
+export function areStored(first: number): string {
+  return `not exists (
+  select from unnest($${first}::int4[], $${first + 1}::int8[], $${first + 2}::int8[]) as g(queue_id, number, at_ms)
+  where not exists (select from hf.job j where j.queue_id = g.queue_id and j.number = g.number and j.enqueued_at_ms >= g.at_ms))`;
+}
+
 /** Too old ($1 milliseconds), or beyond so many ($2) or so many jobs ($3). */
 export const FORGET_REQUESTS = forgetPiece(
   'hf.request',
