@@ -53,3 +53,23 @@ overRig('an extension does not take a slow sweep for an ack', async (rig) => {
   await sweep;
   expect(answers).toEqual(['stale']);
 });
+
+overRig('an extension does not take a slow note for an ack that was undone', async (rig) => {
+  const seen = { looks: 0, isNoting: false, isAnswered: false };
+  const pool = overheardPool(rig.url, async (text) => {
+    if (seen.isNoting && text.includes('read uncommitted')) seen.looks++;
+    if (!/insert into \S+note/.test(text)) return;
+    seen.isNoting = true;
+    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+  });
+  const store = await rig.open({ pool });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  const noting = store.note(leases.map(({ id, token }) => ({ id, token, progress: '1' })));
+  await vi.waitUntil(() => seen.isNoting, 10_000);
+  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 5000 })));
+  seen.isAnswered = true;
+  await noting;
+  expect(answers).toEqual(['ok']);
+  expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
+});

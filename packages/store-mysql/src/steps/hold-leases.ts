@@ -8,6 +8,10 @@ type Found<Item> = Item & { readonly worker: string };
 
 export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
 
+/**
+ * An ack that was rolled back to a savepoint keeps its lock, and is waited for. It looks like a slow note or extension, and past those an extension would
+ * answer `ok` for a lease that soon runs out.
+ */
 export const leasesToAwait: Step<'leasesToAwait'> = {
   scope: 'seeingUncommitted',
   async run(work, [leases]) {
