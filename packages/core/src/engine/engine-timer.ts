@@ -14,6 +14,8 @@ export class EngineTimer {
   readonly #call: () => void;
   #timer: TimerHandle | undefined;
   #atMs = Number.POSITIVE_INFINITY;
+  /** From when it counts as late: not before it was set, since work that may be done at once names a time long past. */
+  #dueMs = Number.POSITIVE_INFINITY;
 
   constructor(clock: Clock, metrics: Metrics, call: () => void) {
     this.#clock = clock;
@@ -24,10 +26,13 @@ export class EngineTimer {
   /** Calls at this monotonic time or before; Infinity: not at all. */
   setFor(atMs: number): void {
     if (this.#timer !== undefined && this.#atMs <= atMs && atMs !== Number.POSITIVE_INFINITY) return;
+    const wasDueMs = this.#dueMs;
     this.stop();
     if (atMs === Number.POSITIVE_INFINITY) return;
+    const nowMs = this.#clock.monotonicMs();
     this.#atMs = atMs;
-    this.#timer = this.#clock.setTimer(Math.max(0, atMs - this.#clock.monotonicMs()), () => this.#fired(), true);
+    this.#dueMs = Math.min(wasDueMs, Math.max(atMs, nowMs));
+    this.#timer = this.#clock.setTimer(Math.max(0, atMs - nowMs), () => this.#fired(), true);
   }
 
   /** Calls now if it is late. A thread that always finds another message does not come to its timers. */
@@ -41,12 +46,14 @@ export class EngineTimer {
     if (this.#timer !== undefined) this.#clock.clearTimer(this.#timer);
     this.#timer = undefined;
     this.#atMs = Number.POSITIVE_INFINITY;
+    this.#dueMs = Number.POSITIVE_INFINITY;
   }
 
   #fired(): void {
-    this.#metrics.stalled(this.#clock.monotonicMs() - this.#atMs);
+    this.#metrics.stalled(this.#clock.monotonicMs() - this.#dueMs);
     this.#timer = undefined;
     this.#atMs = Number.POSITIVE_INFINITY;
+    this.#dueMs = Number.POSITIVE_INFINITY;
     this.#call();
   }
 }
