@@ -1,3 +1,4 @@
+import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
 import { SURROUNDINGS } from '../surroundings.js';
 import { HoldfastTesting } from './holdfast-testing.js';
@@ -16,6 +17,7 @@ import { TestSurroundings } from './test-surroundings.js';
 })
 export class HoldfastTestingModule {
   static forRoot(options: HoldfastTestingOptions): DynamicModule {
+    checkKeys('HoldfastTestingModule.forRoot', options, ['inline', 'attemptsMax', 'timeoutMs', 'now']);
     return {
       module: HoldfastTestingModule,
       providers: [{ provide: HOLDFAST_TESTING_OPTIONS, useValue: options }],

@@ -336,6 +336,22 @@ describe('inline', () => {
     expect(jobs.runs).toHaveLength(3);
   });
 
+  it('gives up after as many attempts as it is told', async () => {
+    const { mail } = await startTested(HoldfastTestingModule.forRoot({ inline: true, attemptsMax: 2 }));
+    await mail.enqueue('announce', ['a']);
+    await expect(mail.enqueue('announce', ['a', 'b'])).rejects.toMatchObject({ attemptsMax: 2 });
+  });
+
+  it('waits for handlers as long as it is told', async () => {
+    const { mail } = await startTested(HoldfastTestingModule.forRoot({ inline: true, timeoutMs: 10 }));
+    await expect(mail.enqueue('deaf', null)).rejects.toThrow(/\b10 ms/);
+  });
+
+  it('refuses an option that it does not know', () => {
+    const options = { inline: true, maxAttempts: 2 };
+    expect(() => HoldfastTestingModule.forRoot(options)).toThrow(/maxAttempts/);
+  });
+
   it('leaves delays and retries to advance, and failures to the test', async () => {
     const { module, mail, jobs } = await startTested(HoldfastTestingModule.forRoot({ inline: true }));
     module.get(Server).downFor = 1;

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Enqueued, type JobStore, type NewJob } from '@holdfast/contract';
 import { jsonCodec } from '@holdfast/core';
 import {
+  type DrainOptions,
   EnqueuedJobs,
   HeldWorkers,
   type MemoryStore,
@@ -24,6 +25,7 @@ export class TestSurroundings implements Surroundings {
   readonly workers: HeldWorkers;
   readonly enqueued = new EnqueuedJobs();
   readonly stores: MemoryStore[] = [];
+  readonly inlineDrain: DrainOptions;
   /** What follows an enqueue where jobs are to be done at once. */
   afterEnqueue: (() => Promise<unknown>) | undefined;
   readonly #inHandler = new AsyncLocalStorage<true>();
@@ -32,8 +34,10 @@ export class TestSurroundings implements Surroundings {
   readonly #inline: boolean;
 
   constructor(@Optional() @Inject(HOLDFAST_TESTING_OPTIONS) options: HoldfastTestingOptions = {}) {
-    this.#inline = options.inline ?? false;
-    this.clock = new VirtualClock({ wallMs: Number(options.now ?? Date.now()) });
+    const { inline = false, now, ...inlineDrain } = options;
+    this.#inline = inline;
+    this.inlineDrain = inlineDrain;
+    this.clock = new VirtualClock({ wallMs: Number(now ?? Date.now()) });
     this.workers = new HeldWorkers(this.clock);
   }
 
