@@ -1,17 +1,13 @@
 import {
-  type Clock,
   InvalidArgumentError,
   InvalidPayloadError,
   type LeasedJob,
   type Payload,
   PayloadUnsupportedError,
-  type SettleAnswer,
 } from '@holdfast/contract';
 import { isDetached } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import type { Writable } from '../writable.js';
-import type { CancelledRuns } from './cancelled-runs.js';
-import type { Emitter } from './emitter.js';
 import type { Handler, Job } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseKeeper } from './lease-keeper.js';
@@ -19,36 +15,30 @@ import { LostResult } from './lost-result.js';
 import { type Backoffs, namedWait } from './named-backoff.js';
 import { type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
 import type { PayloadCodec } from './payload-codec.js';
+import { type EndParts, RunEnd } from './run-end.js';
 import type { Runaways } from './runaways.js';
 import type { RunningJob } from './running-job.js';
 import { type AnySchemas, checkPayload, schemaOf } from './schemas.js';
 import type { Settlement } from './settlement.js';
-import type { WorkerEvents, WorkerStep } from './worker-events.js';
 
 /** What a run needs of its worker. */
-export interface RunParts {
+export interface RunParts extends EndParts {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
-  readonly clock: Clock;
   readonly leases: LeaseKeeper;
   readonly notes: JobNotes;
   readonly settlement: Settlement;
-  readonly cancelledRuns: CancelledRuns;
-  readonly events: Emitter<WorkerEvents>;
   readonly handlerOf: (name: string) => Handler;
   /** Of jobs that have none of their own; Infinity: none. */
   readonly timeoutMs: number;
   readonly runaways: Runaways;
   readonly backoffs: Backoffs;
-  readonly tellError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
   /** The handler is done: its slot is free, though the store may not know yet. */
   readonly onHandled: () => void;
-  /** The store knows how it ended, or will not be told by us. */
-  readonly onEnded: (run: RunningJob) => void;
 }
 
 /**
- * The whole life of one attempt: keep the lease while the handler works, tell the store how it ended, tell everybody.
+ * One attempt: keep the lease while the handler works, then tell the store how it ended. RunEnd does the rest.
  * Never throws.
  */
 export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
@@ -62,16 +52,12 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     const outcome = run.leased.backoffName === undefined ? ending : withNamedWait(run.leased, ending, parts);
     const ours = run.beginEnding();
     parts.onHandled();
-    if (!ours) return;
+    if (!ours) return parts.onEnded(run);
     // What comes after the end of the lease is not kept.
     if (run.hasNotes) await parts.notes.flush([run]);
-    const answer = await parts.settlement.settle(run.leased, outcome);
-    if (answer === 'cancelled' && outcome.kind !== 'cancelled')
-      parts.cancelledRuns.endedUnheard(run, outcome, parts.clock);
-    report(run.leased, outcome, answer, parts.clock.monotonicMs() - run.startedAtMs, parts.events);
+    parts.settlement.settle(run.leased, outcome, new RunEnd(run, outcome, parts));
   } catch (error) {
     parts.tellError(error, 'settle', run.leased);
-  } finally {
     parts.onEnded(run);
   }
 }
@@ -149,37 +135,6 @@ function checkSize(bytes: number): void {
     `${bytes} bytes`,
     `at most ${LIMITS.resultBytesMax} bytes; keep it elsewhere and return where`,
   );
-}
-
-function report(
-  job: LeasedJob,
-  outcome: Outcome,
-  answer: SettleAnswer,
-  durationMs: number,
-  events: Emitter<WorkerEvents>,
-): void {
-  if (answer !== 'ok') {
-    // A cancel that is repeated after a lost answer finds the job as it wants it.
-    if (answer === 'cancelled')
-      events.emit('cancelled', { job, by: outcome.kind === 'cancelled' ? 'handler' : 'operator' });
-    else events.emit('stale', { job, outcome: outcome.kind, answer });
-    return;
-  }
-  switch (outcome.kind) {
-    case 'completed':
-      events.emit('completed', { job, durationMs });
-      break;
-    case 'cancelled':
-      events.emit('cancelled', { job, by: 'handler' });
-      break;
-    case 'released':
-      events.emit('released', outcome.delayMs === undefined ? { job } : { job, delayMs: outcome.delayMs });
-      break;
-    case 'failed': {
-      const last = outcome.next === 'dead' || (job.maxAttempts !== null && job.attempt >= job.maxAttempts);
-      events.emit(last ? 'dead' : 'failed', { job, durationMs, error: outcome.thrown });
-    }
-  }
 }
 
 function toJob(leased: LeasedJob, payload: unknown): Job {

@@ -16,10 +16,11 @@ export interface SettleBatchOptions<Item> {
   readonly onRetry: (error: unknown) => void;
 }
 
-interface Waiting<Item> {
-  readonly item: Item;
-  readonly answer: (answer: SettleAnswer) => void;
-  readonly reject: (error: unknown) => void;
+/** Told once what came of an item; must not throw. Not a promise, which each job would pay for. */
+export interface SettleListener {
+  answered(answer: SettleAnswer): void;
+  /** What the store threw, but for a failed store: that is waited out until the worker stops (WorkerClosedError). */
+  refused(error: unknown): void;
 }
 
 /**
@@ -29,32 +30,27 @@ interface Waiting<Item> {
  */
 export class SettleBatch<Item> {
   readonly #options: SettleBatchOptions<Item>;
-  #waiting: Waiting<Item>[] = [];
+  /** Those that wait for a call, and at the same places who is told of them. */
+  readonly #items: Item[] = [];
+  readonly #listeners: SettleListener[] = [];
   #senders = 0;
 
   constructor(options: SettleBatchOptions<Item>) {
     this.#options = options;
   }
 
-  /**
-   * @throws What the store throws, but for a failed store: that is waited out until the worker stops
-   * (WorkerClosedError).
-   */
-  settle(item: Item): Promise<SettleAnswer> {
-    return new Promise((answer, reject) => {
-      this.#waiting.push({ item, answer, reject });
-      if (this.#senders === this.#options.callsMax) return;
-      this.#senders++;
-      queueMicrotask(() => void this.#sendAll());
-    });
+  settle(item: Item, listener: SettleListener): void {
+    this.#items.push(item);
+    this.#listeners.push(listener);
+    if (this.#senders === this.#options.callsMax) return;
+    this.#senders++;
+    queueMicrotask(() => void this.#sendAll());
   }
 
   async #sendAll(): Promise<void> {
-    while (this.#waiting.length > 0) {
+    while (this.#items.length > 0) {
       const count = this.#countOfCall();
-      const batch = this.#waiting.slice(0, count);
-      this.#waiting = this.#waiting.slice(count);
-      await this.#send(batch);
+      await this.#send(this.#items.splice(0, count), this.#listeners.splice(0, count));
     }
     this.#senders--;
   }
@@ -62,24 +58,26 @@ export class SettleBatch<Item> {
   /** How many of those that wait one call may carry: a store refuses all of one that is too large. */
   #countOfCall(): number {
     const { bytesOf } = this.#options;
-    const countMax = Math.min(this.#waiting.length, LIMITS.settleItemsMax);
+    const countMax = Math.min(this.#items.length, LIMITS.settleItemsMax);
     if (bytesOf === undefined) return countMax;
     let bytes = 0;
     for (let count = 0; count < countMax; count++) {
-      bytes += bytesOf(this.#waiting[count]!.item);
+      bytes += bytesOf(this.#items[count]!);
       if (count > 0 && bytes > LIMITS.settleBytesMax) return count;
     }
     return countMax;
   }
 
-  async #send(batch: readonly Waiting<Item>[]): Promise<void> {
+  async #send(items: readonly Item[], listeners: readonly SettleListener[]): Promise<void> {
+    let answers: readonly SettleAnswer[];
     try {
-      const answers = await this.#untilAnswered(batch.map(({ item }) => item));
-      invariant(answers.length === batch.length, 'a store answers each item of a batch');
-      for (const [index, { answer }] of batch.entries()) answer(answers[index]!);
+      answers = await this.#untilAnswered(items);
+      invariant(answers.length === items.length, 'a store answers each item of a batch');
     } catch (error) {
-      for (const { reject } of batch) reject(error);
+      for (const listener of listeners) listener.refused(error);
+      return;
     }
+    for (let index = 0; index < listeners.length; index++) listeners[index]!.answered(answers[index]!);
   }
 
   async #untilAnswered(items: readonly Item[]): Promise<SettleAnswer[]> {

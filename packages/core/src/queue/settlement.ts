@@ -1,6 +1,6 @@
-import type { AckItem, Clock, FailItem, JobStore, LeasedJob, ReleaseItem, SettleAnswer } from '@holdfast/contract';
+import type { AckItem, Clock, FailItem, JobStore, LeasedJob, ReleaseItem } from '@holdfast/contract';
 import { type Outcome, toJobError } from './outcome.js';
-import { SettleBatch } from './settle-batch.js';
+import { SettleBatch, type SettleListener } from './settle-batch.js';
 
 export interface SettlementOptions {
   readonly store: Pick<JobStore, 'ack' | 'fail' | 'release'>;
@@ -24,20 +24,16 @@ export class Settlement {
     this.#releases = new SettleBatch({ ...shared, settle: (items) => store.release(items) });
   }
 
-  settle({ id, token }: LeasedJob, outcome: Outcome): Promise<SettleAnswer> {
-    switch (outcome.kind) {
-      case 'completed':
-        return this.#acks.settle(outcome.result === undefined ? { id, token } : { id, token, result: outcome.result });
-      case 'failed':
-        // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never a function.
-        return this.#fails.settle({ id, token, error: toJobError(outcome.thrown), then: outcome.next });
-      case 'cancelled':
-        // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never a function.
-        return this.#fails.settle({ id, token, error: toJobError(outcome.thrown), then: 'cancel' });
-      case 'released':
-        return this.#releases.settle(
-          outcome.delayMs === undefined ? { id, token } : { id, token, delayMs: outcome.delayMs },
-        );
+  settle({ id, token }: LeasedJob, outcome: Outcome, listener: SettleListener): void {
+    if (outcome.kind === 'completed') {
+      const { result } = outcome;
+      this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
+    } else if (outcome.kind === 'released') {
+      const { delayMs } = outcome;
+      this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
+    } else {
+      const then = outcome.kind === 'failed' ? outcome.next : 'cancel';
+      this.#fails.settle({ id, token, error: toJobError(outcome.thrown), then }, listener);
     }
   }
 }

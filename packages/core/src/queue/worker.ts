@@ -1,4 +1,4 @@
-import { type LeasedJob, type LeaseRef, WorkerClosedError } from '@holdfast/contract';
+import { type LeasedJob, type LeaseRef, type SettleAnswer, WorkerClosedError } from '@holdfast/contract';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { claimUntilStopped } from './claim-loop.js';
 import { Emitter, warn } from './emitter.js';
@@ -199,7 +199,9 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #handBackOne(job: LeasedJob): Promise<void> {
     try {
-      const answer = await this.#settlement.settle(job, { kind: 'released' });
+      const answer = await new Promise<SettleAnswer>((answered, refused) =>
+        this.#settlement.settle(job, { kind: 'released' }, { answered, refused }),
+      );
       if (answer === 'ok') this.#events.emit('released', { job });
       else this.#events.emit('stale', { job, outcome: 'released', answer });
     } catch (error) {
