@@ -1,7 +1,7 @@
 import type { JobDetail, Payload } from '@holdfast/contract';
 import type { Done, JobShape } from '../engine/engine-calls.js';
 import type { LogEngine } from '../engine/log-engine.js';
-import { writeClaimed } from '../protocol/claimed-batch.js';
+import { ClaimedBatchWriter } from '../protocol/claimed-batch.js';
 import { withKnownShapes, writeEnqueued } from '../protocol/enqueue-batch.js';
 import type { JobCalls } from '../protocol/job-calls.js';
 import { buffersOf } from '../protocol/payload-column.js';
@@ -36,6 +36,7 @@ export function jobCallHandlers(engine: HostedEngine, facts: HostFacts): JobCall
 
 function enqueueAndClaim(engine: HostedEngine, facts: HostFacts): Pick<JobCallHandlers, 'enqueue' | 'claim'> {
   const shapes = new ShapeInterner();
+  const claimed = new ClaimedBatchWriter();
   const intern = (shape: JobShape) =>
     shapes.intern(shape.queue, shape.name, shape.priority, shape.maxAttempts, shape.backoff, () => shape);
   return {
@@ -46,7 +47,7 @@ function enqueueAndClaim(engine: HostedEngine, facts: HostFacts): Pick<JobCallHa
     claim(request, reply) {
       const claim = engine.claim(request, (error, jobs) => {
         if (jobs === undefined) return reply(error);
-        const batch = writeClaimed(jobs, facts.monotonicMs());
+        const batch = claimed.write(jobs, facts.monotonicMs());
         reply(undefined, batch, buffersOf(batch?.payloads));
       });
       return () => claim.cancel();

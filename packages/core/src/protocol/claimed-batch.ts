@@ -1,59 +1,60 @@
 import type { LeasedJob } from '@holdfast/contract';
-import type { ClaimedJob, JobExtras } from '../engine/engine-calls.js';
+import type { ClaimedJob } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
 import type { Writable } from '../writable.js';
 import type { ClaimedBatch } from './job-calls.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter, shapeAt } from './shape-column.js';
 
-export function writeClaimed(jobs: readonly ClaimedJob[], answeredAtMs: number): ClaimedBatch | undefined {
-  if (jobs.length === 0) return undefined;
-  const ids = new Float64Array(jobs.length);
-  const tokens = new Float64Array(jobs.length);
-  const enqueuedAtsMs = new Float64Array(jobs.length);
-  const attempts = new Uint32Array(jobs.length);
-  const shapes = new ShapeColumnWriter();
-  const payloads = new PayloadColumnWriter();
-  const extras: (JobExtras | undefined)[] = [];
-  let index = 0;
-  for (const job of jobs) {
-    ids[index] = job.id;
-    tokens[index] = job.token;
-    enqueuedAtsMs[index] = job.enqueuedAtMs;
-    attempts[index] = job.attempt;
-    shapes.add(job.shape);
-    payloads.add(job.payload);
-    if (job.extras !== undefined) extras[index] = job.extras;
-    index++;
+/** The numbers of a job, in this order. They share one array, because each array of a message is memory outside the heap, on both threads. */
+const ID = 0;
+const TOKEN = 1;
+const ENQUEUED_AT_MS = 2;
+const ATTEMPT = 3;
+const NUMBERS = 4;
+
+/** Writes the answers to claims, one after the other. */
+export class ClaimedBatchWriter {
+  readonly #shapes = new ShapeColumnWriter();
+  readonly #payloads = new PayloadColumnWriter();
+
+  write(jobs: readonly ClaimedJob[], answeredAtMs: number): ClaimedBatch | undefined {
+    if (jobs.length === 0) return undefined;
+    const numbers = new Float64Array(jobs.length * NUMBERS);
+    let hasExtras = false;
+    for (let index = 0; index < jobs.length; index++) {
+      const job = jobs[index]!;
+      const row = index * NUMBERS;
+      numbers[row + ID] = job.id;
+      numbers[row + TOKEN] = job.token;
+      numbers[row + ENQUEUED_AT_MS] = job.enqueuedAtMs;
+      numbers[row + ATTEMPT] = job.attempt;
+      this.#shapes.add(job.shape);
+      this.#payloads.add(job.payload);
+      hasExtras ||= job.extras !== undefined;
+    }
+    const batch = { answeredAtMs, numbers, shapes: this.#shapes.take(), payloads: this.#payloads.take() };
+    return hasExtras ? { ...batch, extras: jobs.map(({ extras }) => extras) } : batch;
   }
-  return {
-    answeredAtMs,
-    ids,
-    tokens,
-    enqueuedAtsMs,
-    attempts,
-    shapes: shapes.take(),
-    payloads: payloads.take(),
-    ...(extras.length === 0 ? {} : { extras: Array.from(extras) }),
-  };
 }
 
 export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, leaseMs: number): LeasedJob[] {
   if (batch === undefined) return [];
   const payloads = new PayloadColumnReader(batch.payloads);
   const jobs: LeasedJob[] = [];
-  for (let index = 0; index < batch.ids.length; index++) {
+  const { numbers } = batch;
+  for (let index = 0, row = 0; row < numbers.length; index++, row += NUMBERS) {
     const shape = shapeAt(batch.shapes, index);
     const job: Writable<LeasedJob> = {
-      id: formatId(storeTag, batch.ids[index]!),
-      token: formatToken(batch.tokens[index]!),
+      id: formatId(storeTag, numbers[row + ID]!),
+      token: formatToken(numbers[row + TOKEN]!),
       queue: shape.queue,
       name: shape.name,
       payload: payloads.nextOwned(),
       priority: shape.priority,
-      attempt: batch.attempts[index]!,
+      attempt: numbers[row + ATTEMPT]!,
       maxAttempts: shape.maxAttempts,
-      enqueuedAtMs: batch.enqueuedAtsMs[index]!,
+      enqueuedAtMs: numbers[row + ENQUEUED_AT_MS]!,
       leaseMs,
     };
     const extras = batch.extras?.[index];

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { listedJobs } from '../../test/client/listed-jobs.js';
 import type { ClaimedJob, EngineJob, JobShape } from '../engine/engine-calls.js';
 import { formatId, formatToken, makeToken } from '../identity.js';
-import { readClaimed, writeClaimed } from './claimed-batch.js';
+import { ClaimedBatchWriter, readClaimed } from './claimed-batch.js';
 import { EnqueueBatchWriter, withKnownShapes, writeEnqueued } from './enqueue-batch.js';
 import { buffersOf } from './payload-column.js';
 import {
@@ -87,6 +87,8 @@ describe('enqueue batch', () => {
 });
 
 describe('claimed batch', () => {
+  const writer = new ClaimedBatchWriter();
+
   it('gives the jobs as the contract has them', () => {
     const anyClaimed = fc.record({
       id: fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }),
@@ -122,7 +124,7 @@ describe('claimed batch', () => {
   });
 
   function claimed(jobs: readonly ClaimedJob[]) {
-    return readClaimed(structuredClone(writeClaimed(jobs, 0)), 'abcde', 500);
+    return readClaimed(structuredClone(writer.write(jobs, 0)), 'abcde', 500);
   }
 
   function leased({ id, token, shape, payload, attempt, enqueuedAtMs, extras }: ClaimedJob) {

@@ -107,11 +107,9 @@ export interface EnqueuedBatch {
 export interface ClaimedBatch {
   /** Monotonic time of the engine's clock when it answered; clocks of the threads of one process agree. */
   readonly answeredAtMs: number;
-  readonly ids: Float64Array;
-  readonly tokens: Float64Array;
-  readonly enqueuedAtsMs: Float64Array;
-  readonly attempts: Uint32Array;
-  /** By place; absent, or shorter than there are jobs, where the others have none. */
+  /** Some for each job: see claimed-batch.ts. */
+  readonly numbers: Float64Array;
+  /** By place; absent where no job has any. */
   readonly extras?: readonly (JobExtras | undefined)[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;

@@ -8,6 +8,7 @@ const TEXT = 0;
 const BYTES = 1;
 const NONE = 2;
 
+const NO_BYTES = new Uint8Array(0);
 const BYTES_AT_FIRST = 4096;
 /** Fewer are copied: a message of very many small calls would have as many buffers to move. */
 const MOVED_BYTES_MIN = 4096;
@@ -17,7 +18,7 @@ export class PayloadColumnWriter {
   #texts: string[] = [];
   readonly #lengths = new WordColumn();
   readonly #kinds = new WordColumn();
-  #bytes = new Uint8Array(0);
+  #bytes = NO_BYTES;
   #bytesUsed = 0;
   #textOnly = true;
 
@@ -57,15 +58,15 @@ export class PayloadColumnWriter {
 
   /** What was added so far; the writer is empty afterwards. */
   take(): PayloadColumn {
-    const kinds = this.#kinds.take();
     const column: PayloadColumn = {
       text: this.#texts.join(''),
       lengths: this.#lengths.take(),
-      ...(this.#textOnly ? {} : { kinds: new Uint8Array(kinds) }),
+      ...(this.#textOnly ? {} : { kinds: new Uint8Array(this.#kinds.take()) }),
       ...(this.#bytesUsed === 0 ? {} : { bytes: this.#bytes.slice(0, this.#bytesUsed) }),
     };
+    this.#kinds.cutTo(0);
     this.#texts = [];
-    this.#bytes = new Uint8Array(0);
+    this.#bytes = NO_BYTES;
     this.#bytesUsed = 0;
     this.#textOnly = true;
     return column;

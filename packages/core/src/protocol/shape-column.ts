@@ -23,11 +23,12 @@ export class ShapeColumnWriter {
   /** What was added so far; the writer is empty afterwards. */
   take(): ShapeColumn {
     const shapes = this.#shapes;
-    const places = this.#places.take();
+    const column = shapes.length > 1 ? { shapes, places: this.#places.take() } : { shapes };
+    this.#places.cutTo(0);
     this.#shapes = [];
     this.#placeOf = new Map();
     this.#last = undefined;
-    return shapes.length > 1 ? { shapes, places } : { shapes };
+    return column;
   }
 
   #find(shape: JobShape): void {

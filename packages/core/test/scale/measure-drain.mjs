@@ -52,6 +52,16 @@ async function enqueueAll() {
   }
 }
 
+/** Of the four numbers of a job its id and its token come first. @param {{ numbers: Float64Array }} batch */
+function leasesIn({ numbers }) {
+  const leases = { ids: new Float64Array(numbers.length / 4), tokens: new Float64Array(numbers.length / 4) };
+  for (let job = 0; job < leases.ids.length; job++) {
+    leases.ids[job] = numbers[4 * job] ?? 0;
+    leases.tokens[job] = numbers[4 * job + 1] ?? 0;
+  }
+  return leases;
+}
+
 function claimAndAck() {
   const claim = { queues: ['measure'], limit: PER_CLAIM, leaseMs: 30_000, waitMs: 0, worker: 'measure' };
   /** @type {any} */
@@ -61,8 +71,9 @@ function claimAndAck() {
     batch = answer;
   });
   engine.endTurn();
-  if (batch.ids.length !== PER_CLAIM) throw new Error(`claimed ${batch.ids.length} jobs instead of ${PER_CLAIM}`);
-  handlers.ack({ ids: batch.ids, tokens: batch.tokens }, (/** @type {unknown} */ error) => {
+  const leases = leasesIn(batch);
+  if (leases.ids.length !== PER_CLAIM) throw new Error(`claimed ${leases.ids.length} jobs instead of ${PER_CLAIM}`);
+  handlers.ack(leases, (/** @type {unknown} */ error) => {
     if (error !== undefined) throw error;
   });
   engine.endTurn();
