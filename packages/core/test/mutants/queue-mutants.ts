@@ -11,7 +11,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'late-result-settles',
     mistake: 'What a handler answers after its lease was lost is told to the store.',
     file: `${QUEUE}/job-run.ts`,
-    text: 'if (!ours) return;',
+    text: 'if (!ours) return parts.onEnded(run);',
     replacement: 'void ours;',
     caughtBy: worker('that are lost abort the handler with the reason, and its end is kept to itself'),
   },
