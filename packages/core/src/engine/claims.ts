@@ -16,6 +16,7 @@ import { extrasIn, type LadenPayload, type Payloads, payloadIn } from './payload
 import type { Settling } from './settling.js';
 import type { Shapes } from './shapes.js';
 import type { Tokens } from './tokens.js';
+import { DUE_BATCH } from './wall-waits.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
 export interface ClaimParts {
@@ -37,9 +38,6 @@ type LaneChoice = Pick<LaneHeap, 'first'>;
 
 /** Payload bytes that one claim hands out, unless the first job alone has more. */
 const CLAIM_BYTES_MAX = LIMITS.enqueueBytesMax;
-
-/** Jobs that become due are made ready this many at a time. */
-export const DUE_BATCH = 10_000;
 
 /** One claim, from the call to its answer. */
 class ClaimCall implements Call, PendingClaim {

@@ -61,7 +61,7 @@ import { EngineTimer } from './engine-timer.js';
 import { endFormerLeases, recoveryReport, storageReport } from './recovery-report.js';
 import { Replay } from './replay.js';
 import { fullDetail } from './store-full.js';
-import { nextWallMs } from './wall-waits.js';
+import { letTimePass, nextWallMs } from './wall-waits.js';
 
 export type { EngineOptions };
 
@@ -127,6 +127,7 @@ export class LogEngine {
     table.nextId = Math.max(table.nextId, log.idFloor);
     table.requests.settle();
     table.order();
+    letTimePass(table, clock.now());
     this.#parts = makeEngineParts(options, table, log, (error, durableSeq, tookMs) =>
       this.#synced(error, durableSeq, tookMs),
     );

@@ -30,6 +30,7 @@ import { Payloads } from './payloads.js';
 import { Reads } from './reads.js';
 import { withLive } from './recovery-report.js';
 import { Replay } from './replay.js';
+import { letTimePass } from './wall-waits.js';
 
 export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly clock: Clock;
@@ -40,8 +41,6 @@ export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly formerStoreTag?: string | undefined;
 }
 
-/** Jobs that become due between two questions, at once. */
-const DUE_BATCH = 10_000;
 const NOTHING_WAITS: PendingClaim = { cancel: () => {} };
 
 /**
@@ -223,9 +222,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   }
 
   #letTimePass(): void {
-    const nowMs = this.#options.clock.now();
-    for (let moved = DUE_BATCH; moved === DUE_BATCH; ) moved = this.#table.due(nowMs, DUE_BATCH);
-    this.#table.pauses.endDue(nowMs);
+    letTimePass(this.#table, this.#options.clock.now());
   }
 
   /** Extensions are not in the log. */

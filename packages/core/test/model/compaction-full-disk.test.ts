@@ -57,6 +57,9 @@ it(`loses nothing and brings nothing back on a full disk when it ends at any ste
   expect(control.fullChanges).toBeGreaterThan(0);
   control.reopen('killed');
   const expected = allJobs(control);
+  // By then some jobs are due.
+  control.advance(5000);
+  const expectedLater = allJobs(control);
   expect(steps).toBeGreaterThan(25);
 
   let helped = 0;
@@ -84,7 +87,7 @@ it(`loses nothing and brings nothing back on a full disk when it ends at any ste
         expect(rig.engine.full, what).toBeUndefined();
         expect(rig.engine.storage().bytes, what).toBeLessThan(bytes * 0.7);
         rig.reopen('crashed');
-        expect(allJobs(rig), `${what}, compacted again`).toEqual(expected);
+        expect(allJobs(rig), `${what}, compacted again`).toEqual(expectedLater);
       }
     }
   }
