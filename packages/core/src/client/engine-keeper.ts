@@ -154,7 +154,7 @@ export class EngineKeeper<Calls extends CallTable> {
       this.#fail(why);
       this.#stopTaking();
     } else {
-      this.#fail(`${why} This is tried again in ${this.#reopenDelayMs} ms.`);
+      this.#fail(`${why.replace(/\.$/, '')}. This is tried again in ${this.#reopenDelayMs} ms.`);
       this.#reopenLater();
     }
   }
