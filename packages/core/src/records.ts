@@ -3,7 +3,6 @@
  * it changes with the inside of this package, also in a patch release.
  */
 export { HistoryWalk } from './engine/history.js';
-export { ENTRIES_BYTES_MAX, ENTRIES_MAX } from './engine/history-entry.js';
 export { Replay } from './engine/replay.js';
 export { wholeJobReader } from './engine/whole-jobs.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
@@ -70,6 +69,8 @@ export {
   type DecodedMove,
   decodeMove,
   encodeMove,
+  HISTORY_BYTES_MAX,
+  HISTORY_ENTRIES_MAX,
   type HistoryEntry,
   type MoveContents,
   type MoveFields,

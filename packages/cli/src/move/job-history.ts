@@ -9,8 +9,6 @@ import {
   attemptBodyBytes,
   CAUSE,
   deadBodyBytes,
-  ENTRIES_BYTES_MAX,
-  ENTRIES_MAX,
   encodeAckHead,
   encodeAckItem,
   encodeActHead,
@@ -23,6 +21,8 @@ import {
   encodeRelease,
   encodeRetry,
   errorBytes,
+  HISTORY_BYTES_MAX,
+  HISTORY_ENTRIES_MAX,
   type HistoryEntry,
   noteBodyBytes,
   queueBytes,
@@ -42,7 +42,7 @@ export function jobHistory(job: WholeJob): { readonly entries: readonly HistoryE
   let bytes = 0;
   for (const entry of allEntries(job).reverse()) {
     if (entries.length > 0) bytes += entry.body.length;
-    if (entries.length === ENTRIES_MAX || bytes > ENTRIES_BYTES_MAX) return { entries, cut: true };
+    if (entries.length === HISTORY_ENTRIES_MAX || bytes > HISTORY_BYTES_MAX) return { entries, cut: true };
     entries.push(entry);
   }
   return { entries, cut: job.historyCut };

@@ -18,7 +18,13 @@ import {
   decodeAckItem,
   decodeAttemptHead,
 } from '../state/lease-records.js';
-import { decodeMove, type HistoryEntry, moveHistory } from '../state/move-record.js';
+import {
+  decodeMove,
+  HISTORY_BYTES_MAX,
+  HISTORY_ENTRIES_MAX,
+  type HistoryEntry,
+  moveHistory,
+} from '../state/move-record.js';
 import { decodeNote, encodeNote, noteBodyBytes } from '../state/note-record.js';
 import { BodyReader, type RecordBody, readU64 } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
@@ -38,10 +44,6 @@ const ACT_PARTS_OF: Readonly<Record<number, ActParts>> = {
 export function speaksOfMany(kind: number): boolean {
   return kind === RECORD.attempt || kind === RECORD.ack || kind in ACT_PARTS_OF;
 }
-
-export const ENTRIES_MAX = 100;
-/** Of all entries but the newest, which may hold a result. */
-export const ENTRIES_BYTES_MAX = 256 * 1024;
 
 /** What the records say of a job that waits or is ready; that it has become due is not recorded. */
 export interface Recorded {
@@ -93,7 +95,7 @@ class Bundle {
     // Nothing stands between two notes of one attempt: they become one.
     if (kind === RECORD.note && this.entries.at(-1)?.kind === kind) this.#takeBackLast();
     if (this.entries.length > 0) this.#bytes += body.length;
-    this.cut = this.entries.length === ENTRIES_MAX || this.#bytes > ENTRIES_BYTES_MAX;
+    this.cut = this.entries.length === HISTORY_ENTRIES_MAX || this.#bytes > HISTORY_BYTES_MAX;
     if (!this.cut) this.entries.push({ kind, body });
     return !this.cut;
   }

@@ -378,7 +378,7 @@ export class Replay implements LogReplay {
   /** As `#slot`, of a job whose error this record holds. */
   #failedSlot(id: number, { recordBytes }: LogRecord): number {
     const slot = this.#slot(id);
-    if (slot !== NONE) this.#table.kept.addError(slot, recordBytes);
+    if (slot !== NONE) this.#table.kept.addError(slot, recordBytes, this.#table.columns);
     return slot;
   }
 

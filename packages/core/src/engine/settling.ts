@@ -132,7 +132,7 @@ export class Settling {
       commits.room(bodyBytes);
       const record = commits.reserve(RECORD.dead, bodyBytes);
       encodeDead(record, { atMs, id, token, previous, cause }, texts);
-      table.kept.addError(slot, record.recordBytes);
+      table.kept.addError(slot, record.recordBytes, columns);
       table.dead(slot, token, atMs, record.location, error);
       metrics.totals.dead++;
       return 'dead';
@@ -143,7 +143,7 @@ export class Settling {
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.retry, bodyBytes);
     encodeRetry(record, { atMs, id, token, previous, runAtMs, cause }, texts);
-    table.kept.addError(slot, record.recordBytes);
+    table.kept.addError(slot, record.recordBytes, columns);
     table.retry(slot, token, runAtMs, atMs, record.location);
     return 'scheduled';
   }

@@ -13,6 +13,11 @@ const HISTORY_CUT = 1;
 const MAY_EXPIRE = 2;
 const TAKES_KEY = 4;
 
+/** A MOVE takes along the newest entries of a history: so many, */
+export const HISTORY_ENTRIES_MAX = 100;
+/** and so many bytes beside the newest, which may hold a result. */
+export const HISTORY_BYTES_MAX = 256 * 1024;
+
 /** What may have changed since the job was enqueued. */
 export interface MoveFields {
   readonly state: number;

@@ -1,11 +1,12 @@
 import { grownDoubles } from './grown-columns.js';
 import type { JobColumns } from './job-columns.js';
+import { HISTORY_BYTES_MAX, HISTORY_ENTRIES_MAX } from './move-record.js';
 import { SparseColumn } from './sparse-column.js';
 
 const WORD = 2 ** 32;
 const FIRST_SEGMENTS = 64;
-/** A MOVE takes no more of a history along. */
-const JOB_ERROR_BYTES_MAX = 256 * 1024;
+/** Each error of a history follows its attempt. */
+const JOB_ERRORS_MAX = HISTORY_ENTRIES_MAX / 2;
 
 /** Bytes by the segment in which they lie. */
 export class SegmentBytes {
@@ -43,13 +44,17 @@ export class KeptBytes {
   readonly #errors = new SparseColumn('words');
   #errorBytes = 0;
 
-  /** Of the errors that jobs have had since their homes were written. They are not in `total` until a MOVE takes them along. */
+  /** By about how much the homes of all jobs will grow for the errors that they have had since. That is not in `total` until a MOVE takes them along. */
   get errorBytes(): number {
     return this.#errorBytes;
   }
 
-  addError(slot: number, recordBytes: number): void {
-    this.#setErrors(slot, Math.min(JOB_ERROR_BYTES_MAX, this.#errors.at(slot) + recordBytes));
+  /** A history that is full does not grow: old errors make way. To count them all would keep compaction waiting for room that it does not need. */
+  addError(slot: number, recordBytes: number, columns: JobColumns): void {
+    const counted = this.#errors.at(slot);
+    const inHome = columns.enqueueBytes.at(slot) - columns.payloadBytes.at(slot);
+    const room = Math.min(HISTORY_BYTES_MAX, JOB_ERRORS_MAX * recordBytes) - inHome;
+    if (counted < room) this.#setErrors(slot, Math.min(room, counted + recordBytes));
   }
 
   /** The job goes, or gets another home. */

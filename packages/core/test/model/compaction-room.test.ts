@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig } from './engine-rig.js';
+import { EngineRig, SHAPE } from './engine-rig.js';
 
 const KIB = 1024;
 const OPTIONS = { segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, completedKept: 0 };
@@ -55,6 +55,26 @@ describe('compaction with little room', () => {
       expect(rig.engine.storage().compaction!.movedJobs).toBe(150);
     },
   );
+
+  it.each([
+    { beside: 'many that wait', segmentBytes: 64 * KIB, waiting: 150, failing: 10, rounds: 600 },
+    { beside: 'no others', segmentBytes: 1024 * KIB, waiting: 0, failing: 800, rounds: 150 },
+  ])('keeps up with jobs that fail for ever beside $beside, on a disk as large as is advised', (load) => {
+    const { segmentBytes, waiting, failing, rounds } = load;
+    const rig = new EngineRig({ ...OPTIONS, segmentBytes });
+    const error = { class: 'Error', message: 'm', stack: 's'.repeat(250) };
+    // A history that is kept has fifty of them.
+    const liveBytes = waiting * 8 * KIB + failing * 19 * KIB;
+    rig.disk.capacityBytes = 2 * liveBytes + 6 * segmentBytes;
+    for (let job = 0; job < waiting; job++) rig.enqueue({ payload: 'p'.repeat(8 * KIB), delayMs: 86_400_000 });
+    rig.enqueue(...Array.from({ length: failing }, () => ({ shape: { ...SHAPE, maxAttempts: null } })));
+    for (let round = 0; round < rounds; round++) {
+      rig.fail(rig.claim({ limit: failing }), { retryInMs: 0 }, error);
+      for (let ms = 0; ms < 20; ms++) rig.advance(1);
+      expect(rig.engine.full).toBeUndefined();
+    }
+    expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(liveBytes);
+  });
 
   it('makes room for calls that are refused, though smaller ones would fit', () => {
     const payload = 'p'.repeat(4 * KIB);
