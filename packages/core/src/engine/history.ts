@@ -10,7 +10,7 @@ import {
   decodeAttemptHead,
   decodeAttemptItem,
 } from '../state/lease-records.js';
-import { decodeMove, moveHistory } from '../state/move-record.js';
+import { decodeMove, HISTORY_ENTRIES_MAX, moveHistory } from '../state/move-record.js';
 import { decodeNote } from '../state/note-record.js';
 import { BodyReader, type RecordBody, RecordError, readU64 } from '../state/record-body.js';
 import { CAUSE, type Cause, RECORD } from '../state/record-kinds.js';
@@ -60,19 +60,16 @@ export function readHistory(log: RecordSource, id: number, lastLocation: number)
   return walk.history();
 }
 
-/** The last error in a chain; `undefined` if it names none among its latest records. */
+/** The last error in a chain; `undefined` if it names none among the records that compaction would keep. */
 export function readLastError(log: RecordSource, lastLocation: number, id: number): JobError | undefined {
   const walk = new HistoryWalk(id, 'withoutLines');
   let location = lastLocation;
-  for (let read = 0; location !== 0 && read < LAST_ERROR_RECORDS_MAX; read++) {
+  for (let read = 0; location !== 0 && read < HISTORY_ENTRIES_MAX; read++) {
     location = stepAt(log, walk, location);
     if (walk.lastError !== undefined) return walk.lastError;
   }
   return undefined;
 }
-
-/** A release may stand between a failure and now, and is preceded by its attempt. */
-const LAST_ERROR_RECORDS_MAX = 16;
 
 function stepAt(log: RecordSource, walk: HistoryWalk, location: number): number {
   const record = log.readRecord(location);

@@ -41,6 +41,17 @@ describe('browse', () => {
     rig.release({ ...rig.claim()[0]!, delayMs: 10 });
     expect(row()).toMatchObject({ id: rig.text(id!), attempts: 1, lastError: { message: 'first line' } });
   });
+
+  it('shows the last error behind many snoozes', () => {
+    const rig = new EngineRig();
+    rig.enqueue({});
+    rig.fail(rig.claim()[0]!, { retryInMs: 10 });
+    for (let snooze = 0; snooze < 49; snooze++) {
+      rig.advance(10);
+      rig.release({ ...rig.claim()[0]!, delayMs: 10 });
+    }
+    expect(rig.engine.browse({}, { limit: 1 }).rows).toMatchObject([{ lastError: { class: 'TypeError' } }]);
+  });
 });
 
 describe('queues', () => {
