@@ -78,8 +78,8 @@ export interface JobStore<Transaction = never> {
   note?(items: readonly NoteItem[]): Promise<SettleAnswer[]>;
 
   /**
-   * Every queue that ever held a job or was paused, by name; with `names` those of them alone, which costs no more than they do. Very many are
-   * perhaps not all shown as of the same moment.
+   * Every queue that has held a job or was paused, by name; with `names` those of them alone, which costs no more than they do. Very many are
+   * perhaps not all shown as of the same moment. A log store that is opened again may have forgotten a queue without jobs or a pause.
    */
   queues(names?: readonly string[]): Promise<QueueSummary[]>;
 

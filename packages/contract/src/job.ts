@@ -244,6 +244,7 @@ export interface JobDetail extends JobRow {
   readonly ahead?: Total;
   /** That of the latest attempt, as JSON, if it told any. */
   readonly progress?: string;
+  /** Oldest first, as `acts`. Of a long history a log store keeps the end: about fifty attempts (docs/job-lifecycle.md, "Long histories"). */
   readonly attemptLog: readonly Attempt[];
   readonly acts: readonly OperatorAct[];
   /** The job that this one was made from; the store may have forgotten it. */
