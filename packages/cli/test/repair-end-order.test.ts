@@ -8,7 +8,8 @@ const BY = { actor: 'olga' };
 const SOON = { timeout: 10_000 };
 
 function open(directory: string, kept: { count?: number; ageMs?: number }): Promise<LogStore> {
-  return openLogStore({ directory, segmentBytes: 64 * 1024, retention: { completed: kept, cancelled: kept } });
+  const retention = { completed: kept, cancelled: kept, dead: kept };
+  return openLogStore({ directory, segmentBytes: 64 * 1024, retention });
 }
 
 async function enqueue(store: LogStore, count: number): Promise<string[]> {
@@ -24,7 +25,7 @@ async function end(store: LogStore, how: string, ids: readonly string[]): Promis
   if (how === 'acked') await store.ack(leases);
   else if (how === 'cancelled') await Promise.all(ids.map((id) => store.cancel({ ids: [id] }, BY)));
   // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-  else await store.fail(leases.map((lease) => ({ ...lease, error, then: 'cancel' })));
+  else await store.fail(leases.map((lease) => ({ ...lease, error, then: how === 'dead' ? 'dead' : 'cancel' })));
 }
 
 async function repaired(directory: string): Promise<string> {
@@ -33,7 +34,7 @@ async function repaired(directory: string): Promise<string> {
   return target;
 }
 
-describe.each(['acked', 'cancelled', 'withdrawn'])('jobs that were %s', (how) => {
+describe.each(['acked', 'cancelled', 'withdrawn', 'dead'])('jobs that were %s', (how) => {
   it('stay forgotten, also where more are kept from now on', async () => {
     const directory = join(scratchDirectory(), 'log');
     const store = await open(directory, { ageMs: 1000 });
@@ -61,9 +62,10 @@ describe.each(['acked', 'cancelled', 'withdrawn'])('jobs that were %s', (how) =>
     const target = await repaired(await repaired(directory));
     for (const count of [200, 101, 10, 1]) {
       const copy = await open(target, { count });
-      const jobs = await Promise.all(ids.map((id) => copy.job(id)));
+      const kept = async () => (await Promise.all(ids.map((id) => copy.job(id)))).flatMap((job) => job?.id ?? []);
+      // Dead jobs are forgotten a turn after the open.
+      await expect.poll(kept, SOON).toEqual(ids.slice(1).slice(-count));
       await copy.close();
-      expect(jobs.flatMap((job) => job?.id ?? [])).toEqual(ids.slice(1).slice(-count));
     }
   });
 });

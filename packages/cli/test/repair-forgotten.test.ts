@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LogStore, openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
-import { holdfast, scratchDirectory } from './rig.js';
+import { jobsOf } from './job-log.js';
+import { flipByte, holdfast, scratchDirectory, segmentsOf } from './rig.js';
 
 const OPTIONS = { retention: { dead: { count: 1 } }, segmentBytes: 64 * 1024 };
 const BY = { actor: 'olga' };
@@ -39,6 +41,27 @@ it('finds no loss in a dry run where a job was redriven after another was forgot
 
   const { out } = await holdfast(['repair', directory, '--to', target, '--dry-run', '--json']);
   expect(JSON.parse(out)).toMatchObject({ nothingLost: true, jobsLost: [] });
+});
+
+it('keeps a job whose redrive is lost and that ran again after retention had passed its first death', async () => {
+  const directory = join(scratchDirectory(), 'log');
+  const store = await openLogStore({ directory, ...OPTIONS });
+  const redriven = await enqueue(store, 'redriven');
+  await letDie(store, 'redriven');
+  await store.redrive({ ids: [redriven] }, { actor: 'lost with its record' });
+  const forgotten = await enqueue(store, 'forgotten');
+  await letDie(store, 'forgotten');
+  const kept = await enqueue(store, 'kept');
+  await letDie(store, 'kept');
+  await expect.poll(() => store.job(forgotten), { timeout: 10_000 }).toBeUndefined();
+  await store.ack(await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' }));
+  await store.close();
+  const [file] = segmentsOf(directory);
+  flipByte(file!, readFileSync(file!).indexOf('lost with its record'));
+
+  const target = join(scratchDirectory(), 'new');
+  expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 1 });
+  expect(Object.fromEntries(await jobsOf(target))).toEqual({ [redriven]: 'completed', [kept]: 'dead' });
 });
 
 it('brings back no forgotten dead job, which would push out one that compaction has moved', async () => {

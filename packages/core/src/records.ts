@@ -40,9 +40,10 @@ export {
   decodeForgotten,
   decodeForgottenDead,
   encodeForgotten,
+  encodeForgottenDead,
   type Forgotten,
-  type ForgottenDead,
   forgottenBodyBytes,
+  forgottenDeadBodyBytes,
 } from './state/forgotten-record.js';
 export { JobColumns, NONE } from './state/job-columns.js';
 export { ScheduleHeap } from './state/job-heaps.js';

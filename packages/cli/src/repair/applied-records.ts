@@ -11,12 +11,13 @@ import {
   encodeAttemptItem,
   encodeDead,
   encodeForgotten,
+  encodeForgottenDead,
   encodeNote,
   encodeRedrive,
   encodeRetry,
   errorBytes,
   type Forgotten,
-  type ForgottenDead,
+  forgottenDeadBodyBytes,
   type JobTable,
   type MoveFields,
   NONE,
@@ -90,8 +91,9 @@ export class AppliedRecords {
   /** Of a job that the table does not hold. */
   move(record: LogRecord, fields: EnqueueFields, shape: Shape, moved: MoveFields): void {
     const made = this.#copy(record);
-    // A death keeps its order, as FORGOTTEN_DEAD does.
-    const endedOrder = moved.state === STATE.dead ? moved.endedOrder : this.#orders.translated(moved.endedOrder);
+    const endedOrder = this.#orders.translated(moved.endedOrder);
+    // A death without an order counts as having been where its MOVE lies.
+    if (moved.state === STATE.dead && moved.endedOrder === 0) this.#orders.written(record.location, made.location);
     made.view.setBigUint64(made.offset + MOVE_ORDER_AT, BigInt(endedOrder), true);
     this.#table.recreate(fields, shape, { ...moved, endedOrder }, made.location, made.recordBytes);
   }
@@ -123,8 +125,13 @@ export class AppliedRecords {
     for (const window of windows) this.#table.keys.restore(window, location);
   }
 
-  forgottenDead(record: LogRecord, queue: string, forgotten: ForgottenDead): void {
-    this.#table.forgottenDead(queue, forgotten, this.#copy(record));
+  /** @param below an order of the source */
+  forgottenDead(queue: string, below: number): void {
+    const forgotten = { deadBelow: this.#orders.translated(below) };
+    const name = Buffer.from(queue);
+    const made = this.#sink.reserve(RECORD.forgottenDead, forgottenDeadBodyBytes(name), 0);
+    encodeForgottenDead(made, forgotten, name);
+    this.#table.forgottenDead(queue, forgotten, made);
   }
 
   attempts({ atMs, leaseMs, worker }: AttemptFacts, items: readonly LeasedItem[]): void {
@@ -166,8 +173,11 @@ export class AppliedRecords {
     this.#table.retry(slot, token, runAtMs, atMs, this.#copyAfter(record, slot, 24).location);
   }
 
+  /** @param slot NONE for a job whose ENQUEUE was retired */
   dead(record: LogRecord, slot: number, token: number, atMs: number): void {
-    this.#table.dead(slot, token, atMs, this.#copyAfter(record, slot, 24).location);
+    const { location } = this.#copyAfter(record, slot, 24);
+    this.#orders.written(record.location, location);
+    if (slot !== NONE) this.#table.dead(slot, token, atMs, location);
   }
 
   /** @param slot NONE for a job whose ENQUEUE was retired */

@@ -1,7 +1,7 @@
 /**
- * Translates the `endedOrder` of completed and cancelled jobs from the source to the new log. It is the location of the record that ended
- * a job plus its place there, and records move. So that each end has an order of its own, those of jobs whose ENQUEUE was retired are
- * written too: a reader passes over them, as it did in the source, and a later MOVE names their order.
+ * Translates the `endedOrder` of completed, cancelled and dead jobs from the source to the new log. It is the location of the record that
+ * ended a job plus its place there, and records move. So that each end has an order of its own, those of jobs whose ENQUEUE was retired
+ * are written too: a reader passes over them, as it did in the source, and a later MOVE names their order.
  */
 export class EndOrders {
   /** Both ascend, and belong together by index. */

@@ -55,6 +55,8 @@ export class HistoryWriter {
   readonly #orphans: readonly OrphanedLease[];
   /** By id: the `endedOrder` that the last death of a job had in the source. */
   readonly #deathOrders = new Map<number, number>();
+  /** By queue: the source had forgotten the dead jobs of a lower `endedOrder`. */
+  readonly #deadBelow = new Map<string, number>();
   #nextOrphan = 0;
   /** All tokens written so far are at most this. */
   #lastToken = 0;
@@ -85,15 +87,17 @@ export class HistoryWriter {
   }
 
   /**
-   * Removes the dead jobs that the source had forgotten: a copied FORGOTTEN_DEAD does not reach a death that has a new location. Only at the
-   * end, because until then a record may show that the job went on after a redrive that is lost.
+   * Forgets the dead jobs that the source had forgotten. Only at the end, because until then a record may show that the job went on after
+   * a redrive that is lost. Deaths whose records are lost share an order, which no bound can part: those are removed one by one.
    */
   finish(): void {
     const table = this.#table;
+    for (const [queue, below] of this.#deadBelow) this.#write.forgottenDead(queue, below);
     for (const [id, order] of this.#deathOrders) {
       const slot = table.ids.find(id);
       if (slot === NONE || this.#stateOf(slot) !== STATE.dead) continue;
-      if (order < table.shapeOf(slot).lane.queue.dead.forgottenBelow) this.#acts.removeForgotten(slot, this.#lastAtMs);
+      if (order < (this.#deadBelow.get(table.shapeOf(slot).queue) ?? 0))
+        this.#acts.removeForgotten(slot, this.#lastAtMs);
     }
   }
 
@@ -110,9 +114,8 @@ export class HistoryWriter {
     [RECORD.dead]: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
       const slot = this.#leased(record, { id, token }, atMs, 'dead');
-      if (slot === NONE) return;
-      this.#write.dead(record, slot, token, atMs);
-      this.#deathOrders.set(id, record.location);
+      if (slot !== NONE || this.#isRetired(id)) this.#write.dead(record, slot, token, atMs);
+      if (slot !== NONE) this.#deathOrders.set(id, record.location);
     },
     [RECORD.withdraw]: (record) => {
       const { id, token, atMs } = decodeDead(record, false);
@@ -138,8 +141,8 @@ export class HistoryWriter {
       this.#write.forgotten(record, queue, forgotten);
     },
     [RECORD.forgottenDead]: (record) => {
-      const { queue, ...forgotten } = decodeForgottenDead(record);
-      this.#write.forgottenDead(record, queue, forgotten);
+      const { queue, deadBelow } = decodeForgottenDead(record);
+      this.#deadBelow.set(queue, Math.max(deadBelow, this.#deadBelow.get(queue) ?? 0));
     },
   };
 
