@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { type HoldfastErrorCode, LogCorruptError, LogVersionError, StoreLockedError } from '@holdfast/contract';
 import type { MoveInterruptedError, MoveRefusedError } from '@holdfast/contract/moving';
+import { SegmentNumbersError } from '@holdfast/core/log';
 import { EXIT, type ExitCode } from './exit-code.js';
 
 /** Why a command ends early: what happened, and what to do next. */
@@ -57,6 +58,9 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
   }
   if (thrown instanceof StoreLockedError) {
     return new CommandError(EXIT.refused, thrown.message, 'Try again when its owner has ended.', cause);
+  }
+  if (thrown instanceof SegmentNumbersError) {
+    return new CommandError(EXIT.refused, `The log cannot go on: ${thrown.message}`, 'Nothing was changed.', cause);
   }
   if (hasCode<MoveRefusedError>(thrown, 'MOVE_REFUSED')) {
     return new CommandError(EXIT.refused, `${thrown.location} ${thrown.problem}.`, thrown.nextStep, cause);

@@ -23,7 +23,9 @@ function emptyRecord(kind: number, flags = 0): RecordCursor {
 
 function rewrite(record: RecordCursor): Loss {
   const loss = new Loss();
-  new HistoryWriter(new JobTable(DEFAULT_RETENTION), new EmptySink(1), loss, []).record(record);
+  new HistoryWriter(new JobTable(DEFAULT_RETENTION), new EmptySink(1), loss, { orphans: [], namedOrders: [] }).record(
+    record,
+  );
   return loss;
 }
 

@@ -11,7 +11,10 @@ import { systemClock } from './system-clock.js';
 export interface LogStoreOptions {
   /** Where the log lives: made if absent, owned by one process at a time. A path, or a `file:` URL. */
   readonly directory: string | URL;
-  /** A segment that has reached this size is followed by a new one. 64 KiB to 1 GiB; default 64 MiB. */
+  /**
+   * A segment that has reached this size is followed by a new one. 64 KiB to 1 GiB; default 64 MiB. A log has 2,097,151 segment numbers, and
+   * each open takes one, too: so at most 128 TiB are ever written by default, and 128 GiB with 64 KiB, until `holdfast repair` numbers them anew.
+   */
   readonly segmentBytes?: number;
   /**
    * Kept back on the disk: when nothing else is left there, new jobs are refused (`StoreFullError`), and those that are there are worked

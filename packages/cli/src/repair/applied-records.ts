@@ -14,6 +14,7 @@ import {
   encodeForgottenDead,
   encodeNote,
   encodeRedrive,
+  encodeRequests,
   encodeRetry,
   errorBytes,
   type Forgotten,
@@ -25,7 +26,9 @@ import {
   noteBodyBytes,
   RECORD,
   type Remembered,
+  type Request,
   redriveBodyBytes,
+  requestsBodyBytes,
   retryBodyBytes,
   type Shape,
   STATE,
@@ -119,9 +122,13 @@ export class AppliedRecords {
     this.#table.recreateReplaced(fields, shape, made.location, made.recordBytes);
   }
 
-  remembered(record: LogRecord, { requests, windows }: Remembered): void {
-    const { location } = this.#copy(record);
-    for (const request of requests) this.#table.requests.restore(request, location);
+  /** A request that is said for the first time comes with the order 0, as it is written. */
+  remembered(record: LogRecord, { requests: read, windows }: Remembered): void {
+    const requests = read.map((request) => ({ ...request, order: this.#orders.beforeLog(request.order) }));
+    const { location } = requests.length === 0 ? this.#copy(record) : this.#writeRequests(requests);
+    for (const request of requests) {
+      this.#table.requests.restore({ ...request, order: request.order || location }, location);
+    }
     for (const window of windows) this.#table.keys.restore(window, location);
   }
 
@@ -227,6 +234,12 @@ export class AppliedRecords {
     const made = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACT), 0);
     encodeRedrive(made, fields, REPAIR_ACT);
     this.#table.redrive(slot, atMs, made.location);
+  }
+
+  #writeRequests(requests: readonly Request[]): LogRecord {
+    const made = this.#sink.reserve(RECORD.remembered, requestsBodyBytes(requests), 0);
+    encodeRequests(made, requests);
+    return made;
   }
 
   #lease(slot: number, atMs: number) {

@@ -7,24 +7,40 @@ export class EndOrders {
   /** Both ascend, and belong together by index. */
   readonly #inSource: number[] = [];
   readonly #inTarget: number[] = [];
+  readonly #named: ArrayLike<number>;
+
+  /** @param named ascending: all that OrderSurvey has found */
+  constructor(named: ArrayLike<number>) {
+    this.#named = named;
+  }
 
   written(inSource: number, inTarget: number): void {
     this.#inSource.push(inSource);
     this.#inTarget.push(inTarget);
   }
 
-  /**
-   * Of an end that was read, or of a bound between ends. What lies before all that were written stays as it is, since the new log begins
-   * behind the source. Ends whose records are lost share the order that follows the one before them.
-   */
+  /** Of an end that was read, or of a bound between ends. Ends whose records are lost share the order that follows the one before them. */
   translated(order: number): number {
-    let upTo = 0;
-    for (let above = this.#inSource.length; upTo < above; ) {
-      const middle = (upTo + above) >>> 1;
-      if (this.#inSource[middle]! <= order) upTo = middle + 1;
-      else above = middle;
-    }
-    if (upTo === 0) return order;
+    const upTo = countBelow(this.#inSource, order + 1);
+    if (upTo === 0) return this.beforeLog(order);
     return this.#inTarget[upTo - 1]! + (this.#inSource[upTo - 1] === order ? 0 : 1);
   }
+
+  /**
+   * Of what came before all that is written: its place among the orders that the source names. That is below every location, also where
+   * the segments of the new log have lower numbers than those of the source. 0, which is no order, stays.
+   */
+  beforeLog(order: number): number {
+    return order === 0 ? 0 : countBelow(this.#named, order) + 1;
+  }
+}
+
+function countBelow(ascending: ArrayLike<number>, bound: number): number {
+  let below = 0;
+  for (let above = ascending.length; below < above; ) {
+    const middle = (below + above) >>> 1;
+    if (ascending[middle]! < bound) below = middle + 1;
+    else above = middle;
+  }
+  return below;
 }

@@ -39,6 +39,13 @@ import type { RecordSink } from './record-sink.js';
 
 const WORKER_AT = 13;
 
+/** What the first reading has found. */
+export interface Foreknown {
+  readonly orphans: readonly OrphanedLease[];
+  /** Ascending. */
+  readonly namedOrders: ArrayLike<number>;
+}
+
 /**
  * Second reading of what is left of a log: writes each record anew, so that together they are a history that the engine takes. Where a
  * record is lost that others rest on, the least that must have happened is written in its place, and noted:
@@ -64,9 +71,9 @@ export class HistoryWriter {
   readonly read = { attempts: 0, lastToken: 0 };
   #lastAtMs = 0;
 
-  constructor(table: JobTable, sink: RecordSink, loss: Loss, orphans: readonly OrphanedLease[]) {
+  constructor(table: JobTable, sink: RecordSink, loss: Loss, { orphans, namedOrders }: Foreknown) {
     this.#table = table;
-    const orders = new EndOrders();
+    const orders = new EndOrders(namedOrders);
     this.#write = new AppliedRecords(sink, table, orders);
     this.#acts = new ActWriter(table, sink, loss, orders);
     this.#loss = loss;
@@ -135,7 +142,7 @@ export class HistoryWriter {
     [RECORD.redrive]: (record) => this.#redrive(record),
     [RECORD.replace]: (record) => this.#replace(record),
     [RECORD.move]: (record) => this.#move(record),
-    [RECORD.remembered]: (record) => this.#write.remembered(record, decodeRemembered(record, record.location)),
+    [RECORD.remembered]: (record) => this.#write.remembered(record, decodeRemembered(record, 0)),
     [RECORD.forgotten]: (record) => {
       const { queue, ...forgotten } = decodeForgotten(record);
       this.#write.forgotten(record, queue, forgotten);

@@ -51,7 +51,7 @@ export class EmptySink implements RecordSink {
   readonly #cursor = new RecordCursor();
   #location: number;
 
-  /** @param segmentNumber behind those of the source, as that of a real target: a copied FORGOTTEN forgets what ends before them */
+  /** @param segmentNumber as that of a real target: a FORGOTTEN forgets what ends before it */
   constructor(segmentNumber: number) {
     this.#location = makeLocation(segmentNumber, 0);
   }

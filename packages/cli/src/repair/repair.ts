@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { keepOwnersOut, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
+import { areSegmentNumbersScarce, keepOwnersOut, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
 import type { CommandContext } from '../command-context.js';
 import type { RepairCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -15,9 +15,10 @@ import { visibleJsonLines } from '../terminal/visible-text.js';
 import { countJobs, type JobFigures } from '../verify/job-figures.js';
 import { verifyLog } from '../verify/verify.js';
 import { ENQUEUE_BYTES_MIN, GapJudge } from './gap-judge.js';
-import { HistoryWriter } from './history-writer.js';
-import { LeaseSurvey, type OrphanedLease } from './lease-survey.js';
+import { type Foreknown, HistoryWriter } from './history-writer.js';
+import { LeaseSurvey } from './lease-survey.js';
 import { type ComingBack, Loss } from './loss.js';
+import { OrderSurvey } from './order-survey.js';
 import { EmptySink, LogSink, type RecordSink } from './record-sink.js';
 import { isWhole, repairJson } from './repair-report.js';
 import { printRepair } from './repair-text.js';
@@ -67,17 +68,17 @@ export async function repair(command: RepairCommand, context: CommandContext): P
 
 function repairLog(snapshot: LogSnapshot, target: string | undefined, context: CommandContext): Repair {
   const survey = surveyLog(snapshot);
-  const { origin, orphans, torn } = readFirst(survey, context.progress);
+  const { origin, foreknown, torn } = readFirst(survey, context.progress);
   const base = { source: snapshot.directory, target, survey, storeId: origin.storeId, torn };
   if (target === undefined) {
-    return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), orphans, context.progress) };
+    return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), foreknown, context.progress) };
   }
   const requireFree = () => requireEmptyTarget(snapshot.directory, target);
   const place = { directory: target, unfinished: 'unfinished', requireFree };
   const made = LogTarget.begin(place, origin, { now: context.now, monotonicMs: () => performance.now() });
   try {
     const sink = new LogSink(made.log, origin.idFloor);
-    const done = { ...base, ...writeHistory(survey, sink, orphans, context.progress) };
+    const done = { ...base, ...writeHistory(survey, sink, foreknown, context.progress) };
     made.log.close();
     requireSound(made.unfinished, done.jobs, context.progress);
     made.place('repair-report.json', `${visibleJsonLines(repairJson(done))}\n`);
@@ -91,12 +92,16 @@ function repairLog(snapshot: LogSnapshot, target: string | undefined, context: C
 /** Where the new log goes on from, and what the second reading has to know beforehand. */
 function readFirst(survey: LogSurvey, progress: Progress) {
   const leases = new LeaseSurvey();
+  const orders = new OrderSurvey();
   let torn: Repair['torn'];
   let lastSeq = 0;
   let lostBytes = 0;
   let missingEnd = false;
   readSalvaged(survey, progress, 'Reading', {
-    record: (record) => leases.record(record),
+    record: (record) => {
+      leases.record(record);
+      orders.record(record);
+    },
     gapEnds: (gap) => {
       lastSeq = Math.max(lastSeq, gap.lastSeq ?? 0);
       lostBytes += gap.bytes;
@@ -111,7 +116,7 @@ function readFirst(survey: LogSurvey, progress: Progress) {
     },
   });
   const origin = originOf(survey, { lastSeq, lostBytes, missingEnd, lastId: leases.lastId });
-  return { origin, orphans: leases.orphans, torn };
+  return { origin, foreknown: { orphans: leases.orphans, namedOrders: orders.orders }, torn };
 }
 
 interface Reached {
@@ -130,12 +135,20 @@ function originOf({ segments, newest }: LogSurvey, { lastSeq, lastId, lostBytes,
   const hiddenEpochs = missingEnd || headers.length < segments.length ? MISSING_EPOCHS : 0;
   return {
     storeId: newest?.storeId ?? new Uint8Array(randomBytes(16)),
-    segmentNumber: Math.max(0, ...segments.map(({ number }) => number)) + (missingEnd ? MISSING_EPOCHS : 0) + 1,
+    segmentNumber: firstSegment(segments.at(-1)?.number ?? 0, missingEnd),
     epoch: epoch + hiddenEpochs,
     firstSeq: lastSeq + 1,
     idFloor: idFloor + hiddenIds,
     rankFloorMs: 0,
   };
+}
+
+/**
+ * Behind all that the source had, so that they would count as retired were it ever put beside them. Where numbers run out they begin
+ * anew, but not with the first: only behind that one are jobs of which a log holds no beginning no damage.
+ */
+function firstSegment(lastInSource: number, missingEnd: boolean): number {
+  return areSegmentNumbersScarce(lastInSource) ? 2 : lastInSource + (missingEnd ? MISSING_EPOCHS : 0) + 1;
 }
 
 /** Every id that a retired segment gave out is below it; 0 where none was retired, or nobody knows. */
@@ -144,11 +157,11 @@ function retiredBelowId({ segments, newest }: LogSurvey): number {
   return first === 1 ? 0 : (segments.find(({ number }) => number === first)?.header?.idFloor ?? 0);
 }
 
-function writeHistory(survey: LogSurvey, sink: RecordSink, orphans: readonly OrphanedLease[], progress: Progress) {
+function writeHistory(survey: LogSurvey, sink: RecordSink, foreknown: Foreknown, progress: Progress) {
   const table = newJobTable(KEEP_ALL);
   const loss = new Loss();
   loss.retiredBelowId = retiredBelowId(survey);
-  const writer = new HistoryWriter(table, sink, loss, orphans);
+  const writer = new HistoryWriter(table, sink, loss, foreknown);
   const judge = new GapJudge(table, writer, sink, loss);
   readSalvaged(survey, progress, 'Copying', {
     segment: (segment) => judge.segment(segment),

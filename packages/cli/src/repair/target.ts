@@ -204,7 +204,6 @@ function makeLog(directory: string, origin: Origin, clock: Clock, fileSystem: Fi
   );
 }
 
-/** Its number is behind all that the source had: were it ever put beside them, they would count as retired. */
 function firstHeader(origin: Origin, createdAtMs: number): SegmentHeader {
   const { storeId, segmentNumber, epoch, firstSeq, idFloor, rankFloorMs } = origin;
   return {

@@ -8,6 +8,7 @@ import {
   type LogExamination,
   type LogSnapshot,
   NodeFileSystem,
+  requireSegmentNumber,
   type SegmentHeader,
 } from '@holdfast/core/log';
 import { Replay } from '@holdfast/core/records';
@@ -54,10 +55,10 @@ function copyLog(source: LogSnapshot, target: string, { progress, now }: Command
     },
     segment: (_, header) => replay.segment(header),
   });
+  const plan = planOf(found, now());
   const fileSystem = new NodeFileSystem();
   fileSystem.createDirectory(target);
   const random = { fraction: () => 0, bytes: (count: number) => new Uint8Array(randomBytes(count)) };
-  const plan = planOf(found, now());
   const backup = new LogBackup(plan, { source, fileSystem, target, random });
   try {
     const { bytes } = backup.report;
@@ -75,6 +76,7 @@ function planOf({ segments, unused }: LogExamination, nowMs: number): BackupPlan
   const newest = unused?.header ?? tail?.header;
   if (newest === undefined) throw new Error('A log without a segment was examined.');
   const next = tail === undefined ? newest : { ...newest, ...factsOf(tail) };
+  requireSegmentNumber(next.segmentNumber);
   const minSegment = segments[0]?.header.segmentNumber ?? next.segmentNumber;
   return {
     segments: segments.map(({ file, end }) => ({ file, bytes: end, mayLink: false })),

@@ -1,3 +1,4 @@
+import { areSegmentNumbersScarce, SEGMENT_NUMBER_MAX } from '@holdfast/core/log';
 import { storeTag } from '@holdfast/core/records';
 import { ownerText } from '../source/open-source.js';
 import { bytesText, counted, countText, rangeText } from '../terminal/figures.js';
@@ -9,7 +10,8 @@ const QUEUES_SHOWN_MAX = 20;
 const SEGMENTS_SHOWN_MAX = 20;
 
 export function verificationJson(verification: Verification) {
-  const { directory, owner, bytes, figures, jobs, unusedSegment, retired, temporary, verdict } = verification;
+  const { directory, owner, bytes, figures, jobs, unusedSegment, lastSegment, retired, temporary, verdict } =
+    verification;
   const { storeId, segments, frames, records } = figures;
   return {
     directory,
@@ -22,6 +24,7 @@ export function verificationJson(verification: Verification) {
     jobs: jobs.counts,
     queues: jobs.queues,
     unusedSegment: unusedSegment ?? null,
+    segmentNumbersLeft: lastSegment === undefined ? null : SEGMENT_NUMBER_MAX - lastSegment,
     retired,
     temporary,
     verdict,
@@ -46,6 +49,7 @@ export function printVerification(verification: Verification, out: Output): void
   printQueues(verification, out);
   out.line();
   printVerdict(verification, out);
+  printNumbersLeft(verification, out);
 }
 
 function printSegments({ figures, unusedSegment, retired, temporary }: Verification, out: Output): void {
@@ -67,13 +71,14 @@ function printQueues({ jobs }: Verification, out: Output): void {
   if (hidden > 0) out.line(`  (${counted(hidden, 'more queue')}; --json lists all)`);
 }
 
-function printVerdict({ verdict, owner, directory }: Verification, out: Output): void {
+function printVerdict({ verdict, owner, directory, lastSegment }: Verification, out: Output): void {
   switch (verdict.kind) {
     case 'clean':
       out.line('Clean: all of it is valid, and it was closed in order.', 'good');
       return;
     case 'unclosed': {
-      const why = owner === undefined ? 'It was not closed in order; an open loses nothing.' : 'It is open.';
+      const then = lastSegment === SEGMENT_NUMBER_MAX ? '' : '; an open loses nothing';
+      const why = owner === undefined ? `It was not closed in order${then}.` : 'It is open.';
       out.line(`Sound: all of it is valid. ${why}`, 'good');
       return;
     }
@@ -99,6 +104,15 @@ function printVerdict({ verdict, owner, directory }: Verification, out: Output):
       out.line(`Unknown format: ${verdict.file}: ${verdict.problem}.`, 'bad');
       out.line('Use the version of holdfast that wrote it.');
   }
+}
+
+function printNumbersLeft({ lastSegment, directory }: Verification, out: Output): void {
+  if (lastSegment === undefined || !areSegmentNumbersScarce(lastSegment)) return;
+  const left = SEGMENT_NUMBER_MAX - lastSegment;
+  const wayOut = 'Stop the application, and put a copy with new numbers in its place:';
+  if (left === 0) out.line(`Its segment numbers are used up: an open refuses this log. ${wayOut}`, 'bad');
+  else out.line(`Only ${counted(left, 'segment number is', 'segment numbers are')} left. ${wayOut}`, 'warning');
+  out.line(`  holdfast repair ${quoted(directory)} --to <new-dir>`);
 }
 
 function quoted(path: string): string {

@@ -1,5 +1,5 @@
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
-import { examineLog, type LogSnapshot } from '@holdfast/core/log';
+import { examineLog, type LogExamination, type LogSnapshot } from '@holdfast/core/log';
 import { Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import type { VerifyCommand } from '../command-line.js';
@@ -20,6 +20,8 @@ export interface Verification {
   readonly figures: LogFigures;
   readonly jobs: JobFigures;
   readonly unusedSegment: string | undefined;
+  /** The next open makes the one behind it; `undefined` where the log could not be read to its end. */
+  readonly lastSegment: number | undefined;
   readonly retired: readonly string[];
   readonly temporary: readonly string[];
   readonly verdict: Verdict;
@@ -63,11 +65,18 @@ export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention =
     const found = examineLog(snapshot, directory, figures);
     const { temporary, unused } = found;
     const retired = found.retired.map(({ name }) => name);
+    const files = { unusedSegment: unused?.name, lastSegment: lastSegmentOf(found), retired, temporary };
     const verdict = judge(snapshot, found);
-    return { ...base, jobs: countJobs(table), unusedSegment: unused?.name, retired, temporary, verdict };
+    return { ...base, jobs: countJobs(table), ...files, verdict };
   } catch (error) {
     const verdict = verdictOf(error);
     if (verdict === undefined) throw error;
-    return { ...base, jobs: countJobs(table), unusedSegment: undefined, retired: [], temporary: [], verdict };
+    const files = { unusedSegment: undefined, lastSegment: undefined, retired: [], temporary: [] };
+    return { ...base, jobs: countJobs(table), ...files, verdict };
   }
+}
+
+/** An open takes the number of an unused one again. */
+function lastSegmentOf({ segments, unused }: LogExamination): number | undefined {
+  return unused === undefined ? segments.at(-1)?.header.segmentNumber : unused.header.segmentNumber - 1;
 }

@@ -36,5 +36,11 @@ export {
   type SegmentHeader,
 } from './segment-header.js';
 export { locationOffset, locationSegment, makeLocation, parseSegmentName, segmentName } from './segment-name.js';
+export {
+  areSegmentNumbersScarce,
+  requireSegmentNumber,
+  SEGMENT_NUMBER_MAX,
+  SegmentNumbersError,
+} from './segment-numbers.js';
 export { createSegment } from './segment-writer.js';
 export { SegmentedLog } from './segmented-log.js';

@@ -1,4 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
+import { SegmentNumbersError } from './segment-numbers.js';
 
 /** The first failure of a log. From then on nothing is written: what is on the disk is unknown until the next open has looked. */
 export class Poison {
@@ -24,7 +25,9 @@ export class Poison {
 
   failed(doing: string, cause: unknown): StoreFailedError {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    const detail = `The log in ${this.#directory} could not ${doing}: ${reason}. It must be opened again.`;
+    // That one names its own.
+    const nextStep = cause instanceof SegmentNumbersError ? '' : '. It must be opened again.';
+    const detail = `The log in ${this.#directory} could not ${doing}: ${reason}${nextStep}`;
     this.#failure ??= new StoreFailedError('unknown', detail, { cause });
     return this.#failure;
   }

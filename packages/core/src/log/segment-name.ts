@@ -1,8 +1,7 @@
 import { invariant } from '../invariant.js';
+import { SEGMENT_NUMBER_MAX } from './segment-numbers.js';
 
 const PATTERN = /^([0-9]{10})\.segment$/;
-/** A location holds the number above 32 bits of offset, in 53 bits. */
-const SEGMENT_NUMBER_END = 2 ** 21;
 /** No segment grows beyond what a location can say. */
 export const OFFSETS_END = 2 ** 32;
 
@@ -12,7 +11,7 @@ export const TEMPORARY_SUFFIX = '.tmp';
 export const GONE_SUFFIX = `.gone${TEMPORARY_SUFFIX}`;
 
 export function segmentName(segmentNumber: number): string {
-  invariant(segmentNumber > 0 && segmentNumber < SEGMENT_NUMBER_END, 'a segment number has 21 bits');
+  invariant(segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX, 'a segment number has 21 bits');
   return `${String(segmentNumber).padStart(10, '0')}.segment`;
 }
 
@@ -20,7 +19,7 @@ export function segmentName(segmentNumber: number): string {
 export function parseSegmentName(name: string): number | undefined {
   const match = PATTERN.exec(name);
   const segmentNumber = Number(match?.[1] ?? 0);
-  return segmentNumber > 0 && segmentNumber < SEGMENT_NUMBER_END ? segmentNumber : undefined;
+  return segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX ? segmentNumber : undefined;
 }
 
 export function makeLocation(segmentNumber: number, offset: number): number {

@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import type { FileSystem, LogFile } from './file-system.js';
 import { encodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
 import { segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
+import { requireSegmentNumber } from './segment-numbers.js';
 
 /** Writes all of it, also where the disk takes it in parts. */
 export function writeFully(file: LogFile, bytes: Uint8Array, position: number): void {
@@ -81,6 +82,7 @@ export class SegmentWriter {
  * the way leaves a temporary file at most.
  *
  * @param segmentBytes as SegmentWriter has it; 0 where no frames are added here
+ * @throws SegmentNumbersError before anything is written
  */
 export function createSegment(
   fileSystem: FileSystem,
@@ -88,6 +90,7 @@ export function createSegment(
   header: SegmentHeader,
   segmentBytes = 0,
 ): SegmentWriter {
+  requireSegmentNumber(header.segmentNumber);
   const path = join(directory, segmentName(header.segmentNumber));
   const file = makeWhole(fileSystem, directory, path, (made) => {
     writeFully(made, encodeSegmentHeader(header), 0);
