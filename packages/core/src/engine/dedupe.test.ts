@@ -194,6 +194,29 @@ it('a window is not ended by an older one with its key that is written again beh
   expect(rig.tryEnqueue(keyed('a'))).toEqual(duplicate);
 });
 
+it.each([
+  [0, 1e9, 1e6],
+  [0, 1e6, 1e9],
+  [1000, 1e9, 1e6],
+  [1000, 1e6, 1e9],
+])('the later of two windows stands while segments are retired: %i kept, %i and %i ms', (completedKept, ...forMs) => {
+  const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept });
+  const [older, younger] = forMs.map((ms) => {
+    rig.tryEnqueue(keyed('a', 'runOnceMore', ms));
+    return rig.claim({ leaseMs: 1_000_000 })[0]!;
+  });
+  rig.ack(younger!);
+  retireSegments(rig);
+  rig.ack(older!);
+  const { id } = forMs[0]! > forMs[1]! ? older! : younger!;
+  for (let round = 0; round < 3; round++) {
+    expect(rig.tryEnqueue(keyed('a'))).toEqual([{ id, state: 'completed', outcome: 'duplicate' }]);
+    if (round > 0) retireSegments(rig);
+    rig.reopen('killed');
+  }
+  expect(rig.tryEnqueue(keyed('a'))).toMatchObject([{ id }]);
+});
+
 it('a key stays taken when a completed job that had it before is forgotten', () => {
   const rig = new EngineRig({ completedKept: 1 });
   rig.enqueue(keyed('a', 'keep', 1000));

@@ -18,7 +18,7 @@ interface Job {
   readonly key: string;
   readonly untilMs: number;
   state: number;
-  /** It is the last one that has completed with this key, and nobody has taken the key since. */
+  /** Its window ends last of those that have completed with this key, and nobody has taken the key since. */
   isLast: boolean;
   isForgotten: boolean;
 }
@@ -93,7 +93,9 @@ class Twin {
 
   #complete(job: Job): void {
     this.table.completed(job.slot, this.nowMs);
-    if (job.untilMs > this.nowMs) this.naive.last(job.key, job);
+    const last = this.naive.of(job.key).findLast((other) => other.isLast) ?? job;
+    const isLater = (job.untilMs - last.untilMs || job.id - last.id) >= 0;
+    if (job.untilMs > this.nowMs && isLater) this.naive.last(job.key, job);
     this.#to(job, STATE.completed);
   }
 

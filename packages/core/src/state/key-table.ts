@@ -131,17 +131,18 @@ export class KeyTable {
     this.#drop(slot, key);
   }
 
-  /** The job has completed: it takes its key until its window is over. */
+  /** The job has completed: it takes its key until its window is over, unless another one does so for longer. */
   completed(slot: number, atMs: number): void {
     const key = this.#keys.at(slot);
     if (key === NO_KEY) return;
     const untilMs = this.#untilMs.at(slot);
-    if (untilMs <= atMs) {
+    const id = this.#jobs.id[slot]!;
+    if (untilMs <= atMs || this.#hasLaterWindow(key, id, untilMs)) {
       this.free(slot);
       return;
     }
     unlink(slot + 1, this.#youngest, key, this.#older);
-    this.#beginWindow(key, this.#jobs.id[slot]!, untilMs);
+    this.#beginWindow(key, id, untilMs);
     if (this.#swept !== NO_KEY || this.#windows > this.#sweepAt) this.#sweep(atMs);
   }
 
@@ -203,6 +204,12 @@ export class KeyTable {
 
   #hasWindow(slot: number, key: number): boolean {
     return this.#windowId.at(key) === this.#jobs.id[slot];
+  }
+
+  /** Of two that end together it is that of the younger job, so that the order of their completions never matters. */
+  #hasLaterWindow(key: number, id: number, untilMs: number): boolean {
+    const otherId = this.#windowId.at(key);
+    return otherId !== 0 && (this.#windowUntilMs.at(key) - untilMs || otherId - id) > 0;
   }
 
   #window(key: number): Window {

@@ -311,7 +311,9 @@ export class NaiveEngine {
     job.state = state;
     const tookKey = job.takesKey;
     this.#freeKey(job);
-    if (state === 'completed' && tookKey && job.keyUntilMs > wallMs) {
+    const window = this.#windows.get(`${job.queue} ${job.key}`);
+    const isLater = window === undefined || (job.keyUntilMs - window.untilMs || job.id - window.id) > 0;
+    if (state === 'completed' && tookKey && job.keyUntilMs > wallMs && isLater) {
       this.#windows.set(`${job.queue} ${job.key}`, { id: job.id, untilMs: job.keyUntilMs });
     }
     job.expiresAtMs = 0;

@@ -1,7 +1,7 @@
 import type { Backoff } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
-import { insertNumbered, insertRows, updating } from '../insert-rows.js';
+import { insertNumbered, insertRows } from '../insert-rows.js';
 import { sql } from '../sql-text.js';
 import { Tally } from '../tally.js';
 import { type Happening, ofJob, tell } from '../telling.js';
@@ -83,16 +83,21 @@ export const ack: Step<'ack'> = {
   },
 };
 
-/** The keys of completed jobs are taken for a while. Of two jobs with one key the last one stands for it. */
+/** `number` comes first: an assignment sees what those before it have set. */
+const LATER_WINDOW = ` on duplicate key update
+  number = if((values(until_ms), values(number)) > (until_ms, number), values(number), number),
+  until_ms = greatest(until_ms, values(until_ms))`;
+
+/** The keys of completed jobs are taken for a while. Of two jobs with one key the one whose window ends later stands for it. */
 async function keepWindows(work: Work, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
   const freed = (await freeKeys(work, rows)).filter(({ until_ms }) => until_ms > atMs);
-  const windows = new Map(
-    freed.map(({ queue_id, dedupe_key, number, until_ms }) => [
-      JSON.stringify([queue_id, dedupe_key]),
-      { queue_id, dedupe_key, number, until_ms },
-    ]),
-  );
-  await insertRows(work, 'hf.key_window', [...windows.values()], updating(['number', 'until_ms']));
+  const windows = freed.map(({ queue_id, dedupe_key, number, until_ms }) => ({
+    queue_id,
+    dedupe_key,
+    number,
+    until_ms,
+  }));
+  await insertRows(work, 'hf.key_window', windows, LATER_WINDOW);
 }
 
 interface RulesRow {

@@ -24,10 +24,11 @@ done as (
   from (select * from gone order by ord) x cross join moment m),
 ${freed('gone')},
 kept as (
-  insert into hf.key_window (queue_id, key, number, until_ms)
+  insert into hf.key_window as w (queue_id, key, number, until_ms)
   select distinct on (f.queue_id, f.key) f.queue_id, f.key, f.number, f.until_ms
-  from freed f cross join moment m where f.until_ms > m.at_ms order by f.queue_id, f.key, f.number desc
-  on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms),
+  from freed f cross join moment m where f.until_ms > m.at_ms order by f.queue_id, f.key, f.until_ms desc, f.number desc
+  on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms
+  where (excluded.until_ms, excluded.number) > (w.until_ms, w.number)),
 ${counted('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
 told as ${told('gone', { kind: "'completed'", ...JOB_FACTS }, 'x.ord')}
 select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone

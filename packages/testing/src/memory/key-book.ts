@@ -3,6 +3,7 @@ import type { MemoryJob } from './memory-job.js';
 
 interface Window {
   readonly id: string;
+  readonly number: number;
   readonly untilMs: number;
 }
 
@@ -41,11 +42,15 @@ export class KeyBook {
     this.#windows.delete(nameOf(job.shape.queue, job.dedupe.key));
   }
 
+  /** Of two windows the one that ends later stands; if they end together, that of the younger job. */
   completed(job: MemoryJob, wallMs: number): void {
     if (!job.takesKey || job.dedupe === undefined) return;
     job.takesKey = false;
     const { key, untilMs } = job.dedupe;
-    if (untilMs > wallMs) this.#windows.set(nameOf(job.shape.queue, key), { id: job.id, untilMs });
+    const name = nameOf(job.shape.queue, key);
+    const other = this.#windows.get(name);
+    const isLater = other === undefined || (untilMs - other.untilMs || job.number - other.number) > 0;
+    if (untilMs > wallMs && isLater) this.#windows.set(name, { id: job.id, number: job.number, untilMs });
   }
 
   /** The job is dead, cancelled or removed. */

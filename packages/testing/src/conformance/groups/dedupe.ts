@@ -215,6 +215,29 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toMatchObject({ outcome: 'created' });
   },
 
+  async 'of two completed jobs with one key the window that ends later stands, whichever completes first'(bench) {
+    const taken = new Map<string, string>();
+    for (const longer of [0, 1]) {
+      for (const calls of [[[0], [1]], [[1], [0]], [[0, 1]], [[1, 0]]]) {
+        const key = JSON.stringify([longer, calls]);
+        const start = async (place: number) => {
+          await add(bench, { key, onConflict: 'runOnceMore', forMs: place === longer ? 600_000 : 1000 });
+          return bench.claimOne();
+        };
+        const leases = [await start(0), await start(1)];
+        for (const places of calls) await bench.store.ack(places.map((place) => present(leases[place])));
+        taken.set(key, present(leases[longer]).id);
+      }
+    }
+    await bench.time.advance(1000);
+    for (const isReopened of [false, true]) {
+      if (isReopened) await bench.reopen('killed');
+      for (const [key, id] of taken) {
+        expect(await add(bench, { key }), key).toEqual({ id, state: 'completed', outcome: 'duplicate' });
+      }
+    }
+  },
+
   async 'a job that is still live takes its key beyond the window'(bench) {
     const { id } = await add(bench, { key: 'a', forMs: 100 });
     await bench.time.advance(200);
