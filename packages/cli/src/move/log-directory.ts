@@ -138,6 +138,7 @@ export class LogDirectory implements MovableStore {
       },
     });
     table.requests.settle();
+    table.keys.settle();
     const headers = [...found.segments, ...(found.unused === undefined ? [] : [found.unused])].map(
       ({ header }) => header,
     );

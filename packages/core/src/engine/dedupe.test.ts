@@ -163,6 +163,40 @@ describe('a window', () => {
   });
 });
 
+describe('a job that was removed where more were kept than now', () => {
+  function reopenKeepingNone(rig: EngineRig): void {
+    rig.options = { ...rig.options, completedKept: 0 };
+    rig.reopen('closed');
+  }
+
+  it.each([0, 1, 2])('has no window, and leaves those of others, after %i compactions', (compactions) => {
+    const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept: 10 });
+    const [removed, other] = rig.enqueue(keyed('a', 'keep', 1e9), keyed('b', 'keep', 1e9));
+    rig.ack(...rig.claim({ limit: 2 }));
+    if (compactions > 1) retireSegments(rig);
+    rig.act('remove', rig.ids(removed!));
+    reopenKeepingNone(rig);
+    if (compactions > 0) {
+      retireSegments(rig);
+      rig.reopen('closed');
+    }
+    const answers = rig.tryEnqueue(keyed('a'), keyed('b'));
+    expect(answers).toMatchObject([{ outcome: 'created' }, { id: other, outcome: 'duplicate' }]);
+  });
+
+  it('does not stand in the way of a shorter window that began after that', () => {
+    const rig = new EngineRig({ completedKept: 10 });
+    const [removed] = rig.enqueue(keyed('a', 'keep', 1e9));
+    const leased = rig.claim();
+    const [younger] = rig.tryEnqueue(keyed('a', 'runOnceMore', 1e6));
+    rig.ack(...leased);
+    rig.act('remove', rig.ids(removed!));
+    rig.ack(...rig.claim());
+    reopenKeepingNone(rig);
+    expect(rig.tryEnqueue(keyed('a'))).toMatchObject([{ id: younger!.id, outcome: 'duplicate' }]);
+  });
+});
+
 it('a window stands beside a younger job with the key, and after it, when the records of both were retired', () => {
   const rig = new EngineRig();
   const [old] = rig.enqueue(keyed('a', 'keep', 10_000_000));

@@ -126,6 +126,7 @@ export class LogEngine {
     this.storeTag = storeTag(log.storeId);
     table.nextId = Math.max(table.nextId, log.idFloor);
     table.requests.settle();
+    table.keys.settle();
     table.order();
     letTimePass(table, clock.now());
     this.#parts = makeEngineParts(options, table, log, (error, durableSeq, tookMs) =>

@@ -58,6 +58,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     }
     table.nextId = Math.max(table.nextId, log.idFloor);
     table.requests.settle();
+    table.keys.settle();
     table.order();
     return new LogView(options, table, log);
   }

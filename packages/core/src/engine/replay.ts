@@ -254,7 +254,7 @@ export class Replay implements LogReplay {
     }
   }
 
-  /** One that came to an end may have been forgotten already, where fewer are kept now than were then. */
+  /** One that came to an end may have been forgotten already, where fewer are kept now than were then. Its window has not. */
   #removeEach(record: LogRecord): void {
     const table = this.#table;
     const reader = new BodyReader(record);
@@ -262,7 +262,8 @@ export class Replay implements LogReplay {
     for (let index = 0; index < count; index++) {
       const { id } = decodeActItem(reader, ACT_PARTS.remove);
       const slot = id < table.nextId ? table.ids.find(id) : this.#slot(id);
-      if (slot !== NONE) table.remove(slot);
+      if (slot === NONE) table.keys.removed(id);
+      else table.remove(slot);
     }
   }
 

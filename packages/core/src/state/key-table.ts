@@ -38,6 +38,8 @@ const WORD = 2 ** 32;
 const SWEEP_MIN = 1024;
 /** Keys that are looked at for each job that completes, so that no call waits for a walk over all of them. */
 const SWEEP_AT_ONCE = 8;
+/** Removed jobs whose windows are looked for in one walk over all keys. */
+const REMOVED_AT_ONCE = 2 ** 20;
 /** A window that is over by this much stays so, however the clock is set. */
 const CLOCK_SET_MS_MAX = 3_600_000;
 
@@ -60,6 +62,8 @@ export class KeyTable {
   readonly #windowUntilMs = new SparseColumn('doubles');
   readonly #windowLocation = new SparseColumn('doubles');
   #windows = 0;
+  /** In a replay: ids whose windows have ended, if they had any, but were not looked for yet. */
+  readonly #removed = new Set<number>();
   #sweepAt = SWEEP_MIN;
   /** The last key that a sweep has looked at; NO_KEY between sweeps. */
   #swept = NO_KEY;
@@ -154,6 +158,21 @@ export class KeyTable {
     this.#drop(slot, key);
   }
 
+  /** A replay reads that a job was removed which the table does not know. Nothing leads from an id to its key: `settle` must follow. */
+  removed(id: number): void {
+    if (this.#windows > 0) this.#removed.add(id);
+    if (this.#removed.size >= REMOVED_AT_ONCE) this.settle();
+  }
+
+  /** Ends the windows of the jobs that were `removed`. */
+  settle(): void {
+    if (this.#removed.size === 0) return;
+    for (let key = 1; key < this.#index.end; key++) {
+      if (this.#removed.has(this.#windowId.at(key))) this.#endWindow(key);
+    }
+    this.#removed.clear();
+  }
+
   /** Applies what a record says of a completed job, which the table knows (slot) or does not (NONE). @throws RecordError */
   restore(window: Window, location: number, slot = NONE): void {
     if (window.id === 0) throw new RecordError('says that a key is taken by job 0');
@@ -209,7 +228,8 @@ export class KeyTable {
   /** Of two that end together it is that of the younger job, so that the order of their completions never matters. */
   #hasLaterWindow(key: number, id: number, untilMs: number): boolean {
     const otherId = this.#windowId.at(key);
-    return otherId !== 0 && (this.#windowUntilMs.at(key) - untilMs || otherId - id) > 0;
+    if (otherId === 0 || this.#removed.has(otherId)) return false;
+    return (this.#windowUntilMs.at(key) - untilMs || otherId - id) > 0;
   }
 
   #window(key: number): Window {
