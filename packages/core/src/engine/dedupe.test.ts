@@ -161,6 +161,16 @@ describe('a window', () => {
   it('holds though the job is forgotten and its segments are retired', () => {
     for (const completedKept of [0, 1, 1000]) holdsItsWindow(completedKept);
   });
+
+  it('holds again when the clock is set back into it within a minute of its end', () => {
+    const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept: 0 });
+    const [id] = rig.enqueue(keyed('a', 'keep', 1000));
+    rig.ack(...rig.claim());
+    rig.advance(55_000);
+    retireSegments(rig);
+    rig.clock.setWall(-60_000);
+    expect(rig.tryEnqueue(keyed('a'))).toMatchObject([{ id, outcome: 'duplicate' }]);
+  });
 });
 
 describe('a job that was removed where more were kept than now', () => {

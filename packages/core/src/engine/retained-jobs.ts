@@ -19,8 +19,10 @@ export interface RetainedJobParts {
 
 /** Jobs that are forgotten in one turn: a millisecond or so; the next turn follows at once. */
 export const FORGET_SLICE_JOBS = 1000;
+/** Keys that are looked at in one turn: no longer than that, if all their windows are over. */
+const SWEEP_SLICE_KEYS = 2000;
 
-/** Forgets jobs that came to their end and have been kept for long enough, in small steps. */
+/** Forgets jobs that came to their end and have been kept for long enough, and later the windows of their keys, in small steps. */
 export class RetainedJobs {
   readonly #parts: RetainedJobParts;
 
@@ -33,6 +35,7 @@ export class RetainedJobs {
     const { table, clock } = this.#parts;
     const { columns } = table;
     const { dues } = table.ended;
+    if (table.keys.nextSweepMs !== Number.POSITIVE_INFINITY) table.keys.sweep(clock.now(), SWEEP_SLICE_KEYS);
     if (dues.size === 0) return;
     const nowMs = clock.now();
     const wantedLive = columns.live - FORGET_SLICE_JOBS;

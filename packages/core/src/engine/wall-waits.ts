@@ -17,12 +17,13 @@ export function letTimePass(table: JobTable, nowMs: number): void {
 
 /** Monotonic time at which to look at the wall clock again; Infinity when nothing waits for a time of it. */
 export function nextWallMs(table: JobTable, clock: Clock): number {
-  const { expiries, pauses, ended } = table;
+  const { expiries, pauses, ended, keys } = table;
   const { scheduled } = table.waiting;
   const awaitedMs = Math.min(scheduled.nextMs, expiries.nextMs, pauses.nextEndMs);
   return Math.min(
     waitUntil(awaitedMs, WALL_WAIT_MS_MAX, clock),
     waitUntil(ended.dues.nextMs, FORGET_WAIT_MS_MAX, clock),
+    waitUntil(keys.nextSweepMs, FORGET_WAIT_MS_MAX, clock),
   );
 }
 

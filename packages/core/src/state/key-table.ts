@@ -35,13 +35,14 @@ export interface Taken {
 }
 
 const WORD = 2 ** 32;
-const SWEEP_MIN = 1024;
-/** Keys that are looked at for each job that completes, so that no call waits for a walk over all of them. */
+/** Keys that are looked at for each job that completes, so that a replay, which has no turns, sweeps too. */
 const SWEEP_AT_ONCE = 8;
+/** Between two walks over all keys. */
+const SWEEP_REST_MS = 10_000;
 /** Removed jobs whose windows are looked for in one walk over all keys. */
 const REMOVED_AT_ONCE = 2 ** 20;
-/** A window that is over by this much stays so, however the clock is set. */
-const CLOCK_SET_MS_MAX = 3_600_000;
+/** A window that is over by less holds again if the clock is set back. Each costs memory and disk for so much longer. */
+const CLOCK_SET_MS_MAX = 60_000;
 
 /**
  * Which jobs take the keys of their queues. Everything here follows from the records of the jobs that have a key; no other job is ever
@@ -64,7 +65,9 @@ export class KeyTable {
   #windows = 0;
   /** In a replay: ids whose windows have ended, if they had any, but were not looked for yet. */
   readonly #removed = new Set<number>();
-  #sweepAt = SWEEP_MIN;
+  /** No window of a forgotten job ends before this, but for those that a sweep has yet to come to. */
+  #firstUntilMs = Number.POSITIVE_INFINITY;
+  #restUntilMs = 0;
   /** The last key that a sweep has looked at; NO_KEY between sweeps. */
   #swept = NO_KEY;
 
@@ -147,7 +150,7 @@ export class KeyTable {
     }
     unlink(slot + 1, this.#youngest, key, this.#older);
     this.#beginWindow(key, id, untilMs);
-    if (this.#swept !== NO_KEY || this.#windows > this.#sweepAt) this.#sweep(atMs);
+    this.sweep(atMs, SWEEP_AT_ONCE);
   }
 
   /** The table forgets the job, whose last record is at this location. */
@@ -215,6 +218,21 @@ export class KeyTable {
     }
   }
 
+  /** The time of the wall clock from which `sweep` has something to do; Infinity while no forgotten job has a window. */
+  get nextSweepMs(): number {
+    return this.#swept === NO_KEY ? Math.max(this.#firstUntilMs + CLOCK_SET_MS_MAX, this.#restUntilMs) : 0;
+  }
+
+  /** Windows end by themselves; those of forgotten jobs cost memory and disk until this has come to them. Looks at so many keys at most. */
+  sweep(nowMs: number, atOnce: number): void {
+    // The clock may have been set back.
+    this.#restUntilMs = Math.min(this.#restUntilMs, nowMs + SWEEP_REST_MS);
+    for (let looked = 0; looked < atOnce && this.nextSweepMs <= nowMs; looked++) {
+      if (this.#swept === NO_KEY) this.#firstUntilMs = Number.POSITIVE_INFINITY;
+      this.#sweepNext(nowMs);
+    }
+  }
+
   #drop(slot: number, key: number): void {
     unlink(slot + 1, this.#youngest, key, this.#older);
     this.#keys.set(slot, NO_KEY);
@@ -252,8 +270,10 @@ export class KeyTable {
     if (before === location) return;
     const bytes = windowBytes(this.#window(key));
     if (before > 0) this.#facts.remove(before, bytes);
-    if (location > 0) this.#facts.add(location, bytes);
     this.#windowLocation.set(key, location);
+    if (location === 0) return;
+    this.#facts.add(location, bytes);
+    this.#awaitEnd(key);
   }
 
   /** Does nothing for a key without one. */
@@ -269,16 +289,18 @@ export class KeyTable {
     return this.#windowUntilMs.at(key) + CLOCK_SET_MS_MAX <= nowMs;
   }
 
-  /** Windows end by themselves; those of forgotten jobs cost memory until this has come to them. */
-  #sweep(nowMs: number): void {
-    for (let looked = 0; looked < SWEEP_AT_ONCE; looked++) {
-      const key = ++this.#swept;
-      if (key >= this.#index.end) {
-        this.#swept = NO_KEY;
-        this.#sweepAt = Math.max(SWEEP_MIN, 2 * this.#windows);
-        return;
-      }
-      if (this.#windowLocation.at(key) !== 0 && this.#isLongOver(key, nowMs)) this.#endWindow(key);
+  #awaitEnd(key: number): void {
+    this.#firstUntilMs = Math.min(this.#firstUntilMs, this.#windowUntilMs.at(key));
+  }
+
+  #sweepNext(nowMs: number): void {
+    const key = ++this.#swept;
+    if (key >= this.#index.end) {
+      this.#swept = NO_KEY;
+      this.#restUntilMs = nowMs + SWEEP_REST_MS;
+    } else if (this.#windowLocation.at(key) !== 0) {
+      if (this.#isLongOver(key, nowMs)) this.#endWindow(key);
+      else this.#awaitEnd(key);
     }
   }
 }

@@ -135,6 +135,19 @@ describe('facts beside the jobs', () => {
     facts.check(rig, NAMES);
   });
 
+  it.each(['open', 'reopened'])('go from an idle store a minute after their windows are over: keys, %s', (how) => {
+    const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+    const liveBytes = () => rig.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
+    KEYS.make(rig, NAMES);
+    pass(rig, 5000);
+    if (how === 'reopened') rig.reopen('closed');
+    rig.advance(DAY_MS + 50_000);
+    expect(liveBytes()).toBeGreaterThan(2 * SEGMENT_BYTES);
+    pass(rig, 20_000);
+    expect(liveBytes()).toBeLessThan(100);
+    expect(rig.engine.storage().bytes).toBeLessThan(2 * SEGMENT_BYTES);
+  });
+
   it('are not written again where there is no room for them', () => {
     const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
     let freeBytes = 1000;
