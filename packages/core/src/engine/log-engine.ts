@@ -60,8 +60,9 @@ import { type EngineParts, makeEngineParts } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
 import { endFormerLeases, recoveryReport, storageReport } from './recovery-report.js';
 import { Replay } from './replay.js';
+import { endReplay } from './replay-end.js';
 import { fullDetail } from './store-full.js';
-import { letTimePass, nextWallMs } from './wall-waits.js';
+import { nextWallMs } from './wall-waits.js';
 
 export type { EngineOptions };
 
@@ -124,11 +125,7 @@ export class LogEngine {
     this.#table = table;
     this.#log = log;
     this.storeTag = storeTag(log.storeId);
-    table.nextId = Math.max(table.nextId, log.idFloor);
-    table.requests.settle();
-    table.keys.settle();
-    table.order();
-    letTimePass(table, clock.now());
+    endReplay(table, log.idFloor, clock.now());
     this.#parts = makeEngineParts(options, table, log, (error, durableSeq, tookMs) =>
       this.#synced(error, durableSeq, tookMs),
     );

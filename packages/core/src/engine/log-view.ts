@@ -30,6 +30,7 @@ import { Payloads } from './payloads.js';
 import { Reads } from './reads.js';
 import { withLive } from './recovery-report.js';
 import { Replay } from './replay.js';
+import { endReplay } from './replay-end.js';
 import { letTimePass } from './wall-waits.js';
 
 export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
@@ -56,10 +57,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     if (formerStoreTag !== undefined && storeTag(log.storeId) !== formerStoreTag) {
       throw new StoreOpenError(directory, 'it holds another store than it did before. Start anew to see that one.');
     }
-    table.nextId = Math.max(table.nextId, log.idFloor);
-    table.requests.settle();
-    table.keys.settle();
-    table.order();
+    endReplay(table, log.idFloor, clock.now());
     return new LogView(options, table, log);
   }
 

@@ -292,9 +292,9 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'ids-start-again',
     mistake: 'Ids are given out again once all their jobs are gone.',
-    file: `${ENGINE}/log-engine.ts`,
-    text: 'table.nextId = Math.max(table.nextId, log.idFloor);',
-    replacement: '',
+    file: `${ENGINE}/replay-end.ts`,
+    text: 'table.nextId = Math.max(table.nextId, idFloor);',
+    replacement: 'void idFloor;',
     caughtBy: whole('holds also where no record of those ids is left'),
   },
   {
