@@ -1,9 +1,18 @@
-import { type JobId, type JobStore, StoreClosedError, type StoreEvent } from '@holdfast/contract';
+import {
+  type JobDetail,
+  type JobId,
+  type JobStore,
+  StoreClosedError,
+  type StoreEvent,
+  StoreFailedError,
+} from '@holdfast/contract';
 
 /** What waiting for the end of a job asks of a store. */
 export type EndStore = Pick<JobStore, 'events'>;
 
 const KINDS = ['completed', 'dead', 'cancelled', 'removed'] as const;
+/** A store that is lost comes back. After so many losses in a row somebody has to know. */
+const LOSSES_MAX = 3;
 
 /**
  * Wakes those who wait for jobs to end. All of them share one iteration over the events of the store, which lasts as long as
@@ -105,6 +114,17 @@ export class Waiter {
       this.#go = go;
       signal?.addEventListener('abort', go);
     });
+  }
+}
+
+/** Asks again where the store was lost under the question. */
+export async function jobDespiteLosses(store: Pick<JobStore, 'job'>, id: JobId): Promise<JobDetail | undefined> {
+  for (let losses = 0; ; losses++) {
+    try {
+      return await store.job(id);
+    } catch (error) {
+      if (!(error instanceof StoreFailedError) || losses === LOSSES_MAX) throw error;
+    }
   }
 }
 

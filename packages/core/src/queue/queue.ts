@@ -18,7 +18,7 @@ import {
 import { checkKeys, checkText } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import { checkedStore } from './checked-store.js';
-import { JobEnds, orAborted } from './job-ends.js';
+import { JobEnds, jobDespiteLosses, orAborted } from './job-ends.js';
 import {
   type AnyJobToEnqueue,
   BESIDE_OF_CALL,
@@ -174,7 +174,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     try {
       for (;;) {
         // A store that is away may take longer to answer than the caller wants to wait.
-        const job = await orAborted(this.store.job(id), options.signal);
+        const job = await orAborted(jobDespiteLosses(this.store, id), options.signal);
         if (job === undefined || job.queue !== this.name) throw new JobNotCompletedError(id, 'missing');
         if (job.state === 'completed') return job.result === undefined ? undefined : this.codec.decode(job.result);
         if (job.state === 'dead' || job.state === 'cancelled') throw notCompleted(job);

@@ -1,4 +1,4 @@
-import { JobNotCompletedError, StoreClosedError, type StoreEvent } from '@holdfast/contract';
+import { JobNotCompletedError, StoreClosedError, type StoreEvent, StoreFailedError } from '@holdfast/contract';
 import { memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Queue } from './queue.js';
@@ -40,6 +40,26 @@ function watch(promise: Promise<unknown>): { value?: unknown; error?: unknown } 
 }
 
 describe('waitFor', () => {
+  it.each([
+    { losses: 3, end: { value: 'sent' } },
+    { losses: 4, end: { error: expect.any(StoreFailedError) } },
+  ])(
+    'looks again where the store was lost while it looked, but not for ever: $losses times',
+    async ({ losses, end }) => {
+      work();
+      const { id } = await queue.enqueue('send', 1);
+      const job = store.job.bind(store);
+      let looks = 0;
+      store.job = (wanted) =>
+        ++looks <= losses ? Promise.reject(new StoreFailedError('rejected', 'Lost.')) : job(wanted);
+      const waiting = watch(queue.waitFor(id));
+      await settled();
+      open('sent');
+      await settled();
+      expect(waiting).toEqual(end);
+    },
+  );
+
   it('answers the result once the job is completed, and at once when it is', async () => {
     work();
     const { id } = await queue.enqueue('send', 1);
