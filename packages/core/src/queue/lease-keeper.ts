@@ -3,6 +3,7 @@ import {
   InvalidArgumentError,
   type JobStore,
   type SettleAnswer,
+  StoreClosedError,
   StoreFailedError,
 } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
@@ -13,7 +14,7 @@ export interface LeaseKeeperOptions {
   readonly store: Pick<JobStore, 'extend'> & Partial<Pick<JobStore, 'health'>>;
   readonly clock: Clock;
   readonly leaseMs: number;
-  /** Those that work are kept alive. */
+  /** Those that hold a lease are kept alive. */
   readonly runs: RunList;
   readonly onLost: (run: RunningJob, why: 'leaseLost' | 'cancelled') => void;
   readonly onError: (error: unknown) => void;
@@ -22,8 +23,8 @@ export interface LeaseKeeperOptions {
 }
 
 /**
- * Keeps the leases of running jobs alive: every third of a lease, one call extends all of them, so a lease survives one
- * call that fails. A running job keeps its process alive by this timer; an idle keeper has none.
+ * Keeps the leases of running jobs alive until the store knows how they ended: every third of a lease, one call extends all of them, so a
+ * lease survives one call that fails. A running job keeps its process alive by this timer; an idle keeper has none.
  */
 export class LeaseKeeper {
   readonly #options: LeaseKeeperOptions;
@@ -83,10 +84,15 @@ export class LeaseKeeper {
 
   #extendDue(lateMs: number): void {
     this.#timerSet = false;
-    const working = this.#working();
+    const holders = this.#holders();
     // Also where the one that blocked has ended with that.
-    if (!this.#stopped && lateMs >= this.#options.leaseMs / 3) this.#options.onBlocked(lateMs, working);
-    if (working.length === 0) return;
+    if (!this.#stopped && lateMs >= this.#options.leaseMs / 3) {
+      this.#options.onBlocked(
+        lateMs,
+        holders.filter((run) => run.working),
+      );
+    }
+    if (holders.length === 0) return;
     this.#setTimer();
     // A call that hangs is not piled upon. If it is only this process that was blocked meanwhile, its answer comes now and the leases
     // need another extension at once, before the engine is told that this process is alive.
@@ -94,14 +100,12 @@ export class LeaseKeeper {
     else this.#extendAll();
   }
 
+  /** Also leases that a handler has made longer: the answer is how it learns that one is lost. */
   #extendAll(): void {
-    const { clock, leaseMs, onError } = this.#options;
-    // A handler may have asked for a longer lease, and has it already.
-    const newEndMs = clock.monotonicMs() + leaseMs;
-    const due = this.#working().filter((run) => run.leaseEndsAtMs < newEndMs);
-    if (due.length === 0) return;
-    this.#underWay = this.#extendNow(due)
-      .catch(onError)
+    const holders = this.#holders();
+    if (holders.length === 0) return;
+    this.#underWay = this.#extendNow(holders)
+      .catch(this.#options.onError)
       .finally(() => {
         this.#underWay = undefined;
         const missed = this.#missed;
@@ -121,7 +125,8 @@ export class LeaseKeeper {
     try {
       answers = await store.extend(items);
     } catch (error) {
-      if (this.#isCutOff(error)) this.#loseOverdue(runs);
+      if (error instanceof StoreClosedError) for (const run of runs) this.lost(run, undefined);
+      else if (this.#isCutOff(error)) this.#loseOverdue(runs);
       throw error;
     }
     for (const [index, run] of runs.entries()) this.#note(run, answers[index], askedAtMs + items[index]!.leaseMs);
@@ -152,7 +157,8 @@ export class LeaseKeeper {
     else this.lost(run, answer);
   }
 
-  #working(): RunningJob[] {
-    return this.#stopped ? [] : [...this.#options.runs].filter((run) => run.working);
+  /** With those whose handlers are done: their ends may wait behind notes or other calls, for as long as this thread is blocked. */
+  #holders(): RunningJob[] {
+    return this.#stopped ? [] : [...this.#options.runs].filter((run) => run.holdsLease);
   }
 }

@@ -64,6 +64,11 @@ export class RunningJob implements JobContext {
     return this.#state === 'working';
   }
 
+  /** As far as we know. */
+  get holdsLease(): boolean {
+    return this.#state !== 'gone';
+  }
+
   // This one and the next two are made when they are asked for, so that handlers may take them out of their context.
   get extend(): JobContext['extend'] {
     return async (leaseMs) => {

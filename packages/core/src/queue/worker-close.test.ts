@@ -219,7 +219,7 @@ it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and
   await clock.advance(2500);
   expect(end.atMs).toBeLessThanOrEqual(failing === 'ack' ? 3450 : 1450);
   const calls = store.calls.length;
-  expect(calls).toBeLessThan(12);
+  expect(calls - store.callsOf('extend').length).toBeLessThan(12);
   await clock.advance(60_000);
   expect(store.calls).toHaveLength(calls);
   expect(clock.timers).toBe(0);

@@ -278,7 +278,7 @@ describe('leases', () => {
     expect(told.map(([name]) => name)).toEqual(Array(4).fill('completed'));
   });
 
-  it('are not extended once the handler is done, and an idle worker has no timer of its own', async () => {
+  it('are not extended once the job is settled, and an idle worker has no timer of its own', async () => {
     store.claim = (
       (claim) => (request) =>
         claim({ ...request, waitMs: 0 })
@@ -463,7 +463,6 @@ describe('leases', () => {
     await queue.enqueue('send', null);
     await clock.advance(30_000);
     expect(store.jobs[0]?.leaseEndsAtMs).toBe(60_000);
-    expect(store.callsOf('extend')).toEqual([1]);
     gate.open();
     await settled();
     expect(store.stateOf(0)).toBe('completed');

@@ -8,6 +8,17 @@ const close = (title: string): CatchingTest => ({ file: `${QUEUE}/worker-close.t
 /** How a worker runs jobs. */
 export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
+    name: 'lease-dropped-before-ack',
+    mistake: 'A lease is extended only until its handler is done, not until the store knows that.',
+    file: `${QUEUE}/lease-keeper.ts`,
+    text: '.filter((run) => run.holdsLease)',
+    replacement: '.filter((run) => run.working)',
+    caughtBy: {
+      file: `${QUEUE}/lease-keeper.test.ts`,
+      title: 'is kept while the end of its attempt waits to be written',
+    },
+  },
+  {
     name: 'late-result-settles',
     mistake: 'What a handler answers after its lease was lost is told to the store.',
     file: `${QUEUE}/job-run.ts`,
@@ -43,8 +54,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     name: 'lease-extended-once',
     mistake: 'A lease is extended once.',
     file: `${QUEUE}/lease-keeper.ts`,
-    text: 'if (working.length === 0) return;\n    this.#setTimer();',
-    replacement: 'if (working.length === 0) return;',
+    text: 'if (holders.length === 0) return;\n    this.#setTimer();',
+    replacement: 'if (holders.length === 0) return;',
     caughtBy: worker('are extended in one call every third, however long the handler takes'),
   },
   {
