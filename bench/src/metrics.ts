@@ -16,6 +16,8 @@ export const METRICS = {
   cpuMsPerSecond: { title: 'CPU ms/s', format: digits(2) },
   megabytesPerSecond: { title: 'MB/s', format: count },
   bareMegabytesPerSecond: { title: 'MB/s of a bare loop', format: count },
+  /** What an open would reach if the log cost it nothing: the bytes of the log by the time in which an empty one is opened. */
+  emptyMegabytesPerSecond: { title: 'MB/s if it took as long as an empty log', format: count },
   coldMegabytesPerSecond: { title: 'MB/s from the disk', format: count },
   coldBareMegabytesPerSecond: { title: 'MB/s of a bare loop from the disk', format: count },
   /** The size of the log at its worst, where 1 is twice the live bytes and two segments. */

@@ -142,17 +142,28 @@ async function failedNight(store: LogStore, jobs: number): Promise<void> {
 async function measureOpens(log: string, beforeEach?: (log: string) => void) {
   const speeds: number[] = [];
   const bareSpeeds: number[] = [];
+  const emptySpeeds: number[] = [];
   for (let turn = 0; turn < OPENS; turn++) {
     beforeEach?.(log);
     const bare = timed(() => readAndSum(log));
     bareSpeeds.push(bare.result / bare.microseconds);
     beforeEach?.(log);
-    const startMs = performance.now();
-    const store = await openLogStore({ directory: log });
-    speeds.push(bare.result / ((performance.now() - startMs) * 1000));
-    await store.close();
+    speeds.push(bare.result / (await openMicroseconds(log)));
+    emptySpeeds.push(bare.result / (await openMicroseconds(`${log}-empty`)));
   }
-  return { megabytesPerSecond: median(speeds), bareMegabytesPerSecond: median(bareSpeeds) };
+  return {
+    megabytesPerSecond: median(speeds),
+    bareMegabytesPerSecond: median(bareSpeeds),
+    emptyMegabytesPerSecond: median(emptySpeeds),
+  };
+}
+
+async function openMicroseconds(directory: string): Promise<number> {
+  const startMs = performance.now();
+  const store = await openLogStore({ directory });
+  const microseconds = (performance.now() - startMs) * 1000;
+  await store.close();
+  return microseconds;
 }
 
 /** Needs no rights, but the `dd` of GNU. @returns whether it could */
