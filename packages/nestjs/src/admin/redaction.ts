@@ -1,6 +1,7 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, JobRow, LeaseRow, Payload } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from './admin-options.js';
+import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
 import { Refusal } from './refusal.js';
 
@@ -15,6 +16,8 @@ const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
 const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=-]{8,}/g;
 /** `https://user:password@host`, `redis://:password@host` */
 const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
+
+const LIST_PLACE = /^\d+$/;
 
 /** Names of which is remembered whether they look like a secret. */
 const NAMES_MAX = 10_000;
@@ -34,17 +37,24 @@ export interface RedactedJob {
 export class Redaction {
   readonly #options: HoldfastAdminOptions;
   readonly #paths: readonly (readonly string[])[];
+  /** Of each path the last name that a key can have; '' for one without any. */
+  readonly #lastNames: ReadonlySet<string>;
   readonly #names = new Map<string, boolean>();
 
   constructor(@Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions) {
     this.#options = options;
     this.#paths = (options.redactPaths ?? []).map((path) => path.split('.'));
+    this.#lastNames = new Set(
+      this.#paths.map((path) => path.findLast((name) => name !== '*' && !LIST_PLACE.test(name)) ?? ''),
+    );
   }
 
   /** Whether what stands there may be hidden: then it cannot be searched either. A function may hide anything, in each job something else. */
   hides(path: string): boolean {
     if (this.#options.redact !== undefined) return true;
     const names = path.split('.');
+    // In what `richCodec` writes, any value may stand there.
+    if (LIST_PLACE.test(names[0] ?? '') && this.#hidesAnything) return true;
     return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
   }
 
@@ -90,8 +100,9 @@ export class Redaction {
 
   #payload(payload: Payload): { readonly value: Payload; readonly redacted: boolean } {
     if (typeof payload !== 'string') return { value: payload, redacted: false };
-    const json = redactJson(payload, (path) => this.#isSecret(path));
-    if (json !== undefined) return { value: json.text, redacted: json.redacted };
+    const flat = redactFlat(payload, (name) => this.#lastNames.has(name) || this.#isSecretByDefault(name));
+    const json = redactJson(flat, (path) => this.#isSecret(path));
+    if (json !== undefined) return { value: json.text, redacted: json.redacted || flat !== payload };
     const value = this.text(payload);
     return { value, redacted: value !== payload };
   }
@@ -122,15 +133,20 @@ export class Redaction {
     return { ...error, message: this.text(message), ...(stack === undefined ? {} : { stack: this.text(stack) }) };
   }
 
+  get #hidesAnything(): boolean {
+    return this.#options.redactByDefault !== false || this.#paths.length > 0;
+  }
+
   #isSecret(path: readonly string[]): boolean {
-    if (this.#options.redactByDefault !== false && this.#isSecretName(path.at(-1) ?? '')) return true;
+    if (this.#isSecretByDefault(path.at(-1) ?? '')) return true;
     return this.#paths.some(
       (hidden) => hidden.length === path.length && hidden.every((name, index) => name === '*' || name === path[index]),
     );
   }
 
   /** A large payload has the same few names thousands of times. */
-  #isSecretName(name: string): boolean {
+  #isSecretByDefault(name: string): boolean {
+    if (this.#options.redactByDefault === false) return false;
     const known = this.#names.get(name);
     if (known !== undefined) return known;
     const isSecret = SECRET_KEY.test(name);
