@@ -10,11 +10,12 @@ export function threadIsolates(module: string): StartIsolate {
   return (hear) => {
     const workerData: IsolateStart = { module };
     const worker = new Worker(ENTRY, { workerData, name: 'holdfast-handlers' });
-    worker.unref();
     worker.on('message', (message: unknown) => {
       if (isFromIsolate(message)) hear(message);
     });
     worker.on('messageerror', (error) => hear({ kind: 'unreadable', run: 0, why: error.message }));
+    // After the listeners: the first one for messages holds the process again.
+    worker.unref();
     const isolate: Isolate = {
       gone: goneOf(worker),
       post: (message: ToIsolate) => worker.postMessage(message),

@@ -20,6 +20,12 @@ describe.each(['thread', 'process'])('a worker with handlers in a %s', { timeout
     expect(await child.ended).toBe(0);
     expect(child.lines).toEqual(['result 42', 'closed']);
   });
+
+  it('holds its process while a job runs, and not by what is idle afterwards', { timeout: 20_000 }, async () => {
+    const child = new Child('forget-isolated-worker.mjs', scratchDirectory(), isolation);
+    expect(await child.ended).toBe(0);
+    expect(child.lines).toEqual(['completed']);
+  });
 });
 
 it('a process of handlers ends with the process that started it, also while it is blocked', {
