@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { InvalidArgumentError, JobAbortedError } from '@holdfast/contract';
 import type { Handler, JobContext } from '../queue/handler.js';
 import { checkedProgress } from '../queue/job-notes.js';
@@ -80,8 +81,7 @@ class Attempt {
       return;
     }
     try {
-      const value = await handler(job, this.#context());
-      this.#return(value);
+      this.#return(await this.#work(handler));
     } catch (error) {
       this.#tell({ kind: 'threw', run, thrown: toThrown(error, this.#aborted) });
     }
@@ -95,6 +95,15 @@ class Attempt {
   extended(call: number, thrown: Parameters<typeof fromThrown>[0] | undefined): void {
     this.#extensions.get(call)?.(thrown === undefined ? undefined : fromThrown(thrown, this.#aborted));
     this.#extensions.delete(call);
+  }
+
+  async #work(handler: Handler): Promise<unknown> {
+    try {
+      return await handler(this.#given.job, this.#context());
+    } finally {
+      // A rejection that it left unhandled ends the isolate in this turn: that must cost this attempt, and not the next one.
+      await setImmediate();
+    }
   }
 
   /** The work is done: a value that cannot cross is for the worker to complain of, and no failure. */

@@ -108,6 +108,14 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(await run('double', 2)).toMatchObject({ state: 'completed', result: 4 });
   });
 
+  it.each(['return', 'throw'])('that leave a rejection behind and %s cost the next job nothing', async (ending) => {
+    const { run } = await rigOf(isolation, { concurrency: 1 });
+    const [careless, next] = await Promise.all([run('leaveRejection', ending), run('double', 2)]);
+    expect(next).toMatchObject({ state: 'completed', attempts: 1 });
+    expect(careless.last.error).toMatchObject({ class: 'IsolateEndedError' });
+    expect(careless.last.error?.stack).toContain('caused by RangeError: nobody awaited this');
+  });
+
   it('that post whatever they like are not heard, and end nobody', async () => {
     const { run, errors } = await rigOf(isolation);
     expect(await run('postJunk')).toMatchObject({ state: 'completed', result: 'done' });

@@ -56,6 +56,11 @@ export default {
       });
     }),
 
+  leaveRejection({ payload: ending }) {
+    void Promise.reject(new RangeError('nobody awaited this'));
+    if (ending === 'throw') throw new Error('failed anyway');
+  },
+
   spin,
 
   tellAndSpin(_, { log }) {
