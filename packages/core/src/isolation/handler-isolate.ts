@@ -1,9 +1,10 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
+import { DroppedLines } from '../queue/dropped-lines.js';
 import type { Job, JobContext } from '../queue/handler.js';
 import { LostResult } from '../queue/lost-result.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
-import type { FromIsolate, ToIsolate } from './isolate-messages.js';
+import type { FromIsolate, Notes, ToIsolate } from './isolate-messages.js';
 import { fromThrown, toThrown } from './thrown.js';
 
 /** Between the abort of a signal and the kill. Shorter than a worker waits, so that the end of the handler is known by then. */
@@ -110,11 +111,8 @@ export class HandlerIsolate {
         if (message.broken === true) this.end();
         run.reject(fromThrown(message.thrown, run.context.signal.reason));
         break;
-      case 'progress':
-        run.context.progress(message.value);
-        break;
-      case 'log':
-        run.context.log(message.line);
+      case 'notes':
+        note(run.context, message);
         break;
       case 'extend':
         void this.#extend(run, message.call, message.leaseMs);
@@ -142,4 +140,10 @@ export class HandlerIsolate {
     const cause = uncaught === undefined ? {} : { cause: fromThrown(uncaught, undefined) };
     this.#run?.reject(new IsolateEndedError(this.#options.isolation, { exitCode, signal, ...cause }));
   }
+}
+
+function note(context: JobContext, { progress, lines, droppedLines }: Notes): void {
+  if (progress !== undefined) context.progress(JSON.parse(progress));
+  if (droppedLines > 0) context.log(new DroppedLines(droppedLines) as unknown as string); // JobNotes takes it; handlers are not offered it
+  for (const line of lines) context.log(line);
 }

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { InvalidArgumentError, JobAbortedError } from '@holdfast/contract';
+import { type Clock, InvalidArgumentError, JobAbortedError } from '@holdfast/contract';
 import type { Handler, JobContext } from '../queue/handler.js';
-import { checkedProgress } from '../queue/job-notes.js';
 import { toJobError } from '../queue/outcome.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
+import { IsolateNotes } from './isolate-notes.js';
 import { fromThrown, toThrown } from './thrown.js';
 
 /** What a module of handlers exports. */
@@ -16,12 +16,14 @@ export interface HandlerModule {
 
 export interface HandlerServer {
   hear(message: Exclude<ToIsolate, { kind: 'end' }>): void;
+  /** Tells what the attempt has gathered of progress and lines. */
+  flush(): void;
   /** Never rejects. */
   end(): Promise<void>;
 }
 
 /** Runs the handlers of a module for whoever is at the other end, one attempt at a time. */
-export function serveHandlers(url: string, tell: (message: FromIsolate) => void): HandlerServer {
+export function serveHandlers(url: string, clock: Clock, tell: (message: FromIsolate) => void): HandlerServer {
   let current: Attempt | undefined;
   const loading = load(url);
   // Whoever runs a job is told.
@@ -29,11 +31,12 @@ export function serveHandlers(url: string, tell: (message: FromIsolate) => void)
   return {
     hear(message) {
       if (message.kind === 'run') {
-        current = new Attempt(message, tell);
+        current = new Attempt(message, clock, tell);
         void current.run(loading);
       } else if (message.kind === 'abort') current?.abort(message.reason);
       else current?.extended(message.call, message.thrown);
     },
+    flush: () => current?.notes.flush(),
     async end() {
       // One that did not load has told so.
       const module = await loading.catch(() => undefined);
@@ -58,6 +61,7 @@ type Waiting = (thrown: unknown) => void;
 
 /** One attempt in an isolate. */
 class Attempt {
+  readonly notes: IsolateNotes;
   readonly #given: IsolatedRun;
   readonly #tell: (message: FromIsolate) => void;
   readonly #controller = new AbortController();
@@ -65,9 +69,10 @@ class Attempt {
   #aborted: JobAbortedError | undefined;
   #calls = 0;
 
-  constructor(given: IsolatedRun, tell: (message: FromIsolate) => void) {
+  constructor(given: IsolatedRun, clock: Clock, tell: (message: FromIsolate) => void) {
     this.#given = given;
     this.#tell = tell;
+    this.notes = new IsolateNotes(clock, (notes) => tell({ kind: 'notes', run: given.run, ...notes }));
   }
 
   async run(loading: Promise<HandlerModule>): Promise<void> {
@@ -103,6 +108,7 @@ class Attempt {
     } finally {
       // A rejection that it left unhandled ends the isolate in this turn: that must cost this attempt, and not the next one.
       await setImmediate();
+      this.notes.flush();
     }
   }
 
@@ -121,9 +127,8 @@ class Attempt {
     return {
       ...context,
       signal: this.#controller.signal,
-      // What was checked crosses: a clone may differ, and would be refused where no handler catches it.
-      progress: (value) => this.#tell({ kind: 'progress', run, value: JSON.parse(checkedProgress(value)) }),
-      log: (line) => this.#tell({ kind: 'log', run, line: String(line) }),
+      progress: (value) => this.notes.progress(value),
+      log: (line) => this.notes.log(line),
       extend: (leaseMs) =>
         new Promise((resolve, reject) => {
           const call = ++this.#calls;

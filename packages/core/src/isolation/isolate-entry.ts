@@ -1,5 +1,6 @@
 import { serialize } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { systemClock } from '../system-clock.js';
 import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown.js';
@@ -11,10 +12,11 @@ else startInThread();
 function startInThread(): void {
   const port = parentPort!;
   const { module }: IsolateStart = workerData;
-  const server = serveHandlers(module, (message) => {
+  const server = serveHandlers(module, systemClock, (message) => {
     listen();
     port.postMessage(message);
   });
+  process.on('exit', server.flush);
   const hear = (message: ToIsolate) => {
     if (message.kind === 'end') void server.end().then(() => process.exit());
     else server.hear(message);
@@ -35,10 +37,11 @@ function startInProcess(): void {
   const [, , module = '', parent] = process.argv;
   // A terminal and systemd send these to all processes of a service. How long a job may go on then is for its worker to say.
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
-  const server = serveHandlers(module, (message) => {
+  const server = serveHandlers(module, systemClock, (message) => {
     listen();
     tell(message);
   });
+  process.on('exit', server.flush);
   // Nothing may block this thread before the other one runs.
   const watched = watchParent(Number(parent));
   const hear = (message: unknown) => {

@@ -23,14 +23,22 @@ export type ToIsolate =
   /** Nothing will be run any more: tidy up and end. */
   | { readonly kind: 'end' };
 
+/** What a handler has told since the last message of this kind. */
+export interface Notes {
+  /** The last one, as the JSON that was checked: a clone may differ, and would be refused where no handler catches it. */
+  readonly progress: string | undefined;
+  readonly lines: readonly string[];
+  /** So many came before these lines, and would not be kept beside them. */
+  readonly droppedLines: number;
+}
+
 export type FromIsolate = { readonly run: number } & (
   | { readonly kind: 'returned'; readonly value: unknown }
   /** It returned, but what it returned cannot be brought here; `why` is what the system says of it. */
   | { readonly kind: 'lostResult'; readonly why: string }
   /** `broken`: the isolate is good for nothing, because its module could not be loaded. */
   | { readonly kind: 'threw'; readonly thrown: Thrown; readonly broken?: boolean }
-  | { readonly kind: 'progress'; readonly value: unknown }
-  | { readonly kind: 'log'; readonly line: string }
+  | ({ readonly kind: 'notes' } & Notes)
   | { readonly kind: 'extend'; readonly call: number; readonly leaseMs: number | undefined }
   /** Nobody caught it: the isolate ends now. */
   | { readonly kind: 'uncaught'; readonly thrown: Thrown }

@@ -75,6 +75,19 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(bad.last.error).toMatchObject({ class: 'PayloadNotJsonError' });
   });
 
+  it.each(['return', 'throw'])('that tell of each of many rows and %s have them all counted', async (ending) => {
+    const { run } = await rigOf(isolation);
+    const { last } = await run('rows', { rows: 20_000, ending });
+    expect(last).toMatchObject({ progress: '20000', droppedLines: 19_900 });
+    expect([last.lines?.at(0)?.text, last.lines?.at(-1)?.text]).toEqual(['row 19901', 'row 20000']);
+  });
+
+  it('that exit tell before what they have gathered', async () => {
+    const { run } = await rigOf(isolation);
+    const { last } = await run('rows', { rows: 1000, ending: 'exit' });
+    expect(last).toMatchObject({ error: { class: 'IsolateEndedError' }, progress: '1000', droppedLines: 900 });
+  });
+
   it('end as what they throw says, with class, message, stack and cause', async () => {
     const { run } = await rigOf(isolation);
     const failed = await run('typeError');

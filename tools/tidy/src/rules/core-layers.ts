@@ -91,6 +91,7 @@ const compositionRoots = new Set([
   'start-outbox-relay.ts',
   'host/engine-thread.ts',
   'host/view-thread.ts',
+  'isolation/isolate-entry.ts',
 ]);
 /** The faces of the package re-export; that uses nothing. */
 const faces = new Set(['index.ts', 'log/index.ts']);

@@ -21,6 +21,15 @@ export default {
     return { token, attempt, worker };
   },
 
+  rows({ payload: { rows, ending } }, { progress, log }) {
+    for (let row = 1; row <= rows; row++) {
+      progress(row);
+      log(`row ${row}`);
+    }
+    if (ending === 'exit') process.exit(3);
+    if (ending === 'throw') throw new Error('after the last row');
+  },
+
   badProgress: (_, { progress }) => progress(10n),
 
   typeError() {
