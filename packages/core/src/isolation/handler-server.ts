@@ -32,7 +32,10 @@ export function serveHandlers(url: string, clock: Clock, tell: (message: FromIso
     hear(message) {
       if (message.kind === 'run') {
         current = new Attempt(message, clock, tell);
-        void current.run(loading);
+        // An abort or an answer may be on its way still. What they made the handler throw would end the next attempt.
+        void current.run(loading).then(() => {
+          current = undefined;
+        });
       } else if (message.kind === 'abort') current?.abort(message.reason);
       else current?.extended(message.call, message.thrown);
     },
