@@ -97,6 +97,19 @@ describe('what a handler tells', () => {
     expect(clock.timers).toBe(0);
   });
 
+  it('of a job that was cancelled is not brought to the store after the worker has closed', async () => {
+    const { context, ends, id, worker } = await begun();
+    context.log('here');
+    await store.cancel({ ids: [id] }, { actor: 'olga' });
+    await expect(context.extend()).rejects.toMatchObject({ reason: 'cancelled' });
+    ends[0]!();
+    await settled();
+    await worker.close();
+    await store.close();
+    await clock.advance(NOTE_EVERY_MS);
+    expect([calls, told]).toEqual([[], []]);
+  });
+
   it('costs a job that tells nothing no call', async () => {
     const { ends, worker } = await begun();
     ends[0]!();

@@ -74,6 +74,12 @@ export class JobNotes {
     await this.#send(runs);
   }
 
+  /** What is still here is of attempts whose leases are over, and is not sent: the store may be closed next. */
+  stop(): void {
+    this.#pending.clear();
+    this.#clearTimer();
+  }
+
   #pendingOf(run: RunningJob): Pending {
     let pending = this.#pending.get(run);
     if (pending === undefined) {
@@ -87,6 +93,11 @@ export class JobNotes {
 
   #setTimer(): void {
     this.#timer ??= this.#options.clock.setTimer(NOTE_EVERY_MS, () => void this.#sendDue(), true);
+  }
+
+  #clearTimer(): void {
+    if (this.#timer !== undefined) this.#options.clock.clearTimer(this.#timer);
+    this.#timer = undefined;
   }
 
   /** A store that is slow is not piled upon: until it has answered, what comes is gathered. */
@@ -104,10 +115,7 @@ export class JobNotes {
     });
     const before = this.#sent;
     if (told.length > 0) this.#sent = this.#tell(told).then(() => before);
-    if (this.#timer !== undefined && this.#pending.size === 0) {
-      this.#options.clock.clearTimer(this.#timer);
-      this.#timer = undefined;
-    }
+    if (this.#pending.size === 0) this.#clearTimer();
     return this.#sent;
   }
 
