@@ -1,7 +1,7 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import { DroppedLines } from '../queue/dropped-lines.js';
 import type { Job, JobContext } from '../queue/handler.js';
 import { LostResult } from '../queue/lost-result.js';
+import { RunningJob } from '../queue/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
 import type { FromIsolate, Notes, ToIsolate } from './isolate-messages.js';
@@ -144,6 +144,6 @@ export class HandlerIsolate {
 
 function note(context: JobContext, { progress, lines, droppedLines }: Notes): void {
   if (progress !== undefined) context.progress(JSON.parse(progress));
-  if (droppedLines > 0) context.log(new DroppedLines(droppedLines) as unknown as string); // JobNotes takes it; handlers are not offered it
+  if (droppedLines > 0 && context instanceof RunningJob) context.countDroppedLines(droppedLines);
   for (const line of lines) context.log(line);
 }

@@ -10,7 +10,6 @@ import {
 } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
-import { DroppedLines } from './dropped-lines.js';
 import type { Emitter } from './emitter.js';
 import { jsonCodec } from './json-codec.js';
 import type { RunningJob } from './running-job.js';
@@ -53,17 +52,17 @@ export class JobNotes {
     if (run.working) this.#pendingOf(run).progress = { value, json };
   }
 
-  log(run: RunningJob, line: string | DroppedLines): void {
+  log(run: RunningJob, line: string): void {
     if (!run.working) return;
     const pending = this.#pendingOf(run);
-    if (line instanceof DroppedLines) {
-      pending.dropped += line.count;
-      return;
-    }
     pending.lines.push({ atMs: this.#options.clock.now(), text: cutText(String(line), LIMITS.logLineBytesMax) });
     if (pending.lines.length <= LIMITS.logLinesMax) return;
     pending.lines.shift();
     pending.dropped++;
+  }
+
+  countDroppedLines(run: RunningJob, count: number): void {
+    if (run.working) this.#pendingOf(run).dropped += count;
   }
 
   /** The store has, or has refused, all that these runs have told. Never rejects. */

@@ -85,6 +85,11 @@ export class RunningJob implements JobContext {
     return (line) => this.#notes.log(this, line);
   }
 
+  /** Of lines that the handler wrote in another thread or process, and that were not brought here because later ones replace them. */
+  countDroppedLines(count: number): void {
+    this.#notes.countDroppedLines(this, count);
+  }
+
   /** The handler needs its lease until then. */
   keepUntil(atMs: number): void {
     this.keptUntilMs = Math.max(this.keptUntilMs, atMs);
