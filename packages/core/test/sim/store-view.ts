@@ -44,7 +44,7 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   const jobs = new Map<number, ViewedJob>();
   for (const row of allRows(engine)) {
     const id = parseId(engine.storeTag, row.id) ?? 0;
-    jobs.set(id, { ...row, id, shown: row.state, state: STANDING[row.state] });
+    jobs.set(id, { ...withLastError(engine, row), id, shown: row.state, state: STANDING[row.state] });
   }
   const pauses = new Map<string, QueuePause>();
   for (const { name, paused } of engine.queues()) if (paused !== undefined) pauses.set(name, paused);
@@ -55,6 +55,13 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   const foundSeq = foundBy(segments, recovery.epoch, disk);
   const text = [...lines, JSON.stringify(endless)].join('\n');
   return { jobs, pauses, foundSeq, recovery: recovery.kind, isTorn: recovery.tornTail !== undefined, text };
+}
+
+/** A row has it only until its retry is due, which is up to the clock. */
+function withLastError(engine: LogEngine, row: JobRow): JobRow {
+  if (row.state !== 'ready' || row.attempts === 0) return row;
+  const lastError = engine.job(row.id)?.attemptLog.findLast(({ error }) => error !== undefined)?.error;
+  return lastError === undefined ? row : { ...row, lastError };
 }
 
 /** The first segment of an open follows a SEAL, and that follows the last commit. */
