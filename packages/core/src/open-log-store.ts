@@ -17,8 +17,8 @@ export interface LogStoreOptions {
    */
   readonly segmentBytes?: number;
   /**
-   * Kept back on the disk: when nothing else is left there, new jobs are refused (`StoreFullError`), and those that are there are worked
-   * off with its help. 64 KiB to 1 GiB, or 0 for none; default 8 MiB.
+   * Kept back on the disk, in a file, for the time when others have filled it: jobs are ended with its help. New jobs are refused
+   * (`StoreFullError`) earlier, while there is room to work off those that are there. 64 KiB to 1 GiB, or 0 for neither; default 8 MiB.
    */
   readonly diskReserveBytes?: number;
   /**

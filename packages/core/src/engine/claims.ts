@@ -1,6 +1,7 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
+import type { DiskSpace } from '../log/disk-space.js';
 import { ranksBefore } from '../state/job-heaps.js';
 import type { JobTable } from '../state/job-table.js';
 import type { Lane } from '../state/lane.js';
@@ -31,6 +32,7 @@ export interface ClaimParts {
   readonly workers: WorkerRegistry;
   readonly metrics: Metrics;
   readonly clock: Clock;
+  readonly space: Pick<DiskSpace, 'isExhausted'>;
 }
 
 /** A lane, or all of a queue. */
@@ -76,6 +78,8 @@ export class Claims {
   readonly #waitingOn = new Map<string, Set<ClaimCall>>();
   /** Payloads that the system did not give, damaged ones apart. */
   #readFailures = 0;
+  /** Some claim has got nothing because the disk was exhausted. */
+  #waitsForRoom = false;
   /** No waiting claim ends before this. */
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
   readonly #taken = new Uint32Array(LIMITS.claimJobsMax);
@@ -111,6 +115,7 @@ export class Claims {
     expired.cancelDue();
     pauses.endDue();
     if (table.waiting.scheduled.size > 0) table.due(clock.now(), DUE_BATCH);
+    if (this.#waitsForRoom && !this.#parts.space.isExhausted) this.#wakeAll();
     while (table.waiting.hasGained) {
       for (const queue of table.waiting.takeGained()) {
         const waiting = this.#waitingOn.get(queue.name);
@@ -154,6 +159,15 @@ export class Claims {
     return calls;
   }
 
+  #wakeAll(): void {
+    const { table } = this.#parts;
+    this.#waitsForRoom = false;
+    for (const name of this.#waitingOn.keys()) {
+      const queue = table.shapes.queue(name);
+      if (queue !== undefined) table.waiting.wake(queue);
+    }
+  }
+
   #wait(call: ClaimCall): void {
     this.#waiting.add(call);
     this.#parts.workers.waitBegins(call.request.worker);
@@ -177,6 +191,10 @@ export class Claims {
 
   /** @returns whether the call has got jobs */
   #lease(call: ClaimCall): boolean {
+    if (this.#parts.space.isExhausted) {
+      this.#waitsForRoom = true;
+      return false;
+    }
     const choices = this.#choices(call.request);
     while (choices.length > 0) {
       const count = this.#take(choices, Math.min(call.request.limit, LIMITS.claimJobsMax));

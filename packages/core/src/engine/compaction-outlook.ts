@@ -6,7 +6,6 @@ interface OutlookParts {
   readonly table: JobTable;
   readonly log: SegmentedLog;
   readonly clock: Clock;
-  readonly segmentBytes: number;
 }
 
 /** The log shall not be larger than twice the live bytes and so many segments, less what is written while the next segment is started. */
@@ -42,7 +41,8 @@ export class CompactionOutlook {
 
   /** How many times as fast as others write compaction has to move, for the log to stay within its bound. Cheap: asked in each turn. */
   haste(): number {
-    const { log, segmentBytes } = this.#parts;
+    const { log } = this.#parts;
+    const { segmentBytes } = log;
     const oldest = log.sealed.needed(this.#emptied())?.segmentNumber ?? 0;
     if (oldest === this.#lookedAtSegment && log.appendedBytes - this.#lookedAtBytes < segmentBytes * LOOK_SEGMENTS) {
       return this.#haste;
@@ -68,7 +68,8 @@ export class CompactionOutlook {
   }
 
   #look(): number {
-    const { log, table, segmentBytes } = this.#parts;
+    const { log, table } = this.#parts;
+    const { segmentBytes } = log;
     const { kept } = table;
     let moveBytes = 0;
     let firstBytes = 0;

@@ -16,7 +16,6 @@ export interface CompactionParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
   readonly clock: Clock;
-  readonly segmentBytes: number;
   /** Jobs that one step writes at most; 0 turns compaction off. */
   readonly stepJobs: number;
 }
@@ -34,6 +33,8 @@ const SMALL_SEGMENTS = 16;
 const LOOK_FOR_ROOM_MS = 5000;
 /** Where the disk could not read. What it read and does not match its checksum is not read again. */
 const READ_AGAIN_MS = 60_000;
+/** About what a MOVE has beside the ENQUEUE and the history in it. */
+const MOVE_HEAD_BYTES = 100;
 const WORD = 2 ** 32;
 
 type Task = 'remove' | 'rotate' | 'letGo' | 'empty' | 'move';
@@ -178,7 +179,8 @@ export class Compaction {
 
   /** Dead bytes exceed the live ones, or will before what is live among them has been moved; or segments are many and small. */
   #isWorthIt(alsoLiveBytes = 0): boolean {
-    const { log, table, segmentBytes } = this.#parts;
+    const { log, table } = this.#parts;
+    const { segmentBytes } = log;
     const { kept } = table;
     const { sealed } = log;
     let { bytes, count } = sealed.neededInAll;
@@ -196,12 +198,14 @@ export class Compaction {
 
   /** By how many segments the log is larger than twice its live bytes and one segment. */
   #debtSegments(): number {
-    const { log, table, segmentBytes } = this.#parts;
+    const { log, table } = this.#parts;
+    const { segmentBytes } = log;
     return (log.bytes - 2 * table.kept.total) / segmentBytes - 1;
   }
 
   #mustRotate(): boolean {
-    const { log, segmentBytes, clock } = this.#parts;
+    const { log, clock } = this.#parts;
+    const { segmentBytes } = log;
     const { count, bytes } = log.sealed.waiting;
     if (count >= SMALL_SEGMENTS || bytes >= 1.5 * segmentBytes) return true;
     return clock.monotonicMs() >= this.#rotateAtMs();
@@ -209,7 +213,8 @@ export class Compaction {
 
   /** When the next segment is started for nothing else than to retire those that wait: if the log is too large. */
   #rotateAtMs(): number {
-    const { log, segmentBytes } = this.#parts;
+    const { log } = this.#parts;
+    const { segmentBytes } = log;
     const { bytes } = log.sealed.waiting;
     const debt = this.#debtSegments();
     if (bytes < segmentBytes / 2 || debt <= 0 || log.rotationWanted) return Number.POSITIVE_INFINITY;
@@ -334,7 +339,8 @@ export class Compaction {
    * and some to spare, the copies would only fill the disk.
    */
   #errorsFit(segmentNumber: number): boolean {
-    const { log, table, segmentBytes } = this.#parts;
+    const { log, table } = this.#parts;
+    const { segmentBytes } = log;
     const { errorBytes } = table.kept;
     if (errorBytes < segmentBytes) return true;
     const wanted = errorBytes + segmentBytes;
@@ -352,8 +358,14 @@ export class Compaction {
     return this.#hasRoom(segmentNumber, bytes);
   }
 
+  /** Of what a segment holds, written again without histories: each job gets a head, which is no larger than the job. */
+  #copyBytes(segmentNumber: number): number {
+    const { kept, columns } = this.#parts.table;
+    return kept.of(segmentNumber) + Math.min(kept.of(segmentNumber), columns.live * MOVE_HEAD_BYTES);
+  }
+
   /** @returns whether there is room on the disk for what has to be written before anything can be removed */
-  #hasRoom(segmentNumber: number, wanted = 2 * this.#parts.table.kept.of(segmentNumber)): boolean {
+  #hasRoom(segmentNumber: number, wanted = this.#copyBytes(segmentNumber)): boolean {
     const { log, clock } = this.#parts;
     const room = wanted === 0 ? 0 : log.space.available();
     this.#roomEndBytes = log.appendedBytes + room;

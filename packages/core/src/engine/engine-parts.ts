@@ -35,7 +35,6 @@ export function makeEngineParts(
   synced: CommitOptions['synced'],
 ) {
   const { clock, random } = options;
-  const { segmentBytes } = options.log;
   const tag = storeTag(log.storeId);
   const metrics = new Metrics();
   const nextId = () => table.nextId;
@@ -79,11 +78,12 @@ export function makeEngineParts(
       workers,
       metrics,
       clock,
+      space: log.space,
     }),
     expiries: new Expiries({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
-    compaction: new Compaction({ table, log, commits, clock, segmentBytes, stepJobs }),
+    compaction: new Compaction({ table, log, commits, clock, stepJobs }),
     snapshots: new Snapshots({ log, commits, clock }),
   };
 }

@@ -20,7 +20,7 @@ import type { Metrics } from './metrics.js';
 import type { Payloads } from './payloads.js';
 import { RECORD_HEAD_BYTES } from './record-head.js';
 import type { Shapes } from './shapes.js';
-import { storeFullError } from './store-full.js';
+import { JOB_END_BYTES, storeFullError } from './store-full.js';
 
 export interface EnqueueParts {
   readonly table: JobTable;
@@ -111,7 +111,7 @@ export class Enqueues {
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return;
     const bytes = this.#measure(jobs, nowMs) + (request === undefined ? 0 : requestBytesMax(countOf(jobs)));
-    if (!log.space.admits(bytes)) {
+    if (!log.space.admits(bytes + countOf(jobs) * JOB_END_BYTES)) {
       commits.answerWritten(new RefusedEnqueue(storeFullError(log), done));
       return;
     }

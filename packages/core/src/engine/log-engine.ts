@@ -61,7 +61,7 @@ import { EngineTimer } from './engine-timer.js';
 import { endFormerLeases, recoveryReport, storageReport } from './recovery-report.js';
 import { Replay } from './replay.js';
 import { endReplay } from './replay-end.js';
-import { fullDetail } from './store-full.js';
+import { bytesToWorkOff, fullDetail } from './store-full.js';
 import { nextWallMs } from './wall-waits.js';
 
 export type { EngineOptions };
@@ -83,6 +83,7 @@ export class LogEngine {
     const log = SegmentedLog.open(
       {
         ...options.log,
+        neededBytes: () => bytesToWorkOff(table, options.log.segmentBytes),
         onFullChange: () => options.onFullChange?.(),
         fileSystem,
         random,

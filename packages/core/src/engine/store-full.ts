@@ -1,5 +1,18 @@
 import { StoreFullError } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
+import type { JobTable } from '../state/job-table.js';
+
+/** What a job that succeeds at once adds to the log at most: its ATTEMPT and its ACK, each in a frame of its own. */
+export const JOB_END_BYTES = 256;
+const NO_STARTS = 'So little is left that no jobs are started either.';
+
+/**
+ * The room that the jobs in a table need before they give any back, since only whole segments are freed, and the oldest first: that of their
+ * ends, and of a copy of one segment.
+ */
+export function bytesToWorkOff(table: JobTable, segmentBytes: number): number {
+  return table.columns.live * JOB_END_BYTES + Math.min(table.kept.total, segmentBytes);
+}
 
 /** What a caller is told whose jobs find no room. */
 export function storeFullError(log: SegmentedLog): StoreFullError {
@@ -8,5 +21,7 @@ export function storeFullError(log: SegmentedLog): StoreFullError {
 
 /** Why no jobs are taken at present; `undefined` while they are. */
 export function fullDetail(log: SegmentedLog): string | undefined {
-  return log.space.isFull ? storeFullError(log).detail : undefined;
+  if (!log.space.isFull) return undefined;
+  const { detail } = storeFullError(log);
+  return log.space.isExhausted ? `${detail} ${NO_STARTS}` : detail;
 }

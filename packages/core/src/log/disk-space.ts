@@ -12,12 +12,18 @@ export interface DiskSpaceOptions {
   readonly reserveBytes: number;
   now(): number;
   monotonicMs(): number;
-  /** The disk has become full, or has room again. */
+  /** What the owner may have to write to be done with what it has taken. Nothing is admitted into that room. */
+  neededBytes?: (() => number) | undefined;
+  /** The disk has become full or exhausted, or is not any more. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
 }
 
 /** Beside the reserve so much of it must be free, for what others write between two looks. */
 const FLOOR_PART = 0.25;
+/** With less of it left the disk is exhausted. More than the floor, so that compaction can still let segments go. */
+const EXHAUSTED_PART = 1 / 3;
+/** No segment has to be smaller than so much of it. */
+const SEGMENT_PART_MIN = 1 / 8;
 /** What the system said is believed for this long. */
 const LOOK_AGAIN_MS = 1000;
 const LOOK_BYTES_MIN = 64 * 1024;
@@ -41,6 +47,10 @@ export class DiskSpace {
   /** What may still be added; Infinity where the system does not say. */
   #roomBytes = 0;
   #freeBytes: number | undefined;
+  /** At the last look: free bytes and reserve together, and what the owner needed of them. */
+  #leftBytes = Number.POSITIVE_INFINITY;
+  #neededBytes = 0;
+  #toldExhausted = false;
   /** Admitted, and not written yet. */
   #promisedBytes = 0;
   #refusedBytes = Number.NEGATIVE_INFINITY;
@@ -72,6 +82,18 @@ export class DiskSpace {
     return this.isFull || this.#roomBytes < this.#refusedBytes;
   }
 
+  /** So little is left that nothing should be begun: what is under way must still be ended, and the log be opened. */
+  get isExhausted(): boolean {
+    return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_PART;
+  }
+
+  /** How large the last segment may become, so that an open after a crash finds room for its copy. */
+  get tailBytesMax(): number {
+    const { reserveBytes } = this.#options;
+    if (reserveBytes === 0) return Number.POSITIVE_INFINITY;
+    return Math.max(this.#leftBytes / 2, reserveBytes * SEGMENT_PART_MIN);
+  }
+
   /** Without the reserve; `undefined` where the system does not say. */
   freeBytes(): number | undefined {
     this.#look();
@@ -81,7 +103,7 @@ export class DiskSpace {
   /** What those may write in all who write at one go, so that some of the reserve is left for others. */
   available(): number {
     this.#look();
-    return (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes - this.#floorBytes;
+    return this.#leftBytes - this.#floorBytes;
   }
 
   /** Whether so many bytes may be added. They count as written from then on. */
@@ -112,12 +134,15 @@ export class DiskSpace {
     const nowMs = this.#options.monotonicMs();
     if (nowMs < this.nextMs()) return;
     this.#look();
-    const hasRoom = this.#roomBytes >= (this.isFull ? this.#floorBytes : 0);
-    const grown = hasRoom ? this.#grow() : 'diskFull';
+    const wanted = this.isFull ? this.#floorBytes : 0;
+    const grown = this.#roomBytes + this.#neededBytes >= wanted ? this.#grow() : 'diskFull';
+    const isWhole = this.#reserve.heldBytes >= this.#options.reserveBytes;
     if (grown === 'diskFull') this.#setFull();
-    if (grown === 'yes' && this.#reserve.heldBytes >= this.#options.reserveBytes) this.#setRoomy();
-    this.#stepAtMs = nowMs + (grown === 'yes' ? STEP_PAUSE_MS : this.#retryMs);
-    this.#retryMs = grown === 'yes' ? RETRY_MS_MIN : Math.min(2 * this.#retryMs, RETRY_MS_MAX);
+    if (grown === 'yes' && isWhole && this.#roomBytes >= wanted) this.#setRoomy();
+    this.#tellExhausted();
+    const isWaiting = grown !== 'yes' || (isWhole && this.isFull);
+    this.#stepAtMs = nowMs + (isWaiting ? this.#retryMs : STEP_PAUSE_MS);
+    this.#retryMs = isWaiting ? Math.min(2 * this.#retryMs, RETRY_MS_MAX) : RETRY_MS_MIN;
   }
 
   report(): DiskReserveReport | undefined {
@@ -155,16 +180,19 @@ export class DiskSpace {
     this.#promisedBytes = 0;
     this.#roomBytes -= bytes;
     this.#lookAfterBytes -= bytes;
-    if (this.#lookAfterBytes < 0 || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) this.#look();
+    if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < LOOK_AGAIN_MS) return;
+    this.#look();
+    if (this.#roomBytes <= 0) this.#setFull();
+    this.#tellExhausted();
   }
 
   #look(): void {
     const { fileSystem, directory, reserveBytes, monotonicMs } = this.#options;
     this.#lookedMs = monotonicMs();
     this.#freeBytes = fileSystem.freeBytes(directory);
-    const free = this.#freeBytes ?? Number.POSITIVE_INFINITY;
-    const kept = reserveBytes - this.#reserve.heldBytes + this.#floorBytes;
-    this.#roomBytes = free - kept - this.#promisedBytes;
+    this.#leftBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
+    this.#neededBytes = this.#options.neededBytes?.() ?? 0;
+    this.#roomBytes = this.#leftBytes - reserveBytes - this.#floorBytes - this.#neededBytes - this.#promisedBytes;
     this.#lookAfterBytes = Math.max(LOOK_BYTES_MIN, this.#roomBytes / 4);
   }
 
@@ -174,6 +202,12 @@ export class DiskSpace {
     this.#retryMs = RETRY_MS_MIN;
     this.#stepAtMs = this.#options.monotonicMs() + this.#retryMs;
     this.#options.onFullChange?.(true);
+  }
+
+  #tellExhausted(): void {
+    if (this.#toldExhausted === this.isExhausted) return;
+    this.#toldExhausted = this.isExhausted;
+    if (this.isFull) this.#options.onFullChange?.(true);
   }
 
   #setRoomy(): void {

@@ -13,7 +13,9 @@ export interface LogOptions {
   readonly segmentBytes: number;
   /** Kept back on the disk for a time when it is full; none if absent. */
   readonly reserveBytes?: number | undefined;
-  /** Told when the disk becomes full and when it has room again, perhaps in the middle of a call. */
+  /** What the owner may have to write to be done with what it has taken: see DiskSpace. */
+  neededBytes?: (() => number) | undefined;
+  /** Told when the disk becomes full or exhausted and when it has room again, perhaps in the middle of a call. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
   /** Without it the opening thread reads everything by itself. */
   readonly startPrefetch?: StartPrefetch | undefined;

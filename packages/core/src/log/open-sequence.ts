@@ -41,8 +41,15 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
 }
 
 function diskOptions(options: LogOptions) {
-  const { random, reserveBytes = 0, onFullChange } = options;
-  return { random, reserveBytes, onFullChange, now: () => options.now(), monotonicMs: () => options.monotonicMs() };
+  const { random, reserveBytes = 0, neededBytes, onFullChange } = options;
+  return {
+    random,
+    reserveBytes,
+    neededBytes,
+    onFullChange,
+    now: () => options.now(),
+    monotonicMs: () => options.monotonicMs(),
+  };
 }
 
 function recoveryOptions(found: LogExamination, options: LogOptions, replay: LogReplay) {

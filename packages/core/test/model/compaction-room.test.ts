@@ -79,7 +79,7 @@ describe('compaction with little room', () => {
   it('makes room for calls that are refused, though smaller ones would fit', () => {
     const payload = 'p'.repeat(4 * KIB);
     const large = { payload: payload.repeat(16) };
-    const rig = withRoom(72 * KIB, (made) => {
+    const rig = withRoom(156 * KIB, (made) => {
       for (let round = 0; round < 80; round++) {
         made.enqueue({ payload, delayMs: 86_400_000 }, { payload: payload.slice(KIB) });
         made.ack(...made.claim({ limit: 1 }));

@@ -16,10 +16,10 @@ function rigOn(capacityBytes: number, options = {}): EngineRig {
 }
 
 /** Enqueues until that is refused. @returns ids of the jobs that were stored */
-function fill(rig: EngineRig): number[] {
+function fill(rig: EngineRig, payload = PAYLOAD): number[] {
   const ids: number[] = [];
   for (let round = 0; round < 10_000; round++) {
-    const answer = rig.startEnqueue({ payload: PAYLOAD });
+    const answer = rig.startEnqueue({ payload });
     rig.settle();
     if (answer.error === undefined) ids.push(answer.value!.firstId);
     else return ids;
@@ -55,7 +55,8 @@ it('refuses jobs before the disk is full, says so, and works off those that are 
   const { code, outcome, freeBytes, location, message } = refusalOf(rig);
   expect(rig.files.steps).toBe(before);
   expect({ code, outcome, location }).toEqual({ code: 'STORE_FULL', outcome: 'rejected', location: '/store' });
-  expect(freeBytes).toBeLessThan(RESERVE / 4 + 2 * KIB);
+  // Beside a quarter of the reserve: the end of each job, and the copy of a segment.
+  expect(freeBytes).toBeLessThan(RESERVE / 4 + ids.length * 256 + 64 * KIB + 2 * KIB);
   expect(message).toContain(`${freeBytes} bytes`);
   expect(rig.engine.full).toContain('Free some space');
   expect(rig.fullChanges).toBe(1);
@@ -65,6 +66,42 @@ it('refuses jobs before the disk is full, says so, and works off those that are 
   expect(rig.ack(...jobs)).toEqual(jobs.map(() => 'ok'));
   rig.act('remove', rig.ids(...ids.slice(jobs.length, jobs.length + 100)));
   expect(rig.fatal).toEqual([]);
+});
+
+it.each([
+  { segmentBytes: 256 * KIB, limit: 1 },
+  { segmentBytes: 256 * KIB, limit: 100 },
+  { segmentBytes: 4096 * KIB, limit: 1 },
+])('works off all small jobs that have filled it, $limit a claim, in segments of $segmentBytes bytes', (load) => {
+  const rig = rigOn(1024 * KIB, { segmentBytes: load.segmentBytes, completedKept: 0 });
+  const stored = fill(rig, '1').length;
+  let done = 0;
+  for (let jobs = rig.claim(load); jobs.length > 0; jobs = rig.claim(load)) {
+    done += rig.ack(...jobs).length;
+    rig.advance(1);
+  }
+  for (let step = 0; step < 100; step++) rig.advance(100);
+  expect(done).toBe(stored);
+  expect(rig.engine.full).toBeUndefined();
+  expect(fill(rig, '1').length).toBeGreaterThan(stored / 2);
+});
+
+it('starts no jobs with the last of its reserve, can still be opened, and goes on when there is room', () => {
+  const rig = rigOn(1024 * KIB, { segmentBytes: 4096 * KIB, compactionStepJobs: 0 });
+  const [id] = rig.enqueue({ shape: { ...SHAPE, maxAttempts: null } });
+  for (let jobs = rig.claim(); jobs.length > 0; jobs = rig.claim()) {
+    rig.fail(jobs, { retryInMs: 0 }, { class: 'Error', message: 'm'.repeat(500) });
+    rig.advance(50);
+  }
+  expect(rig.fatal).toEqual([]);
+  rig.reopen('killed');
+  const { answer } = rig.startClaim({ waitMs: 60_000 });
+  rig.advance(10_000);
+  expect(rig.engine.full).toContain('no jobs are started');
+  expect(answer.called).toBe(0);
+  leave(rig, RESERVE);
+  rig.advance(10_000);
+  expect(answer.value).toMatchObject([{ id }]);
 });
 
 it('gives up its reserve to a disk that is quite full, half by half, and writes the same frame there', () => {
