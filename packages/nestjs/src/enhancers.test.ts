@@ -9,6 +9,7 @@ import {
   type ExceptionFilter,
   type ExecutionContext,
   Injectable,
+  Logger,
   Module,
   type NestInterceptor,
   ParseIntPipe,
@@ -22,8 +23,8 @@ import {
   UsePipes,
 } from '@nestjs/common';
 import { APP_FILTER, APP_GUARD, APP_INTERCEPTOR, APP_PIPE, Reflector } from '@nestjs/core';
-import { EMPTY, map, of, tap, timer } from 'rxjs';
-import { describe, expect, it } from 'vitest';
+import { EMPTY, map, of, tap, throwError, timer } from 'rxjs';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EventLog } from '../test/event-log.js';
 import { startApp } from '../test/start-app.js';
 import { InjectJob } from './decorators/inject.decorators.js';
@@ -173,6 +174,44 @@ describe('on a handler or its class', () => {
     }
   });
 
+  const failingUnder = (filter: ExceptionFilter['catch']) => {
+    @Processor('mail')
+    @UseFilters({ catch: filter })
+    class Failing {
+      @Process()
+      fail() {
+        throw new RangeError('no such street');
+      }
+    }
+    return Failing;
+  };
+
+  it.each<[string, ExceptionFilter['catch']]>([
+    ['a promise of nothing', async () => {}],
+    ['null', () => null],
+    ['an Observable without a value', () => EMPTY],
+    ['an Observable that fails', (error) => throwError(() => error)],
+    ['a promise of an Observable that fails', async (error) => throwError(() => error)],
+  ])('a filter that answers %s leaves the attempt failed', async (_, filter) => {
+    const { job } = await run('any', null, [failingUnder(filter)]);
+    expect(job).toMatchObject({ state: 'dead', attemptLog: [{ error: { class: 'RangeError' } }] });
+  });
+
+  it.each<[string, ExceptionFilter['catch'], unknown]>([
+    ['false', () => false, false],
+    ['a promise of a value', async () => 0, 0],
+    ['an Observable of values', () => of(1, 2), 2],
+  ])('a filter that answers %s completes the job', async (_, filter, result) => {
+    const { job } = await run('any', null, [failingUnder(filter)]);
+    expect(job).toMatchObject({ state: 'completed', result });
+  });
+
+  it('a filter that takes the job for a request does not hide why it failed', async () => {
+    const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().getResponse().status(500);
+    const { job } = await run('any', null, [failingUnder(forRequests)]);
+    expect(job?.attemptLog[0]?.error?.message).toMatch(/status is not a function \(caused by no such street\)$/);
+  });
+
   it('a request-scoped guard is made for the job, with what the handler gets', async () => {
     @Injectable({ scope: Scope.REQUEST })
     class PerJob implements CanActivate {
@@ -296,6 +335,13 @@ describe('what is global in the application', () => {
 
   it('does not stand around handlers, which are no requests', async () => {
     expect((await run('any', {}, [Plain, ...globals])).job?.result).toBe('handled');
+  });
+
+  it('does not make Nest log a failure a second time', async () => {
+    const logged = vi.spyOn(Logger.prototype, 'error');
+    onTestFinished(() => logged.mockRestore());
+    await run('any', { fail: true }, [Plain], { globalEnhancers: true });
+    expect(logged).not.toHaveBeenCalledWith(expect.any(RangeError));
   });
 
   it('does with globalEnhancers: true', async () => {

@@ -8,6 +8,7 @@ import {
   NestContainer,
 } from '@nestjs/core';
 import { BODY, type Enhancers, PARAMETERS } from '../nest-metadata.js';
+import { awaitedFilters, type FiltersCreator } from './awaited-filters.js';
 import { HOLDFAST_CONTEXT } from './job-arguments.js';
 import { lastValueOf } from './last-value.js';
 import { type Method, type Methods } from './processor-class.js';
@@ -30,6 +31,11 @@ export function creatorOfOwnEnhancers(modules: ModulesContainer): ExternalContex
   return ExternalContextCreator.fromContainer(new OwnEnhancers(modules));
 }
 
+/** What a creator keeps to itself, in Nest 11 and 12. */
+interface CreatorParts {
+  readonly filtersContextCreator: FiltersCreator;
+}
+
 /**
  * Looks for the enhancers of a class in the module that provides it. The first releases of Nest 11 look in the first module
  * that has the class for a token, and where none has, they run no guard at all. What comes out is the last value of an Observable.
@@ -38,7 +44,8 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   const own: ExternalContextCreator = Object.create(creator);
   own.getContextModuleKey = () => moduleKey;
   own.transformToResult = lastValueOf;
-  return own;
+  const { filtersContextCreator } = creator as unknown as CreatorParts; // private to the compiler alone
+  return Object.assign(own, { filtersContextCreator: awaitedFilters(filtersContextCreator) });
 }
 
 const payloads = {
