@@ -372,37 +372,43 @@ it.each([Scope.REQUEST, Scope.TRANSIENT])(
   },
 );
 
-it('two classes of one name, one of them under a token of its own, keep their own guards', async () => {
-  const guardOf = (name: string, token?: string) => {
-    @Injectable()
-    class Named implements CanActivate {
-      constructor(private readonly log: EventLog) {}
-      canActivate() {
-        this.log.add(`guard of ${name}`);
-        return true;
+it.each([false, true])(
+  'two classes of one name keep their own guards and parameters, globalEnhancers: %s',
+  async (globalEnhancers) => {
+    const guardOf = (name: string, token?: string) => {
+      @Injectable()
+      class Named implements CanActivate {
+        constructor(private readonly log: EventLog) {}
+        canActivate() {
+          this.log.add(`guard of ${name}`);
+          return true;
+        }
       }
-    }
-    @Processor('mail')
-    @UseGuards(Named)
-    class Same {
-      @Process(name)
-      handle(@Payload(name) part: unknown) {
-        return part;
+      @Processor('mail')
+      @UseGuards(Named)
+      class Same {
+        @Process(name)
+        handle(@Payload(name) part: unknown) {
+          return part;
+        }
       }
-    }
-    const provider = token === undefined ? Same : { provide: token, useClass: Same };
-    @Module({ imports: [registerMail()], providers: [provider] })
-    class Home {}
-    return Home;
-  };
-  const { app, log } = await startApp({ imports: [guardOf('one'), guardOf('two', 'OTHER'), registerMail()] });
-  const mail = app.get(getQueueToken('mail'));
-  const ids = [await mail.enqueue('one', { one: 1, two: 2 }), await mail.enqueue('two', { one: 1, two: 2 })];
-  await expect.poll(() => mail.counts()).toMatchObject({ completed: 2 });
-  const results = await Promise.all(ids.map(async ({ id }) => (await mail.job(id))?.result));
-  expect(results).toEqual([1, 2]);
-  expect(log.entries.toSorted()).toEqual(['guard of one', 'guard of two']);
-});
+      const provider = token === undefined ? Same : { provide: token, useClass: Same };
+      @Module({ imports: [registerMail()], providers: [provider] })
+      class Home {}
+      return Home;
+    };
+    const { app, log } = await startApp(
+      { imports: [guardOf('one'), guardOf('two', 'OTHER'), registerMail()] },
+      { globalEnhancers },
+    );
+    const mail = app.get(getQueueToken('mail'));
+    const ids = [await mail.enqueue('one', { one: 1, two: 2 }), await mail.enqueue('two', { one: 1, two: 2 })];
+    await expect.poll(() => mail.counts()).toMatchObject({ completed: 2 });
+    const results = await Promise.all(ids.map(async ({ id }) => (await mail.job(id))?.result));
+    expect(results).toEqual([1, 2]);
+    expect(log.entries.toSorted()).toEqual(['guard of one', 'guard of two']);
+  },
+);
 
 describe('guards of a processor', () => {
   @Injectable()

@@ -34,6 +34,7 @@ export function creatorOfOwnEnhancers(modules: ModulesContainer): ExternalContex
 /** What a creator keeps to itself, in Nest 11 and 12. */
 interface CreatorParts {
   readonly filtersContextCreator: FiltersCreator;
+  readonly handlerMetadataStorage: { readonly constructor: new () => object };
 }
 
 /**
@@ -44,8 +45,12 @@ export function creatorInModule(creator: ExternalContextCreator, moduleKey: stri
   const own: ExternalContextCreator = Object.create(creator);
   own.getContextModuleKey = () => moduleKey;
   own.transformToResult = lastValueOf;
-  const { filtersContextCreator } = creator as unknown as CreatorParts; // private to the compiler alone
-  return Object.assign(own, { filtersContextCreator: awaitedFilters(filtersContextCreator) });
+  const parts = creator as unknown as CreatorParts; // private to the compiler alone
+  return Object.assign(own, {
+    filtersContextCreator: awaitedFilters(parts.filtersContextCreator),
+    // Nest 11 keeps the parameters of a method by the name of its class, which another class may have, too.
+    handlerMetadataStorage: new parts.handlerMetadataStorage.constructor(),
+  });
 }
 
 const payloads = {

@@ -67,7 +67,6 @@ export class ProcessorCalls {
     const isPlain = !Object.values(enhancers).some(Boolean);
     this.#checkMade(processor, name);
     if (withGlobals) this.#checkGlobals();
-    // One a class: Nest 11 keeps what it knows of a method by the name of the class.
     const creator = creatorInModule(
       withGlobals ? this.#withGlobals : creatorOfOwnEnhancers(this.#modules),
       processor.moduleKey,
