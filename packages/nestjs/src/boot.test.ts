@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
-import { Injectable, Module } from '@nestjs/common';
+import { Controller, Injectable, Module } from '@nestjs/common';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startApp, startAppWith } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
@@ -130,6 +130,19 @@ describe('the boot fails, saying what to change, when', () => {
     await expect(boot).rejects.toThrow(expect.objectContaining({ code, message: expect.stringMatching(message) }));
     // The store was closed again: the directory is free.
     await (await openLogStore({ directory })).close();
+  });
+
+  it('a processor is listed among the controllers', async () => {
+    @Controller()
+    @Processor('mail')
+    class MailController {
+      @Process('send')
+      send() {}
+    }
+    @Module({ controllers: [MailController] })
+    class Mail {}
+    const boot = startApp({ imports: [HoldfastModule.registerQueue({ name: 'mail' }), Mail] });
+    await expect(boot).rejects.toThrow(/MailController.*controllers.*List it under providers/);
   });
 
   it('a processor names a queue that nobody registers', async () => {

@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from '@holdfast/contract';
 import { Injectable, type Type } from '@nestjs/common';
 import { DiscoveryService, MetadataScanner, Reflector } from '@nestjs/core';
 import { NoHandlerError, NoProcessorError } from '../holdfast.errors.js';
@@ -33,9 +34,11 @@ export class ProcessorExplorer {
 
   /**
    * Each class once, also when several modules provide it.
-   * @throws NoHandlerError for a processor that can never run, NoProcessorError for handlers that nobody would find; what the factory of its settings throws.
+   * @throws NoHandlerError for a processor that can never run, NoProcessorError for handlers that nobody would find; InvalidArgumentError for a
+   * processor among the controllers; what the factory of its settings throws.
    */
   async find(): Promise<FoundProcessor[]> {
+    this.#checkControllers();
     const found = new Map<unknown, Promise<FoundProcessor>>();
     for (const provider of this.#discovery.getProviders()) {
       // What another name stands for is found by itself, in the module whose guards and other enhancers are its own.
@@ -47,6 +50,16 @@ export class ProcessorExplorer {
       else found.set(type, this.#describe(new ProcessorClass(provider, type), metadata));
     }
     return Promise.all(found.values());
+  }
+
+  /** No job would reach a class that is a controller and nothing else. */
+  #checkControllers(): void {
+    const provided = new Set(this.#discovery.getProviders().map(classOf));
+    for (const type of this.#discovery.getControllers().map(classOf)) {
+      if (type === undefined || provided.has(type)) continue;
+      if (this.#reflector.get(PROCESSOR_METADATA, type) === undefined) this.#checkNone(type);
+      else throw amongControllers(type.name);
+    }
   }
 
   /** @throws NoProcessorError when a class that is no processor handles jobs all the same. */
@@ -88,6 +101,15 @@ export class ProcessorExplorer {
     const events = this.#reflector.get<ListenerMethod['event'][] | undefined>(JOB_EVENT_METADATA, method) ?? [];
     return events.map((event) => ({ event, processor, name }));
   }
+}
+
+function amongControllers(processor: string): InvalidArgumentError {
+  return new InvalidArgumentError(
+    `the place of the processor ${processor}`,
+    'controllers',
+    'providers: no job reaches a controller',
+    'List it under providers in its module.',
+  );
 }
 
 /** The class of what a provider provides, however it does; undefined for values without one. */
