@@ -312,6 +312,18 @@ describe('expectEnqueued', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
   });
 
+  it('knows no dedupe key of the test before a reset, though its job is forgotten', async () => {
+    const dayMs = 86_400_000;
+    const options = { dedupe: { key: 'ada', forMs: 7 * dayMs } };
+    const { mail, jobs } = await startTested();
+    const { id } = await mail.enqueue('send', 'a', options);
+    await jobs.advance(2 * dayMs);
+    expect(await mail.job(id)).toBeUndefined();
+    await jobs.reset();
+    await mail.enqueue('send', 'a', options);
+    expect(await jobs.drain()).toMatchObject({ completed: 1 });
+  });
+
   it('can begin anew', async () => {
     const { mail, jobs } = await startTested();
     await mail.enqueue('send', 'a');

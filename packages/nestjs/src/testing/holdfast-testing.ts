@@ -62,11 +62,11 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     this.#surroundings.enqueued.expect(expected, 0);
   }
 
-  /** For tests that share an application: no job is left, no queue paused, no request id known, and nothing was enqueued or done. Time stays where it is. */
+  /** For tests that share an application: no job is left, no queue paused, no request id or dedupe key known, and nothing was enqueued or done. Time stays where it is. */
   async reset(): Promise<void> {
     for (const store of this.#surroundings.stores) {
       await empty(store);
-      store.forgetRequests();
+      store.forgetRequestsAndWindows();
     }
     this.#surroundings.enqueued.clear();
     this.#runs.clear();

@@ -47,7 +47,7 @@ export class JobBook {
   /** One for each queue that ever held a job. */
   readonly throughput = new Map<string, ThroughputLog>();
   readonly pauses = new PauseBook();
-  readonly #keys = new KeyBook();
+  readonly keys = new KeyBook();
   readonly #tag: string;
   readonly #random: Random;
   retention: Retention;
@@ -70,7 +70,7 @@ export class JobBook {
   enqueue(newJobs: readonly NewJob[], { wallMs }: Moment): Enqueued[] {
     return newJobs.map((newJob) => {
       const dedupe = newJob.dedupe === undefined ? undefined : checkedDedupe(newJob.dedupe, 0);
-      const conflict = dedupe === undefined ? undefined : this.#keys.conflict(this.jobs, newJob.queue, dedupe, wallMs);
+      const conflict = dedupe === undefined ? undefined : this.keys.conflict(this.jobs, newJob.queue, dedupe, wallMs);
       if (conflict === undefined) return this.#take(this.#newJob(newJob, wallMs), wallMs);
       if (conflict.kind === 'replace') return this.#replace(conflict.job, newJob, wallMs);
       return { id: conflict.id, state: conflict.state, outcome: 'duplicate' };
@@ -147,7 +147,7 @@ export class JobBook {
     if (isDead) {
       job.state = 'dead';
       job.endedNumber = ++this.#ends;
-      this.#keys.free(job);
+      this.keys.free(job);
       this.totals.dead++;
     } else {
       const delayMs = typeof then === 'object' ? then.retryInMs : backoffMs(backoff, job.attempts, this.#random);
@@ -162,7 +162,7 @@ export class JobBook {
   act(job: MemoryJob, act: JobAct, { actor, reason }: ActedBy, { wallMs }: Moment): void {
     const { kind } = act;
     if (kind === 'remove') {
-      this.#keys.free(job);
+      this.keys.free(job);
       this.tell({ kind: 'removed', ...factsOf(job) });
       this.jobs = this.jobs.filter((other) => other !== job);
       return;
@@ -239,7 +239,7 @@ export class JobBook {
 
   #take(job: MemoryJob, wallMs: number): Enqueued {
     this.jobs.push(job);
-    this.#keys.take(job);
+    this.keys.take(job);
     this.tell({ kind: 'enqueued', queue: job.shape.queue, count: 1 });
     this.totals.enqueued++;
     this.throughputOf(job.shape.queue).count('enqueued', wallMs);
@@ -252,7 +252,7 @@ export class JobBook {
     const replaced = this.#newJob(newJob, wallMs, number);
     this.jobs = this.jobs.map((other) => (other === job ? { ...replaced, id } : other));
     const now = this.find(id);
-    if (now !== undefined) this.#keys.take(now);
+    if (now !== undefined) this.keys.take(now);
     return { id, state: replaced.state, outcome: 'replaced' };
   }
 
@@ -278,7 +278,7 @@ export class JobBook {
 
   /** The key is one of the queue that the job leaves. */
   #transfer(job: MemoryJob, queue: string): void {
-    this.#keys.free(job);
+    this.keys.free(job);
     job.shape = { ...job.shape, queue };
     job.changeNumber = ++this.changes;
     this.throughputOf(queue);
@@ -288,7 +288,7 @@ export class JobBook {
   #cancel(job: MemoryJob, cause: 'operator' | 'expired' | 'handler', wallMs: number, error?: JobError): void {
     this.tell({ kind: 'cancelled', ...factsOf(job) });
     job.state = 'cancelled';
-    this.#keys.free(job);
+    this.keys.free(job);
     job.cancelCause = cause;
     delete job.expiresAtMs;
     if (isLeased(job)) this.#endLease(job, 'cancelled', wallMs, error);
@@ -348,7 +348,7 @@ export class JobBook {
     job.completedBy = job.lease.token;
     if (result !== undefined) job.result = copyOf(result);
     job.state = 'completed';
-    this.#keys.completed(job, atMs);
+    this.keys.completed(job, atMs);
     this.#endLease(job, 'completed', atMs);
     this.totals.completed++;
     this.throughputOf(job.shape.queue).count('completed', atMs);

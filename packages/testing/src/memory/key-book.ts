@@ -53,6 +53,10 @@ export class KeyBook {
     if (untilMs > wallMs && isLater) this.#windows.set(name, { id: job.id, number: job.number, untilMs });
   }
 
+  forgetWindows(): void {
+    this.#windows.clear();
+  }
+
   /** The job is dead, cancelled or removed. */
   free(job: MemoryJob): void {
     if (job.dedupe === undefined) return;

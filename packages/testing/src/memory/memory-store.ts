@@ -357,8 +357,9 @@ export class MemoryStore implements JobStore {
     this.#closed = false;
   }
 
-  /** Request ids outlive their jobs. For tests that share a store: each id is new again. */
-  forgetRequests(): void {
+  /** Request ids and dedupe windows outlive their jobs. For tests that share a store: each is new again. */
+  forgetRequestsAndWindows(): void {
+    this.#book.keys.forgetWindows();
     this.#requests = new RequestBook();
   }
 
