@@ -2,6 +2,7 @@ import { type Job } from '@holdfast/core';
 import {
   type ArgumentMetadata,
   type ArgumentsHost,
+  BadRequestException,
   type CallHandler,
   type CanActivate,
   Catch,
@@ -293,6 +294,20 @@ describe('parameters', () => {
   it('that a pipe refuses fail the attempt', async () => {
     const { job } = await run('parts', { pages: 'many' }, [Decorated]);
     expect([job?.state, job?.attemptLog[0]?.error?.class]).toEqual(['dead', 'BadRequestException']);
+  });
+
+  it('that do not fit are recorded with all that a ValidationPipe says of them', async () => {
+    const refusal = new BadRequestException(['to must be an email', 'pages must be positive']);
+    @Processor('mail')
+    class Validated {
+      @Process()
+      handle(@Payload({ transform: () => Promise.reject(refusal) }) _letter: Letter) {}
+    }
+    const { job } = await run('any', {}, [Validated]);
+    expect(job?.attemptLog[0]?.error?.message).toBe(
+      'Bad Request Exception (caused by to must be an email; pages must be positive)',
+    );
+    expect(refusal.message).toBe('Bad Request Exception');
   });
 
   it('of requests say what to use', async () => {

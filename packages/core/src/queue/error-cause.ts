@@ -11,7 +11,7 @@ const DEPTH_MAX = 10;
 export function innermostCause(thrown: unknown): string | undefined {
   return readOr(undefined, () => {
     const cause = causesOf(thrown, DEPTH_MAX).at(-1);
-    const text = cause === undefined ? '' : causeText(cause);
+    const text = responseText(cause ?? thrown) || causeText(cause);
     return text === '' || String((thrown as Error).message).includes(text) ? undefined : text;
   });
 }
@@ -43,6 +43,13 @@ export function readOr<Value>(otherwise: Value, read: () => Value): Value {
 
 function causeOf(thrown: unknown): unknown {
   return isError(thrown) ? readOr(undefined, () => thrown.cause) : undefined;
+}
+
+/** Nest's ValidationPipe says `Bad Request Exception`, and lists what does not fit in the response of that HttpException. */
+function responseText(error: unknown): string {
+  if (!isError(error) || !('getResponse' in error) || typeof error.getResponse !== 'function') return '';
+  const messages: unknown = error.getResponse()?.message;
+  return Array.isArray(messages) ? oneLine(messages.filter((message) => typeof message === 'string').join('; ')) : '';
 }
 
 /** With its code, where the message lacks it. Of several addresses that refused, Node gives the code alone. */

@@ -1,4 +1,5 @@
 import { type JobFacts } from '@holdfast/core';
+import { BadRequestException } from '@nestjs/common';
 import { expect, it } from 'vitest';
 import { retryLine } from './job-log.js';
 
@@ -39,4 +40,11 @@ it('says why a fetch failed, and from where in the handler', () => {
   expect(retryLine({ job, durationMs: 2, error })).toMatch(
     /: TypeError: fetch failed \(caused by connect ECONNREFUSED 127\.0\.0\.1:1\), at async Mailer\.send \(mailer\.js:3:7\)$/,
   );
+});
+
+it('says what a ValidationPipe refused, also where that is the cause of another error', () => {
+  const refusal = new BadRequestException(['to must be an email']);
+  for (const error of [refusal, new Error('no letter', { cause: refusal })]) {
+    expect(retryLine({ job, durationMs: 2, error })).toContain('(caused by to must be an email)');
+  }
 });
