@@ -163,8 +163,8 @@ export class InvalidPayloadError extends HoldfastError {
 }
 
 export class StoreClosedError extends HoldfastError {
-  constructor() {
-    super('STORE_CLOSED', 'rejected', 'The store is closed. Open a new one to go on.');
+  constructor(message = 'The store is closed. Open a new one to go on.') {
+    super('STORE_CLOSED', 'rejected', message);
   }
 }
 

@@ -1,10 +1,11 @@
-import { type JobStore } from '@holdfast/contract';
+import { type JobStore, StoreClosedError } from '@holdfast/contract';
 import { type Job, type JobContext, openLogStore, Queue } from '@holdfast/core';
+import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { type BeforeApplicationShutdown, Injectable, type OnApplicationShutdown, Scope } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EventLog } from '../test/event-log.js';
-import { startApp } from '../test/start-app.js';
+import { startApp, type TestApp } from '../test/start-app.js';
 import { temporaryDirectory } from '../test/temporary-directory.js';
 import { logStore } from './connection/log-store.js';
 import { InjectQueue, InjectStore } from './decorators/inject.decorators.js';
@@ -209,4 +210,50 @@ it('lets the hook of a job that ends during the shutdown do its work before the 
   log.add('ending');
   await closed;
   expect(log.entries).toContain('alerted');
+});
+
+describe('waitFor', () => {
+  /** All that happens here before Nest waits for open requests. */
+  const endWorkers = (app: TestApp['app']) => app.get(HoldfastWorkers).beforeApplicationShutdown();
+
+  it('ends with the workers, so that no request holds the application, which still takes jobs', async () => {
+    const { app, log } = await startApp(metadata, { graceMs: 0 });
+    const mail: Queue = app.get(getQueueToken('mail'));
+    const { id } = await mail.enqueue('attentive', null);
+    const waited = mail.waitFor(id).catch((error: unknown) => error);
+    await log.seen('attentive began');
+    await endWorkers(app);
+    expect(await waited).toBeInstanceOf(StoreClosedError);
+    const later = await mail.enqueue('later', null);
+    await expect(mail.waitFor(later.id)).rejects.toThrow(/application is shutting down/);
+  });
+
+  it('still tells how a job ended, and heeds the signal of its caller', async () => {
+    const { app } = await startApp(metadata);
+    const mail: Queue = app.get(getQueueToken('mail'));
+    const { id } = await mail.enqueue('later', null);
+    const caller = new AbortController();
+    const waited = mail.waitFor(id, { signal: caller.signal });
+    caller.abort(new Error('gone'));
+    await expect(waited).rejects.toThrow('gone');
+    await mail.cancel([id], { actor: 'ada' });
+    await endWorkers(app);
+    await expect(mail.waitFor(id)).rejects.toMatchObject({ state: 'cancelled' });
+  });
+
+  it('goes on for graceMs where other processes may work on the job', async () => {
+    const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
+    Object.assign(store.capabilities, { kind: 'postgres' });
+    const { app } = await startApp({ imports: metadata.imports }, { store: { open: async () => store } });
+    const mail: Queue = app.get(getQueueToken('mail'));
+    const [soon, never] = [await mail.enqueue('soon', null), await mail.enqueue('never', null)];
+    const waits = Promise.allSettled([mail.waitFor(soon.id), mail.waitFor(never.id)]);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    await endWorkers(app);
+    await vi.advanceTimersByTimeAsync(5000);
+    await mail.cancel([soon.id], { actor: 'ada' });
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(await waits).toMatchObject([{ reason: { state: 'cancelled' } }, { reason: { code: 'STORE_CLOSED' } }]);
+  });
 });

@@ -6,6 +6,7 @@ import { QueueRegistry } from '../queue/queue-registry.js';
 import { type PlaceOf } from '../queue/registered-queue.js';
 import { type Surroundings } from '../surroundings.js';
 import { type BootStores } from './boot-stores.js';
+import { GRACE_MS } from './open-store.js';
 
 /** Stands between the queues of the application and the store: may change the jobs, and sees what became of them. */
 export type EnqueueInterceptor = (
@@ -14,6 +15,9 @@ export type EnqueueInterceptor = (
 ) => Promise<Enqueued[]>;
 
 type Around = NonNullable<HoldfastOptions['around']>;
+
+/** The kinds of stores on whose jobs no other process works. */
+const UNSHARED_KINDS = ['log', 'memory'];
 
 /** Named as the connection. */
 export function connectionLogger(name: string | undefined): Logger {
@@ -35,6 +39,7 @@ export class Connection {
   readonly #arounds: Around[] = [];
   #booted = false;
   #handedBack = 0;
+  #waitsTimer: NodeJS.Timeout | undefined;
 
   constructor(
     name: string | undefined,
@@ -82,8 +87,16 @@ export class Connection {
     this.#bootStores.up();
   }
 
+  /** The workers have ended, which took `spentMs`. Those of other processes have the rest of the grace for jobs that are waited for here. */
+  endWaits(spentMs: number): void {
+    const { graceMs = GRACE_MS } = this.options;
+    if (UNSHARED_KINDS.includes(this.store.capabilities.kind) || spentMs >= graceMs) this.queues.waits.end();
+    else this.#waitsTimer ??= setTimeout(() => this.queues.waits.end(), graceMs - spentMs).unref();
+  }
+
   /** Closes the store, for good. */
   async close(): Promise<void> {
+    clearTimeout(this.#waitsTimer);
     await this.store.close();
     this.#bootStores.closed(this.store);
   }

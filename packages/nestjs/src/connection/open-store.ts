@@ -18,7 +18,7 @@ const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
 
 const OPEN_TIMEOUT_MS = 300_000;
 /** As a worker has it. */
-const GRACE_MS = 10_000;
+export const GRACE_MS = 10_000;
 /** What an end takes beyond `graceMs`: the workers' last two and a half seconds, the hooks of the application, the last commit. */
 const END_MS = 5_000;
 /** A day: the longest grace of a worker, and less than timers can count to. */

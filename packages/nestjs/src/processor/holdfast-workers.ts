@@ -76,8 +76,10 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
   }
 
   async beforeApplicationShutdown(): Promise<void> {
+    const beganMs = performance.now();
     await Promise.all(this.#fleet.workers.map((worker) => worker.close()));
     await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
+    for (const connection of this.#fleet.connections) connection.endWaits(performance.now() - beganMs);
   }
 
   #connections(): Connection[] {

@@ -1,11 +1,13 @@
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
 import { type Queue } from '@holdfast/core';
 import { type QueueSettings } from '../holdfast-options.js';
+import { JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
 import { type PlaceOf, RegisteredQueue } from './registered-queue.js';
 
 /** The queues of one store: one `Queue` a name, however many modules register it. */
 export class QueueRegistry {
+  readonly waits = new JobWaits();
   readonly #store: JobStore;
   readonly #placeOf: PlaceOf;
   readonly #queues = new Map<string, RegisteredQueue>();
@@ -62,7 +64,7 @@ export class QueueRegistry {
   #registered(name: string): RegisteredQueue {
     const known = this.#queues.get(name);
     if (known !== undefined) return known;
-    const queue = new RegisteredQueue(name, this.#store, this.#placeOf);
+    const queue = new RegisteredQueue(name, this.#store, this.#placeOf, this.waits);
     this.#queues.set(name, queue);
     return queue;
   }

@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError, type JobStore } from '@holdfast/contract';
-import { Queue } from '@holdfast/core';
+import { type Queue } from '@holdfast/core';
 import { QueueConflictError } from '../holdfast.errors.js';
 import { type QueueSettings } from '../holdfast-options.js';
+import { ApplicationQueue } from './application-queue.js';
+import { type JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
 import { checkSettings } from './queue-settings.js';
 
@@ -17,16 +19,18 @@ export class RegisteredQueue {
   readonly #name: string;
   readonly #store: JobStore;
   readonly #placeOf: PlaceOf;
+  readonly #waits: JobWaits;
   readonly #silent = new Set<QueueRegistration>();
   readonly #heard = new Set<QueueRegistration>();
   readonly #said = new Map<keyof QueueSettings, { readonly value: unknown; readonly by: QueueRegistration }>();
   #waiting: (() => void)[] = [];
   #queue: Queue | undefined;
 
-  constructor(name: string, store: JobStore, placeOf: PlaceOf) {
+  constructor(name: string, store: JobStore, placeOf: PlaceOf, waits: JobWaits) {
     this.#name = name;
     this.#store = store;
     this.#placeOf = placeOf;
+    this.#waits = waits;
   }
 
   get settings(): QueueSettings {
@@ -52,7 +56,7 @@ export class RegisteredQueue {
     this.hear(registration, settings);
     if (this.#silent.size > 0) await this.#allSpoke();
     const { queueName = this.#name, ...rest } = this.settings;
-    this.#queue ??= new Queue(queueName, { ...rest, store: this.#store });
+    this.#queue ??= new ApplicationQueue(queueName, { ...rest, store: this.#store }, this.#waits);
     return this.#queue;
   }
 
