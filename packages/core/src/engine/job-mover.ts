@@ -4,7 +4,14 @@ import type { SegmentedLog } from '../log/segmented-log.js';
 import { bodyWithShape } from '../state/enqueue-record.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
-import { decodeMove, encodeMove, type MoveContents, type MoveFields, moveBodyBytes } from '../state/move-record.js';
+import {
+  decodeMove,
+  encodeMove,
+  lastActAtMs,
+  type MoveContents,
+  type MoveFields,
+  moveBodyBytes,
+} from '../state/move-record.js';
 import { RecordError, readU64 } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
 import type { Commits } from './commits.js';
@@ -59,7 +66,7 @@ export class JobMover {
     this.#commits.room(bodyBytes);
     const record = this.#commits.reserve(RECORD.move, bodyBytes);
     encodeMove(record, contents);
-    this.#table.relocate(slot, record.location, record.recordBytes);
+    this.#table.relocate(slot, record.location, record.recordBytes, lastActAtMs(record, decodeMove(record)));
     return record.recordBytes;
   }
 

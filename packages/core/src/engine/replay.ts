@@ -6,7 +6,7 @@ import { EnqueueRun } from '../state/enqueue-run.js';
 import { decodeForgotten, decodeForgottenDead } from '../state/forgotten-record.js';
 import { NONE } from '../state/job-columns.js';
 import { STATE, STATES, stateName } from '../state/job-state.js';
-import type { JobTable, MovedEnd } from '../state/job-table.js';
+import type { JobTable, MovedLast } from '../state/job-table.js';
 import {
   ACK_HEAD_BYTES,
   type AckItem,
@@ -16,7 +16,7 @@ import {
   decodeAttemptHead,
   decodeAttemptItem,
 } from '../state/lease-records.js';
-import { type DecodedMove, decodeMove, moveHistory } from '../state/move-record.js';
+import { type DecodedMove, decodeMove, lastActAtMs, moveHistory } from '../state/move-record.js';
 import { decodeNote } from '../state/note-record.js';
 import { decodePause, decodeResume } from '../state/pause-records.js';
 import { BodyReader, RecordError } from '../state/record-body.js';
@@ -330,7 +330,7 @@ export class Replay implements LogReplay {
     const slot = table.ids.find(id);
     if (slot !== NONE) {
       this.#requireAgreement(slot, id, move);
-      table.relocate(slot, record.location, record.recordBytes);
+      table.relocate(slot, record.location, record.recordBytes, lastActAtMs(record, move));
       return;
     }
     // One that came to an end may have been forgotten already, where fewer are kept now than were then.
@@ -339,12 +339,12 @@ export class Replay implements LogReplay {
     if (!move.mayExpire) this.#enqueue.expiresAtMs = 0;
     const shapeAt = move.enqueue.offset + SHAPE_AT;
     const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
-    table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, this.#end(record, move));
+    table.recreate(this.#enqueue, shape, move, record.location, record.recordBytes, this.#last(record, move));
   }
 
-  /** Of a job that is completed or dead: its ACK or DEAD is the newest in the history. */
-  #end(record: LogRecord, move: DecodedMove): MovedEnd {
-    if (move.state !== STATE.completed && move.state !== STATE.dead) return {};
+  /** Of a job that is completed or dead, its ACK or DEAD is the newest in the history. */
+  #last(record: LogRecord, move: DecodedMove): MovedLast {
+    if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActAtMs(record, move) };
     const [last] = moveHistory(record, move);
     if (last?.kind === RECORD.dead) return { error: decodeDead(last, true).error };
     if (last?.kind !== RECORD.ack) return {};

@@ -42,6 +42,8 @@ export function unchangedSince(table: JobTable, slot: number, asOf: AsOf): boole
   const enqueued = columns.enqueueLocation[slot]!;
   const isMoved = history === enqueued;
   if (!isMoved && Math.max(history, enqueued) >= asOf.location) return false;
+  // A transfer in the very millisecond may have come after the plan, and brought a job that it did not count.
+  if (isMoved && history >= asOf.location && columns.actedAtMs.at(slot) >= asOf.atMs) return false;
   const mayHaveBecomeDue = state === STATE.ready;
   return (!isMoved && !mayHaveBecomeDue) || columns.updatedAtMsOf(slot) <= asOf.atMs;
 }

@@ -4,6 +4,7 @@ import { grownBytes, grownCapacity, grownDoubles, grownWords } from './grown-col
 import { STATE } from './job-state.js';
 import type { MoveFields } from './move-record.js';
 import { SizeColumn } from './size-column.js';
+import { SparseColumn } from './sparse-column.js';
 
 /** No slot, no position. The largest number that V8 passes around without making an object of it. */
 export const NONE = 0x7fff_ffff;
@@ -57,6 +58,8 @@ export class JobColumns {
   readonly payloadBytes = new SizeColumn(FIRST_CAPACITY);
   /** Location of the last history record; 0 before the first. */
   history: Float64Array = new Float64Array(FIRST_CAPACITY);
+  /** Of a job whose last record is a MOVE: see `lastActAtMs`. Of others it means nothing. */
+  readonly actedAtMs = new SparseColumn('doubles');
   /**
    * Where the job stands in the structure of its state: see ReadyJobs (ready), place in the wheel (scheduled), lease
    * slot (leased), place in the queue's ring (completed), next free slot (free).
@@ -227,7 +230,7 @@ export class JobColumns {
   }
 
   /** What had changed since the job was enqueued, as its MOVE says. */
-  restore(slot: number, moved: MoveFields, location: number): void {
+  restore(slot: number, moved: MoveFields, location: number, actedAtMs: number): void {
     this.state[slot] = moved.state;
     this.priority[slot] = moved.priority;
     if (moved.attempts > 0) this.clearExpiry(slot);
@@ -236,6 +239,15 @@ export class JobColumns {
     this.rankAtMs[slot] = moved.rankAtMs;
     this.setUpdatedAtMs(slot, moved.updatedAtMs);
     this.history[slot] = location;
+    this.actedAtMs.set(slot, actedAtMs);
+  }
+
+  /** From now on the job and its history are in this MOVE. */
+  relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
+    this.enqueueLocation[slot] = location;
+    this.enqueueBytes.set(slot, recordBytes);
+    this.history[slot] = location;
+    this.actedAtMs.set(slot, actedAtMs);
   }
 
   free(slot: number): void {

@@ -23,8 +23,9 @@ import { WaitingJobs } from './waiting-jobs.js';
 /** Scheduled jobs that are brought nearer to their time at once: about a millisecond. */
 const AHEAD_MOVES_MAX = 4000;
 
-/** What a MOVE says of a job's end, beside its fields. */
-export interface MovedEnd {
+/** What the newest entry of the history in a MOVE says, beside its fields. */
+export interface MovedLast {
+  readonly actedAtMs?: number | undefined;
   readonly resultBytes?: number | undefined;
   /** Of the last attempt of a dead job. */
   readonly error?: JobError | undefined;
@@ -133,12 +134,10 @@ export class JobTable {
   }
 
   /** Applies MOVE to a job that is known: from now on its record is the one at this location. */
-  relocate(slot: number, location: number, recordBytes: number): void {
+  relocate(slot: number, location: number, recordBytes: number, actedAtMs: number): void {
     const { columns } = this;
     this.kept.leaveHome(slot, columns);
-    columns.enqueueLocation[slot] = location;
-    columns.enqueueBytes.set(slot, recordBytes);
-    columns.history[slot] = location;
+    columns.relocate(slot, location, recordBytes, actedAtMs);
     this.homes.add(location, recordBytes);
     if (columns.state[slot] === STATE.leased) this.leases.moved(columns.position[slot]!, location);
   }
@@ -150,7 +149,7 @@ export class JobTable {
     moved: MoveFields,
     location: number,
     recordBytes: number,
-    { resultBytes = 0, error }: MovedEnd = {},
+    { actedAtMs = 0, resultBytes = 0, error }: MovedLast = {},
   ): void {
     const ring = shape.lane.queue.ringOf(moved.state);
     // Where nobody wrote when it died, it counts as having died now.
@@ -164,7 +163,7 @@ export class JobTable {
     const { id } = enqueued;
     this.nextId = Math.max(this.nextId, id + 1);
     const slot = this.#add(enqueued, shape, location, recordBytes);
-    columns.restore(slot, moved, location);
+    columns.restore(slot, moved, location, actedAtMs);
     if (moved.takesKey) {
       if (moved.state === STATE.completed) this.keys.restoreFrom(enqueued, shape.queue, 0, slot);
       else this.keys.hold(slot, enqueued, shape.queue);
