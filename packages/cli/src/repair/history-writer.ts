@@ -52,7 +52,7 @@ export interface Foreknown {
  *  - an attempt that something ended, when the ATTEMPT is lost;
  *  - an end of unknown cause, when a job was leased again without one;
  *  - a death or a redrive, when the job went on as if it had been.
- * Records of a job whose ENQUEUE is lost cannot be kept.
+ * Records of a job whose ENQUEUE is lost cannot be kept, until a MOVE or a REPLACE holds it whole.
  */
 export class HistoryWriter {
   readonly #table: JobTable;
@@ -166,6 +166,7 @@ export class HistoryWriter {
       if (!move.mayExpire) fields.expiresAtMs = 0;
       const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
       this.#write.move(record, fields, shape, move);
+      this.#loss.foundJob(fields.id);
       if (move.state === STATE.dead) this.#deathOrders.set(fields.id, move.endedOrder || record.location);
       this.#lastToken = Math.max(this.#lastToken, move.token);
     } else if (!isSameState(this.#stateOf(slot), move.state)) {
@@ -198,6 +199,7 @@ export class HistoryWriter {
     const slot = table.ids.find(fields.id);
     if (slot === NONE) {
       this.#write.recreateReplaced(record, fields, shape);
+      this.#loss.foundJob(fields.id);
     } else if (refuses(table.columns.state[slot]!, EVENT.replace)) {
       const problem = `the record replaces job ${fields.id}, which is ${stateName(table.columns.state[slot]!)}: records before it are lost`;
       this.#loss.leftOut.push(leftOut(record, problem));

@@ -43,10 +43,17 @@ export class Loss {
   retiredBelowId = 0;
   readonly #unseen: IdRange[] = [];
   readonly #unknown = new Map<number, LastKnown>();
+  readonly #found = new Set<number>();
 
   /** A record speaks of a job that no whole record enqueued. */
   unknownJob(id: number, lastKnown: LastKnown): void {
     if (id >= this.retiredBelowId) this.#unknown.set(id, lastKnown);
+  }
+
+  /** A MOVE or a REPLACE holds all of a job that no whole record enqueued: it is not lost. */
+  foundJob(id: number): void {
+    this.#unknown.delete(id);
+    if (id >= this.retiredBelowId) this.#found.add(id);
   }
 
   /** Jobs that are lost although they were not completed, as far as anybody can tell. */
@@ -68,7 +75,7 @@ export class Loss {
 
   /** Ids that no whole record names. */
   get neverSeen(): readonly IdRange[] {
-    const named = [...this.#unknown.keys()].sort((one, other) => one - other);
+    const named = [...this.#unknown.keys(), ...this.#found].sort((one, other) => one - other);
     return this.#unseen.flatMap((range) => without(named, range));
   }
 

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openLogStore } from '@holdfast/core';
+import { expect, it } from 'vitest';
+import { jobsOf } from './job-log.js';
+import { flipByte, holdfast, scratchDirectory, segmentsOf } from './rig.js';
+
+const JOB = { queue: 'q', name: 'n', payload: '' };
+const KEYED = { ...JOB, dedupe: { key: 'k', onConflict: 'replace' } } as const;
+const BY = { actor: 'olga' };
+
+/** Repairs the log after one byte of the text in it was changed. */
+async function repairWithout(directory: string, text: string) {
+  const [file] = segmentsOf(directory);
+  flipByte(file!, readFileSync(file!).indexOf(text));
+  const target = join(scratchDirectory(), 'new');
+  const { out } = await holdfast(['repair', directory, '--to', target]);
+  const report: unknown = JSON.parse(readFileSync(join(target, 'repair-report.json'), 'utf8'));
+  return { out, report, jobs: await jobsOf(target) };
+}
+
+it.each([
+  ['nothing', false],
+  ['an act', true],
+])('does not call a job lost that a REPLACE holds whole, with %s between', async (_, isNamed) => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory });
+  const [job] = await store.enqueue([{ ...KEYED, payload: 'first payload' }]);
+  await store.enqueue([JOB]);
+  if (isNamed) await store.reprioritise({ ids: [job!.id] }, 7, BY);
+  await store.enqueue([KEYED]);
+  await store.close();
+
+  const { report, jobs } = await repairWithout(directory, 'first payload');
+  expect(jobs.get(job!.id)).toBe('waiting');
+  expect(report).toMatchObject({ jobsLost: [], jobsNeverSeen: [], completedJobsWithoutBeginning: 0 });
+});
+
+/** A log that has both the ENQUEUE and the MOVE of a job. */
+async function justMoved(): Promise<{ directory: string; id: string }> {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory, segmentBytes: 64 * 1024 });
+  const [job] = await store.enqueue([{ ...JOB, payload: 'first payload' }]);
+  await store.reprioritise({ ids: [job!.id] }, 7, BY);
+  while ((await store.storage()).compaction?.movedJobs === 0) {
+    const [noise] = await store.enqueue([{ ...JOB, payload: 'x'.repeat(3000) }]);
+    await store.remove({ ids: [noise!.id] }, BY);
+  }
+  await store.close();
+  // A segment that was begun after the MOVE may have retired the first one.
+  const isLast = readFileSync(segmentsOf(directory).at(-1)!).includes('first payload');
+  return isLast ? { directory, id: job!.id } : justMoved();
+}
+
+it('does not call a job lost that a MOVE holds whole', async () => {
+  const { directory, id } = await justMoved();
+  const { report, jobs } = await repairWithout(directory, 'first payload');
+  expect(jobs.get(id)).toBe('waiting');
+  expect(report).toMatchObject({ jobsLost: [], jobsNeverSeen: [] });
+});
