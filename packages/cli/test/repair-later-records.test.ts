@@ -58,3 +58,19 @@ it('does not call a job lost that a MOVE holds whole', async () => {
   expect(jobs.get(id)).toBe('waiting');
   expect(report).toMatchObject({ jobsLost: [], jobsNeverSeen: [] });
 });
+
+it('says that a lost REPLACE leaves the former payload, and how many jobs with a key were waiting', async () => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory });
+  await store.enqueue([{ ...KEYED, dedupe: { key: 'leased', onConflict: 'replace' } }]);
+  await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
+  await store.enqueue([KEYED, JOB]);
+  await store.enqueue([{ ...KEYED, payload: 'second payload' }]);
+  await store.enqueue([{ ...KEYED, queue: 'later' }]);
+  await store.close();
+
+  const { out, report } = await repairWithout(directory, 'second payload');
+  expect(out).toContain('1 job with a key was waiting');
+  expect(out).toContain('A job that was replaced in a lost part has its former payload and options.');
+  expect(report).toMatchObject({ damage: [{ keyedJobsWaiting: 1 }] });
+});

@@ -46,7 +46,8 @@ export class GapJudge {
   }
 
   gapBegins(gap: Gap): void {
-    const judged = { ...gap, attemptsLost: 0, boundary: 0 };
+    const keyedJobsWaiting = gap.recordsLost === 0 ? 0 : this.#keyedJobsWaiting();
+    const judged = { ...gap, attemptsLost: 0, keyedJobsWaiting, boundary: 0 };
     this.#loss.gaps.push(judged);
     if (gap.recordsLost === 0) return;
     if (this.#openForTokens.length === 0) {
@@ -111,6 +112,16 @@ export class GapJudge {
       return true;
     });
     return { likely: likely.toReversed(), possible: possible.toReversed() };
+  }
+
+  #keyedJobsWaiting(): number {
+    const { columns, keys } = this.#table;
+    let jobs = 0;
+    for (let slot = 0; slot < columns.slotsEnd; slot++) {
+      const state = columns.state[slot];
+      if ((state === STATE.ready || state === STATE.scheduled) && keys.takes(slot)) jobs++;
+    }
+    return jobs;
   }
 
   #idsUpTo(id: number): void {

@@ -27,6 +27,8 @@ export interface AttemptCount {
 export interface JudgedGap extends Gap {
   /** Attempts that began in it and that no record names; `undefined`: nobody knows. */
   attemptsLost: number | undefined;
+  /** Jobs with a key that waited when it began: a REPLACE of one of them may have been in it. */
+  readonly keyedJobsWaiting: number;
   /** Where the records behind it begin in the new log. */
   boundary: number;
 }

@@ -22,6 +22,7 @@ export function printRepair(repair: Repair, target: string, out: Output): void {
   out.line();
   if (loss.gaps.some(({ recordsLost }) => recordsLost !== 0)) {
     out.line('What operators did in a lost part (cancel, remove, pause and so on) is undone.');
+    out.line('A job that was replaced in a lost part has its former payload and options.');
   }
   if (isWhole(repair)) out.line('Nothing is lost.', 'good');
   else if (loss.gaps.length + loss.leftOut.length > 0) out.line('Not all could be saved: see above.', 'warning');
@@ -48,13 +49,15 @@ function printDamage({ loss, torn, survey }: Repair, out: Output): void {
   );
 }
 
-function gapText({ file, offset, bytes, problem, firstSeq, lastSeq, recordsSaved, recordsLost }: JudgedGap): string {
+function gapText(gap: JudgedGap): string {
+  const { file, offset, bytes, problem, firstSeq, lastSeq, recordsSaved, recordsLost, keyedJobsWaiting: keyed } = gap;
   const place = bytes === 0 && offset === 0 ? file : `${file}, byte ${offset}, ${bytesText(bytes)}`;
   const frames =
     lastSeq === undefined ? `frame ${countText(firstSeq)} and on` : `frame ${rangeText(firstSeq, lastSeq)}`;
   const lost = recordsLost === undefined ? 'records lost' : `${counted(recordsLost, 'record')} lost`;
   const saved = recordsSaved === 0 ? '' : `, ${countText(recordsSaved)} saved`;
-  return `${place}: ${problem} (${lastSeq !== undefined && lastSeq < firstSeq ? 'no frame' : frames}; ${lost}${saved})`;
+  const waiting = keyed === 0 ? '' : `; ${counted(keyed, 'job')} with a key ${keyed === 1 ? 'was' : 'were'} waiting`;
+  return `${place}: ${problem} (${lastSeq !== undefined && lastSeq < firstSeq ? 'no frame' : frames}; ${lost}${saved}${waiting})`;
 }
 
 function printLostJobs({ loss, storeId }: Repair, out: Output): void {
