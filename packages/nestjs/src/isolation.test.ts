@@ -1,13 +1,30 @@
-import { type WorkerEvents } from '@holdfast/core';
-import { expect, it } from 'vitest';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { once } from 'node:events';
+import { type Job, type WorkerEvents } from '@holdfast/core';
+import {
+  type CallHandler,
+  type ExecutionContext,
+  Injectable,
+  ParseIntPipe,
+  Scope,
+  UseFilters,
+  UseGuards,
+  UseInterceptors,
+  UsePipes,
+} from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
+import { map } from 'rxjs';
+import { describe, expect, it } from 'vitest';
 import { EventLog } from '../test/event-log.js';
 import { startApp } from '../test/start-app.js';
+import { InjectJob } from './decorators/inject.decorators.js';
 import { OnJobEvent } from './decorators/on-job-event.decorator.js';
 import { Process } from './decorators/process.decorator.js';
 import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken } from './holdfast.tokens.js';
 import { HoldfastWorkers } from './processor/holdfast-workers.js';
+import { jobArguments } from './processor/job-arguments.js';
 
 const FILE = new URL('../../core/test/isolation/handlers/all.mjs', import.meta.url);
 
@@ -63,4 +80,92 @@ it('a file for some names stands beside methods for others', { timeout: 60_000 }
   ]);
   expect(await Promise.all(jobs.map(({ id }) => mail.waitFor(id)))).toEqual([8, 'here']);
   expect(app.get(HoldfastWorkers).list()).toMatchObject([{ names: ['here', 'double'] }]);
+});
+
+describe('around the handlers of a file', () => {
+  const inThread = { isolation: 'thread', file: FILE } as const;
+
+  @Injectable()
+  class NoThirteen {
+    canActivate(context: ExecutionContext) {
+      return jobArguments(context)?.job.payload !== 13;
+    }
+  }
+
+  async function start(...[metadata, options]: Parameters<typeof startApp>) {
+    const { app, log } = await startApp({ ...metadata, imports: [registerMail()] }, options);
+    const mail = app.get(getQueueToken('mail'));
+    return { log, double: async (payload: number) => mail.waitFor((await mail.enqueue('double', payload)).id) };
+  }
+
+  it('stand `around` and the scope of the job, which its hooks share', async () => {
+    const storage = new AsyncLocalStorage<unknown>();
+    @Processor('mail', { ...inThread, scope: Scope.REQUEST })
+    class Mailer {
+      constructor(
+        @InjectJob() private readonly job: Job,
+        private readonly log: EventLog,
+      ) {}
+
+      @OnJobEvent('completed')
+      onCompleted() {
+        this.log.add(`${this.job.payload} within ${storage.getStore()}`);
+      }
+    }
+    const { log, double } = await start(
+      { providers: [Mailer] },
+      { around: (job, _context, work) => storage.run(job.payload, work) },
+    );
+    expect(await double(4)).toBe(8);
+    await expect.poll(() => log.entries).toEqual(['4 within 4']);
+  });
+
+  it('stand the guards, interceptors and filters of the class that names it', async () => {
+    @Processor('mail')
+    class Listening {
+      @OnJobEvent('dead')
+      onDead() {}
+    }
+    @Processor('mail', inThread)
+    @UseGuards(NoThirteen)
+    @UseInterceptors({ intercept: (_: unknown, next: CallHandler) => next.handle().pipe(map((result) => [result])) })
+    @UseFilters({ catch: (error: Error) => error.name })
+    class Mailer {}
+    const { double } = await start({ providers: [Listening, Mailer] });
+    expect([await double(4), await double(13)]).toEqual([[8], 'ForbiddenException']);
+  });
+
+  it('stand the global ones with globalEnhancers: true', async () => {
+    @Processor('mail', inThread)
+    class Mailer {}
+    const providers = [Mailer, { provide: APP_GUARD, useClass: NoThirteen }];
+    const { double } = await start({ providers }, { globalEnhancers: true });
+    await expect(double(13)).rejects.toThrow('ForbiddenException');
+  });
+
+  it('what outlasts the attempt does not hand its job on', async () => {
+    @Processor('mail', { ...inThread, timeoutMs: 1 })
+    class Mailer {}
+    const { double } = await start(
+      { providers: [Mailer] },
+      { around: (_job, { signal }, work) => once(signal, 'abort').then(work) },
+    );
+    await expect(double(4)).rejects.toThrow('JobTimeoutError');
+  });
+
+  it('no pipe can stand, so the boot fails', async () => {
+    @Processor('mail', inThread)
+    @UsePipes(ParseIntPipe)
+    class Mailer {}
+    await expect(start({ providers: [Mailer] })).rejects.toThrow(/Mailer .*pipes.*schemas/);
+  });
+
+  it('only one class can stand, so the boot fails for two that name it', async () => {
+    @Processor('mail', inThread)
+    class Mailer {}
+    @Processor('mail', inThread)
+    @UseGuards(NoThirteen)
+    class Guarded {}
+    await expect(start({ providers: [Mailer, Guarded] })).rejects.toThrow(/file of Mailer and the file of Guarded/);
+  });
 });

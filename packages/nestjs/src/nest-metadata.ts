@@ -55,6 +55,10 @@ export function enhancersOf(type: object, name: string, method: object): Enhance
   };
 }
 
+export function hasPipes(type: object): boolean {
+  return Reflect.hasMetadata(PIPES, type);
+}
+
 /** Those around a method and before its parameters that are given as classes: Nest has to make instances of them. */
 export function enhancerClassesOf(type: object, name: string, method: object): Type[] {
   const around = [GUARDS, INTERCEPTORS, FILTERS, PIPES].flatMap((key) => [

@@ -76,7 +76,8 @@ function propertyOf(payload: unknown, property: string): unknown {
 export function enhancedCall(
   creator: ExternalContextCreator,
   instance: Methods,
-  method: string,
+  name: string,
+  method: Method,
   enhancers: Enhancers,
   host: string,
   contextId?: ContextId,
@@ -84,8 +85,8 @@ export function enhancedCall(
   const { guards, interceptors, filters } = enhancers;
   return creator.create(
     instance,
-    instance[method]!,
     method,
+    name,
     PARAMETERS,
     payloads,
     contextId,

@@ -7,6 +7,7 @@ import { logWorker } from './job-log.js';
 import { JobScope } from './job-scope.js';
 import { JobScopes } from './job-scopes.js';
 import { type JobScopeMaker, type ProcessorCalls } from './processor-calls.js';
+import { type Method } from './processor-class.js';
 import { ANY_JOB, type ListenerMethod } from './processor-metadata.js';
 import { type QueueWorkerPlan } from './worker-plans.js';
 
@@ -56,7 +57,13 @@ function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobSco
   const all = [...plan.handlers].map(([job, method]) => [job, calls.handler(method, globalEnhancers, begin)] as const);
   const forTheRest = all.find(([job]) => job === ANY_JOB)?.[1];
   const byName = all.filter(([job]) => job !== ANY_JOB).map(([job, call]): [string, Handler] => [String(job), call]);
-  return { handlers: Object.fromEntries(byName), ...(forTheRest === undefined ? {} : { handler: forTheRest }) };
+  const wrapIsolated = (handler: Handler) =>
+    calls.handler({ processor: plan.fileOwner!, name: '(file)', standIn: handler as Method }, globalEnhancers, begin);
+  return {
+    handlers: Object.fromEntries(byName),
+    wrapIsolated,
+    ...(forTheRest === undefined ? {} : { handler: forTheRest }),
+  };
 }
 
 /** What surrounds the handlers: undefined where nothing does. */

@@ -7,7 +7,7 @@ import { SURROUNDINGS, type Surroundings } from '../surroundings.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
-import { type ProcessorClass } from './processor-class.js';
+import { type Method, type Methods, type ProcessorClass } from './processor-class.js';
 import { type ProcessorMethod } from './processor-metadata.js';
 import { RunningHooks } from './running-hooks.js';
 
@@ -60,25 +60,26 @@ export class ProcessorCalls {
     return (event, scope) => this.runningHooks.watch(processor.instanceFor(scope).then((made) => made[name]!(event)));
   }
 
-  #scopedHandler({ processor, name }: ProcessorMethod, withGlobals: boolean): ScopedHandler {
+  #scopedHandler({ processor, name, standIn }: ProcessorMethod, withGlobals: boolean): ScopedHandler {
     const { instance, type, id } = processor;
-    const own = enhancersOf(type, name, type.prototype[name]);
+    const methodOf = (made: Methods) => standIn ?? made[name]!;
+    const own = enhancersOf(type, name, methodOf(type.prototype));
     const enhancers = withGlobals ? ALL : own;
     const isPlain = !Object.values(enhancers).some(Boolean);
-    this.#checkMade(processor, name);
+    this.#checkMade(processor, name, methodOf(type.prototype));
     if (withGlobals) this.#checkGlobals();
     const creator = creatorInModule(
       withGlobals ? this.#withGlobals : creatorOfOwnEnhancers(this.#modules),
       processor.moduleKey,
     );
     if (instance !== undefined) {
-      if (!isPlain) return enhancedCall(creator, instance, name, enhancers, id);
-      return async (job, context) => lastValueOf(await instance[name]!(job, context));
+      if (!isPlain) return enhancedCall(creator, instance, name, methodOf(instance), enhancers, id);
+      return async (job, context) => lastValueOf(await methodOf(instance).call(instance, job, context));
     }
     return async (job, context, scope) => {
       const made = await processor.instanceFor(scope);
-      if (isPlain) return lastValueOf(await made[name]!(job, context));
-      return enhancedCall(creator, made, name, enhancers, id, processor.contextId(scope))(job, context);
+      if (isPlain) return lastValueOf(await methodOf(made).call(made, job, context));
+      return enhancedCall(creator, made, name, methodOf(made), enhancers, id, processor.contextId(scope))(job, context);
     };
   }
 
@@ -98,14 +99,14 @@ export class ProcessorCalls {
   }
 
   /** Nest leaves out a guard of which it has made no instance, without a word. */
-  #checkMade({ type, name: processor, moduleKey }: ProcessorClass, method: string): void {
+  #checkMade({ type, name: processor, moduleKey }: ProcessorClass, name: string, method: Method): void {
     const made = this.#modules.get(moduleKey)?.injectables;
-    const absent = enhancerClassesOf(type, method, type.prototype[method]!).find((enhancer) => !made?.has(enhancer));
+    const absent = enhancerClassesOf(type, name, method).find((enhancer) => !made?.has(enhancer));
     if (absent === undefined) return;
     throw new InvalidArgumentError(
       `the provider of ${processor}`,
       'another than its class',
-      `the class itself: here Nest makes no ${absent.name}, and ${processor}.${method} would run without it`,
+      `the class itself: here Nest makes no ${absent.name}, and ${processor}.${name} would run without it`,
       `Put ${processor} among the providers as it is, or decorate it with an instance: new ${absent.name}(…).`,
     );
   }

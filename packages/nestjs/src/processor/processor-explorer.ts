@@ -3,6 +3,7 @@ import { Injectable, type Type } from '@nestjs/common';
 import { DiscoveryService, MetadataScanner, Reflector } from '@nestjs/core';
 import { NoHandlerError, NoProcessorError } from '../holdfast.errors.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { hasPipes } from '../nest-metadata.js';
 import { type Methods, ProcessorClass, type Provider } from './processor-class.js';
 import {
   ANY_JOB,
@@ -81,9 +82,10 @@ export class ProcessorExplorer {
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
     const handlers = methods.flatMap((name) => this.#handlersOf(processor, name));
     const listeners = methods.flatMap((name) => this.#listenersOf(processor, name));
+    if (options.file !== undefined && handlers.length === 0) checkNoPipes(processor, queue);
     const isIsolated = options.isolation !== undefined;
     if (isIsolated || handlers.length + listeners.length > 0)
-      return { queue, connection, options, place, handlers, listeners };
+      return { processor, queue, connection, options, place, handlers, listeners };
     const problem = "none of its methods handles a job. Put @Process('name') on one, or extend WorkerHost.";
     throw new NoHandlerError(place, queue, problem);
   }
@@ -101,6 +103,14 @@ export class ProcessorExplorer {
     const events = this.#reflector.get<ListenerMethod['event'][] | undefined>(JOB_EVENT_METADATA, method) ?? [];
     return events.map((event) => ({ event, processor, name }));
   }
+}
+
+/** Pipes work on decorated parameters, and the handlers of a file have none. */
+function checkNoPipes({ type, name }: ProcessorClass, queue: string): void {
+  if (!hasPipes(type)) return;
+  const problem =
+    'its pipes would never run: its handlers are in a file. Check payloads with the schemas of the queue.';
+  throw new NoHandlerError(name, queue, problem);
 }
 
 function amongControllers(processor: string): InvalidArgumentError {

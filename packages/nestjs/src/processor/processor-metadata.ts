@@ -1,7 +1,7 @@
 import { type IsolationOptions, type WorkerEvents, type WorkerOptions } from '@holdfast/core';
 import { type FactoryProvider, type InjectableOptions } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
-import { type ProcessorClass } from './processor-class.js';
+import { type Method, type ProcessorClass } from './processor-class.js';
 
 /** Texts, so that two copies of this package in one application understand each other's decorators. */
 export const PROCESSOR_METADATA = 'holdfast:processor';
@@ -72,6 +72,8 @@ export interface ProcessorMetadata {
 export interface ProcessorMethod {
   readonly processor: ProcessorClass;
   readonly name: string;
+  /** Called as if it were that method, which the class does not have: the handlers of its file. */
+  readonly standIn?: Method;
 }
 
 export interface HandlerMethod extends ProcessorMethod {
@@ -89,6 +91,7 @@ export function placeOf({ processor, name }: ProcessorMethod): string {
 
 /** A processor class, found in the application. */
 export interface FoundProcessor {
+  readonly processor: ProcessorClass;
   readonly queue: string;
   readonly connection: string;
   readonly options: ProcessorOptions;

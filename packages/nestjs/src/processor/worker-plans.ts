@@ -7,6 +7,7 @@ import {
   QueueNotRegisteredError,
 } from '../holdfast.errors.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import { type ProcessorClass } from './processor-class.js';
 import {
   ANY_JOB,
   type FoundProcessor,
@@ -27,6 +28,8 @@ export interface QueueWorkerPlan {
   /** Class names, for messages. */
   readonly places: readonly string[];
   readonly handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod>;
+  /** The class that names a file of handlers, if one does. */
+  readonly fileOwner: ProcessorClass | undefined;
   readonly listeners: readonly ListenerMethod[];
   readonly options: ProcessorOptions;
 }
@@ -83,9 +86,18 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
     connection,
     places: processors.map(({ place }) => place),
     handlers,
+    fileOwner: fileOwnerOf(queue, processors),
     listeners: processors.flatMap((processor) => processor.listeners),
     options: Object.assign({}, ...PROCESSOR_OPTION_NAMES.map((option) => oneValueOf(option, processors))),
   };
+}
+
+/** @throws DuplicateHandlerError where two name a file: the guards of only one of them could stand around it. */
+function fileOwnerOf(queue: string, processors: readonly FoundProcessor[]): ProcessorClass | undefined {
+  const [first, second] = processors.filter(({ options }) => options.file !== undefined);
+  if (first === undefined || second === undefined) return first?.processor;
+  const places = [`the file of ${first.place}`, `the file of ${second.place}`] as const;
+  throw new DuplicateHandlerError(queue, first.options.names?.[0], places);
 }
 
 /** @throws DuplicateHandlerError where a method wants jobs that a file handles, too. */
