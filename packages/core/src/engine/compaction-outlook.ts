@@ -42,7 +42,7 @@ export class CompactionOutlook {
   /** How many times as fast as others write compaction has to move, for the log to stay within its bound. Cheap: asked in each turn. */
   haste(): number {
     const { log } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const oldest = log.sealed.needed(this.#emptied())?.segmentNumber ?? 0;
     if (oldest === this.#lookedAtSegment && log.appendedBytes - this.#lookedAtBytes < segmentBytes * LOOK_SEGMENTS) {
       return this.#haste;
@@ -69,7 +69,7 @@ export class CompactionOutlook {
 
   #look(): number {
     const { log, table } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const { kept } = table;
     let moveBytes = 0;
     let firstBytes = 0;

@@ -180,7 +180,7 @@ export class Compaction {
   /** Dead bytes exceed the live ones, or will before what is live among them has been moved; or segments are many and small. */
   #isWorthIt(alsoLiveBytes = 0): boolean {
     const { log, table } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const { kept } = table;
     const { sealed } = log;
     let { bytes, count } = sealed.neededInAll;
@@ -199,13 +199,13 @@ export class Compaction {
   /** By how many segments the log is larger than twice its live bytes and one segment. */
   #debtSegments(): number {
     const { log, table } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     return (log.bytes - 2 * table.kept.total) / segmentBytes - 1;
   }
 
   #mustRotate(): boolean {
     const { log, clock } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const { count, bytes } = log.sealed.waiting;
     if (count >= SMALL_SEGMENTS || bytes >= 1.5 * segmentBytes) return true;
     return clock.monotonicMs() >= this.#rotateAtMs();
@@ -214,7 +214,7 @@ export class Compaction {
   /** When the next segment is started for nothing else than to retire those that wait: if the log is too large. */
   #rotateAtMs(): number {
     const { log } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const { bytes } = log.sealed.waiting;
     const debt = this.#debtSegments();
     if (bytes < segmentBytes / 2 || debt <= 0 || log.rotationWanted) return Number.POSITIVE_INFINITY;
@@ -340,7 +340,7 @@ export class Compaction {
    */
   #errorsFit(segmentNumber: number): boolean {
     const { log, table } = this.#parts;
-    const { segmentBytes } = log;
+    const { segmentBytes } = log.space;
     const { errorBytes } = table.kept;
     if (errorBytes < segmentBytes) return true;
     const wanted = errorBytes + segmentBytes;

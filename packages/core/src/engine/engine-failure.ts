@@ -3,11 +3,9 @@ import type { Done } from './engine-calls.js';
 
 /** Why an engine ends, and what the calls are told that may have been applied. */
 export function failureOf(cause: unknown): { readonly failure: HoldfastError; readonly unknown: StoreFailedError } {
-  if (cause instanceof StoreFailedError) {
-    return { failure: cause, unknown: new StoreFailedError('unknown', cause.detail, { cause }) };
-  }
   const detail = cause instanceof Error ? cause.message : String(cause);
-  const unknown = new StoreFailedError('unknown', `The store failed: ${detail}.`, { cause });
+  const what = cause instanceof StoreFailedError ? cause.detail : `The store failed: ${detail}.`;
+  const unknown = new StoreFailedError('unknown', what, { cause });
   if (cause instanceof HoldfastError) return { failure: cause, unknown };
   return { failure: new StoreFailedError('unknown', `The log could not go on: ${detail}.`, { cause }), unknown };
 }

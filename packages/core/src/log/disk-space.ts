@@ -10,6 +10,8 @@ export interface DiskSpaceOptions {
   readonly random: Random;
   /** What is kept back; 0: nothing, and a full disk is an error as any other. */
   readonly reserveBytes: number;
+  /** As wanted where there is room. */
+  readonly segmentBytes: number;
   now(): number;
   monotonicMs(): number;
   /** What the owner may have to write to be done with what it has taken. Nothing is admitted into that room. */
@@ -87,11 +89,11 @@ export class DiskSpace {
     return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_PART;
   }
 
-  /** How large the last segment may become, so that an open after a crash finds room for its copy. */
-  get tailBytesMax(): number {
-    const { reserveBytes } = this.#options;
-    if (reserveBytes === 0) return Number.POSITIVE_INFINITY;
-    return Math.max(this.#leftBytes / 2, reserveBytes * SEGMENT_PART_MIN);
+  /** The size at which a segment is followed by the next one: smaller than wanted where an open after a crash would find no room for its copy. */
+  get segmentBytes(): number {
+    const { segmentBytes, reserveBytes } = this.#options;
+    if (reserveBytes === 0) return segmentBytes;
+    return Math.min(segmentBytes, Math.max(this.#leftBytes / 2, reserveBytes * SEGMENT_PART_MIN));
   }
 
   /** Without the reserve; `undefined` where the system does not say. */

@@ -41,15 +41,9 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
 }
 
 function diskOptions(options: LogOptions) {
-  const { random, reserveBytes = 0, neededBytes, onFullChange } = options;
-  return {
-    random,
-    reserveBytes,
-    neededBytes,
-    onFullChange,
-    now: () => options.now(),
-    monotonicMs: () => options.monotonicMs(),
-  };
+  const { random, segmentBytes, reserveBytes = 0, neededBytes, onFullChange } = options;
+  const clock = { now: () => options.now(), monotonicMs: () => options.monotonicMs() };
+  return { random, segmentBytes, reserveBytes, neededBytes, onFullChange, ...clock };
 }
 
 function recoveryOptions(found: LogExamination, options: LogOptions, replay: LogReplay) {

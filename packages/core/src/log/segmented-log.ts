@@ -233,11 +233,6 @@ export class SegmentedLog {
     return this.#active.header.segmentNumber;
   }
 
-  /** At which size a segment is followed by the next one now: as configured, or less where the disk has little room. */
-  get segmentBytes(): number {
-    return Math.min(this.#options.segmentBytes, this.space.tailBytesMax);
-  }
-
   get rotationWanted(): boolean {
     return this.#rotationWanted;
   }
@@ -343,7 +338,7 @@ export class SegmentedLog {
   }
 
   #rotateWhenFull(): void {
-    if (!(this.#active.end >= this.segmentBytes || this.#rotationWanted) || this.#frame.records > 0) return;
+    if (!(this.#active.end >= this.space.segmentBytes || this.#rotationWanted) || this.#frame.records > 0) return;
     this.#poison.guard('start the next segment', () => this.#rotate());
   }
 
