@@ -33,8 +33,6 @@ const SMALL_SEGMENTS = 16;
 const LOOK_FOR_ROOM_MS = 5000;
 /** Where the disk could not read. What it read and does not match its checksum is not read again. */
 const READ_AGAIN_MS = 60_000;
-/** About what a MOVE has beside the ENQUEUE and the history in it. */
-const MOVE_HEAD_BYTES = 100;
 const WORD = 2 ** 32;
 
 type Task = 'remove' | 'rotate' | 'letGo' | 'empty' | 'move';
@@ -207,7 +205,7 @@ export class Compaction {
     const { log, clock } = this.#parts;
     const { segmentBytes } = log.space;
     const { count, bytes } = log.sealed.waiting;
-    if (count >= SMALL_SEGMENTS || bytes >= 1.5 * segmentBytes) return true;
+    if (count >= SMALL_SEGMENTS || bytes >= (log.space.isShort ? 1 / 8 : 1.5) * segmentBytes) return true;
     return clock.monotonicMs() >= this.#rotateAtMs();
   }
 
@@ -289,7 +287,7 @@ export class Compaction {
     if (this.#moving !== segmentNumber && !this.#begin(segmentNumber)) return;
     // Others may have filled the disk since, and the reserve is for the ends of jobs.
     if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;
-    if (!this.#errorsFit(segmentNumber)) return;
+    if (!this.#historiesFit(segmentNumber)) return;
     while (this.#cursor < columns.slotsEnd && !budget.isOver) {
       const slot = this.#nextHome(segmentNumber, budget);
       if (slot === undefined) continue;
@@ -335,17 +333,17 @@ export class Compaction {
   }
 
   /**
-   * After many failures most of what seems dead is errors, which lie behind their jobs: all are copied before any is freed. Without room for that,
+   * After many failures, or with large results, most of what seems dead is history, which lies behind its jobs: all is copied before any is freed. Without room for that,
    * and some to spare, the copies would only fill the disk.
    */
-  #errorsFit(segmentNumber: number): boolean {
+  #historiesFit(segmentNumber: number): boolean {
     const { log, table } = this.#parts;
     const { segmentBytes } = log.space;
-    const { errorBytes } = table.kept;
-    if (errorBytes < segmentBytes) return true;
-    const wanted = errorBytes + segmentBytes;
+    const { historyBytes } = table.kept;
+    if (historyBytes < segmentBytes) return true;
+    const wanted = historyBytes + segmentBytes;
     if (log.appendedBytes + wanted <= this.#roomEndBytes) return true;
-    return this.#isWorthIt(errorBytes) || this.#hasRoom(segmentNumber, wanted);
+    return this.#isWorthIt(historyBytes) || this.#hasRoom(segmentNumber, wanted);
   }
 
   /** A job takes its history along, which was not counted as live: it may need many times the room that was expected. */
@@ -358,16 +356,12 @@ export class Compaction {
     return this.#hasRoom(segmentNumber, bytes);
   }
 
-  /** Of what a segment holds, written again without histories: each job gets a head, which is no larger than the job. */
-  #copyBytes(segmentNumber: number): number {
-    const { kept, columns } = this.#parts.table;
-    return kept.of(segmentNumber) + Math.min(kept.of(segmentNumber), columns.live * MOVE_HEAD_BYTES);
-  }
-
   /** @returns whether there is room on the disk for what has to be written before anything can be removed */
-  #hasRoom(segmentNumber: number, wanted = this.#copyBytes(segmentNumber)): boolean {
-    const { log, clock } = this.#parts;
-    const room = wanted === 0 ? 0 : log.space.available();
+  #hasRoom(segmentNumber: number, bytes?: number): boolean {
+    const { log, clock, table } = this.#parts;
+    const wanted = bytes ?? table.kept.copyBytes(segmentNumber, table.columns.live);
+    const hasJobs = table.homes.of(segmentNumber) > 0;
+    const room = wanted === 0 ? 0 : hasJobs ? log.space.spare() : log.space.available();
     this.#roomEndBytes = log.appendedBytes + room;
     if (room >= wanted) return true;
     const problem = `what it holds has to be written again, and there is room for ${Math.max(0, room)} bytes on the disk`;

@@ -108,6 +108,11 @@ export class DiskSpace {
     return this.#leftBytes - this.#floorBytes;
   }
 
+  /** As `available`, for what may be cut short before it has freed anything: that must not leave the disk exhausted. */
+  spare(): number {
+    return this.available() - this.#floorBytes;
+  }
+
   /** Whether so many bytes may be added. They count as written from then on. */
   admits(bytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
@@ -174,6 +179,7 @@ export class DiskSpace {
   #giveUpReserve(): boolean {
     if (this.#options.reserveBytes === 0) return false;
     this.#setFull();
+    this.#lookAfterBytes = 0;
     return this.#reserve.giveUp();
   }
 
@@ -195,7 +201,7 @@ export class DiskSpace {
     this.#leftBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
     this.#neededBytes = this.#options.neededBytes?.() ?? 0;
     this.#roomBytes = this.#leftBytes - reserveBytes - this.#floorBytes - this.#neededBytes - this.#promisedBytes;
-    this.#lookAfterBytes = Math.max(LOOK_BYTES_MIN, this.#roomBytes / 4);
+    this.#lookAfterBytes = Math.max(Math.min(LOOK_BYTES_MIN, reserveBytes / 16), this.#roomBytes / 4);
   }
 
   #setFull(): void {

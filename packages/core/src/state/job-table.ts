@@ -269,6 +269,7 @@ export class JobTable {
     const { queue } = this.shapeOf(slot).lane;
     queue.throughput.countCompleted(atMs);
     this.keys.completed(slot, atMs);
+    if (resultBytes > 0) this.kept.addResult(slot, resultBytes);
     return this.ended.keep(queue.completed, slot, token, this.ends.next(location), resultBytes);
   }
 

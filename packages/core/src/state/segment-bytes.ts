@@ -5,6 +5,8 @@ import { SparseColumn } from './sparse-column.js';
 
 const WORD = 2 ** 32;
 const FIRST_SEGMENTS = 64;
+/** About what a MOVE has beside the ENQUEUE and the history in it. */
+const MOVE_HEAD_BYTES = 100;
 /** Each error of a history follows its attempt. */
 const JOB_ERRORS_MAX = HISTORY_ENTRIES_MAX / 2;
 
@@ -41,31 +43,40 @@ export class KeptBytes {
   /** The last word on what stands beside the jobs: requests, keys of forgotten jobs, pauses, and which ended jobs are forgotten. */
   readonly facts = new SegmentBytes();
   /** By slot. */
-  readonly #errors = new SparseColumn('words');
-  #errorBytes = 0;
+  readonly #histories = new SparseColumn('words');
+  #historyBytes = 0;
 
-  /** By about how much the homes of all jobs will grow for the errors that they have had since. That is not in `total` until a MOVE takes them along. */
-  get errorBytes(): number {
-    return this.#errorBytes;
+  /** By about how much the homes of all jobs will grow for the errors and results that they have had since. That is not in `total` until a MOVE takes them along. */
+  get historyBytes(): number {
+    return this.#historyBytes;
   }
 
   /** A history that is full does not grow: old errors make way. To count them all would keep compaction waiting for room that it does not need. */
   addError(slot: number, recordBytes: number, columns: JobColumns): void {
-    const counted = this.#errors.at(slot);
+    const counted = this.#histories.at(slot);
     const inHome = columns.enqueueBytes.at(slot) - columns.payloadBytes.at(slot);
     const room = Math.min(HISTORY_BYTES_MAX, JOB_ERRORS_MAX * recordBytes) - inHome;
-    if (counted < room) this.#setErrors(slot, Math.min(room, counted + recordBytes));
+    if (counted < room) this.#setHistory(slot, Math.min(room, counted + recordBytes));
+  }
+
+  addResult(slot: number, resultBytes: number): void {
+    this.#setHistory(slot, this.#histories.at(slot) + resultBytes);
+  }
+
+  /** Of what a segment holds, written again without histories: each job gets a head, which is no larger than the job. @param jobs so many at most */
+  copyBytes(segmentNumber: number, jobs: number): number {
+    return this.of(segmentNumber) + Math.min(this.of(segmentNumber), jobs * MOVE_HEAD_BYTES);
   }
 
   /** The job goes, or gets another home. */
   leaveHome(slot: number, columns: JobColumns): void {
     this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
-    if (this.#errorBytes > 0) this.#setErrors(slot, 0);
+    if (this.#historyBytes > 0) this.#setHistory(slot, 0);
   }
 
-  #setErrors(slot: number, bytes: number): void {
-    this.#errorBytes += bytes - this.#errors.at(slot);
-    this.#errors.set(slot, bytes);
+  #setHistory(slot: number, bytes: number): void {
+    this.#historyBytes += bytes - this.#histories.at(slot);
+    this.#histories.set(slot, bytes);
   }
 
   get total(): number {

@@ -76,6 +76,42 @@ describe('compaction with little room', () => {
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(liveBytes);
   });
 
+  it('copies no results that would only fill the disk', () => {
+    const rig = new EngineRig({ ...OPTIONS, segmentBytes: 4096 * KIB, completedKept: 1000 });
+    rig.enqueue(...Array.from({ length: 100 }, () => ({})));
+    rig.ack(...rig.claim().map((lease) => ({ ...lease, result: 'r'.repeat(4 * KIB) })));
+    rig.advance(1000);
+    rig.disk.capacityBytes = rig.disk.usedBytes + 200 * KIB;
+    rig.reopen('closed');
+    letCompact(rig);
+    expect(rig.engine.storage().compaction!.movedJobs).toBe(0);
+    expect(rig.engine.full).toBeUndefined();
+  });
+
+  it('leaves so much of the reserve that jobs are still started', () => {
+    const rig = withRoom(100 * KIB, (made) => {
+      made.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
+      made.fail(made.claim({ limit: 149 }), 'dead', LONG_ERROR);
+      made.enqueue({ payload: 'p'.repeat(200 * KIB), shape: { ...SHAPE, queue: 'other' } });
+      made.ack(...made.claim({ queues: ['other'] }));
+    });
+    letCompact(rig);
+    expect(rig.engine.storage().compaction!.stoppedBy).toBeDefined();
+    expect(rig.claim()).toHaveLength(1);
+  });
+
+  it('retires an emptied segment at once where jobs are refused, though the log is in proportion', () => {
+    const rig = new EngineRig(OPTIONS);
+    const payload = 'p'.repeat(4 * KIB);
+    for (let job = 0; job < 100; job++) rig.enqueue({ payload });
+    rig.ack(...rig.claim({ limit: 17 }));
+    letCompact(rig);
+    rig.disk.capacityBytes = rig.disk.usedBytes + 90 * KIB;
+    expect(() => rig.enqueue({ payload })).toThrow(expect.objectContaining({ code: 'STORE_FULL' }));
+    letCompact(rig);
+    expect(() => rig.enqueue({ payload })).not.toThrow();
+  });
+
   it('makes room for calls that are refused, though smaller ones would fit', () => {
     const payload = 'p'.repeat(4 * KIB);
     const large = { payload: payload.repeat(16) };

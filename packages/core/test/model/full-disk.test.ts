@@ -89,12 +89,16 @@ it.each([
 it('starts no jobs with the last of its reserve, can still be opened, and goes on when there is room', () => {
   const rig = rigOn(1024 * KIB, { segmentBytes: 4096 * KIB, compactionStepJobs: 0 });
   const [id] = rig.enqueue({ shape: { ...SHAPE, maxAttempts: null } });
-  for (let jobs = rig.claim(); jobs.length > 0; jobs = rig.claim()) {
-    rig.fail(jobs, { retryInMs: 0 }, { class: 'Error', message: 'm'.repeat(500) });
-    rig.advance(50);
-  }
-  expect(rig.fatal).toEqual([]);
+  const failWhileStarted = () => {
+    for (let jobs = rig.claim(); jobs.length > 0; jobs = rig.claim()) {
+      rig.fail(jobs, { retryInMs: 0 }, { class: 'Error', message: 'm'.repeat(500) });
+      rig.advance(50);
+    }
+  };
+  failWhileStarted();
   rig.reopen('killed');
+  failWhileStarted();
+  expect(rig.fatal).toEqual([]);
   const { answer } = rig.startClaim({ waitMs: 60_000 });
   rig.advance(10_000);
   expect(rig.engine.full).toContain('no jobs are started');
@@ -102,6 +106,15 @@ it('starts no jobs with the last of its reserve, can still be opened, and goes o
   leave(rig, RESERVE);
   rig.advance(10_000);
   expect(answer.value).toMatchObject([{ id }]);
+});
+
+it('stops starting jobs in time also where others have filled the disk, and the reserve is the smallest', () => {
+  const rig = rigOn(1024 * KIB, { compactionStepJobs: 0 });
+  rig.enqueue(...Array.from({ length: 2000 }, () => ({})));
+  leave(rig, 0);
+  for (let jobs = rig.claim({ limit: 1 }); jobs.length > 0; jobs = rig.claim({ limit: 1 })) rig.ack(...jobs);
+  expect(rig.fatal).toEqual([]);
+  expect(rig.engine.full).toContain('no jobs are started');
 });
 
 it('gives up its reserve to a disk that is quite full, half by half, and writes the same frame there', () => {
@@ -241,11 +254,12 @@ it('opens on a full disk with what is left of the reserve', () => {
 it('fails as after any failed write where no reserve is left, and goes on from the log', () => {
   const rig = rigOn(1024 * KIB, { reserveBytes: RESERVE });
   const [id] = rig.enqueue({ payload: PAYLOAD });
+  rig.claim();
   leave(rig, 0);
+  // What operators do is never refused for want of room.
   for (let turn = 0; turn < 2000 && rig.fatal.length === 0; turn++) {
-    const { answer } = rig.startClaim({ limit: 1 });
+    rig.engine.pause({ queue: 'other', by: { actor: 'olga' } }, () => {});
     rig.settle();
-    for (const { id, token } of answer.value ?? []) rig.engine.release([{ id, token }], () => {});
   }
   expect(rig.fatal).toMatchObject([{ code: 'STORE_FAILED', outcome: 'unknown' }]);
   rig.disk.capacityBytes = 2048 * KIB;
