@@ -29,6 +29,8 @@ const HURRY_SEGMENTS = 0.5;
 const HIDDEN_MS = 20;
 /** Segments that may be small, and wait, without anything being done for it. */
 const SMALL_SEGMENTS = 16;
+/** Far more than a segment without records has: each rotation leaves one, which must not lead to the next. */
+const FREED_BYTES_MIN = 4096;
 /** Where the disk had no room for what must be written before anything can go, it is looked at again after this. */
 const LOOK_FOR_ROOM_MS = 5000;
 /** Where the disk could not read. What it read and does not match its checksum is not read again. */
@@ -87,7 +89,9 @@ export class Compaction {
   /** Monotonic time of the next step; Infinity when there is nothing to do. */
   nextMs(): number {
     if (this.#task() !== undefined) return this.#notBeforeMs;
-    return Math.min(this.#activeStop()?.untilMs ?? Number.POSITIVE_INFINITY, this.#rotateAtMs());
+    const awaitedMs = Math.min(this.#activeStop()?.untilMs ?? Number.POSITIVE_INFINITY, this.#rotateAtMs());
+    // Before that a step does nothing, and the timer would only spin.
+    return Math.max(awaitedMs, this.#notBeforeMs);
   }
 
   /** Makes one step if one is due. Errors of writing pass through. */
@@ -205,7 +209,8 @@ export class Compaction {
     const { log, clock } = this.#parts;
     const { segmentBytes } = log.space;
     const { count, bytes } = log.sealed.waiting;
-    if (count >= SMALL_SEGMENTS || bytes >= (log.space.isShort ? 1 / 8 : 1.5) * segmentBytes) return true;
+    if (count >= SMALL_SEGMENTS || bytes >= 1.5 * segmentBytes) return true;
+    if (log.space.isShort && bytes >= Math.max(segmentBytes / 8, FREED_BYTES_MIN)) return true;
     return clock.monotonicMs() >= this.#rotateAtMs();
   }
 

@@ -117,6 +117,22 @@ it('stops starting jobs in time also where others have filled the disk, and the 
   expect(rig.engine.full).toContain('no jobs are started');
 });
 
+it('starts no segment after the other while it is idle on a full disk', () => {
+  const rig = rigOn(1024 * KIB, { segmentBytes: 2000, completedKept: 0 });
+  for (let job = 0; job < 10; job++) rig.enqueue({ payload: PAYLOAD });
+  leave(rig, 0);
+  rig.ack(...rig.claim());
+  rig.clock.stall(1000);
+  refusalOf(rig);
+  const idle = () => {
+    for (let step = 0; step < 200; step++) rig.advance(10);
+    leave(rig, 0);
+    return rig.engine.storage().segments.at(-1)!.number;
+  };
+  const last = idle();
+  expect(idle()).toBe(last);
+});
+
 it('gives up its reserve to a disk that is quite full, half by half, and writes the same frame there', () => {
   const rig = rigOn(1024 * KIB);
   const ids = rig.enqueue(...Array.from({ length: 50 }, () => ({ payload: PAYLOAD })));
