@@ -37,6 +37,7 @@ const anyGroup = fc.record({
     EXTRAS,
     { expiresAtMs: NOW_MS * 2 },
     { dedupe: { key: '', forMs: 0 } },
+    { dedupe: { key: '', forMs: 5000 } },
     ALL_OPTIONS,
   ),
 });
@@ -132,6 +133,7 @@ function contentsOf(table: JobTable) {
       ...[
         table.keys.keyOf(slot),
         table.keys.takes(slot),
+        table.keys.taken(table.shapeOf(slot).queue, table.keys.keyOf(slot) ?? '', NOW_MS + 5000, () => false),
         columns.expiryPosition(slot),
         table.shapeOf(slot).jobs,
         table.shapeOf(slot).lane.counts,

@@ -21,10 +21,10 @@ import { decodeNote } from '../state/note-record.js';
 import { decodePause, decodeResume } from '../state/pause-records.js';
 import { BodyReader, RecordError } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
-import { decodeRemembered } from '../state/remembered-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../state/settle-records.js';
 import type { Shape } from '../state/shape-table.js';
 import { errorAt, fileAt } from './corrupt-record.js';
+import { restoreRemembered } from './restore-remembered.js';
 
 /** Leads the records of a log through the same calls that the live path makes; only runs of ordinary ENQUEUEs take a shorter way. */
 export class Replay implements LogReplay {
@@ -117,6 +117,9 @@ export class Replay implements LogReplay {
         break;
       case RECORD.replace:
         this.#applyReplace(record);
+        break;
+      case RECORD.remembered:
+        restoreRemembered(this.#table, record);
         break;
       default:
         this.#applyOne(record);
@@ -229,12 +232,6 @@ export class Replay implements LogReplay {
       case RECORD.resume:
         pauses.resume(decodeResume(record).queue);
         break;
-      case RECORD.remembered: {
-        const { requests, windows } = decodeRemembered(record, location);
-        for (const request of requests) this.#table.requests.restore(request, location);
-        for (const window of windows) this.#table.keys.restore(window, location);
-        break;
-      }
       case RECORD.forgotten: {
         const { queue, ...below } = decodeForgotten(record);
         this.#table.forgotten(queue, below, record);

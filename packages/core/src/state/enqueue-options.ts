@@ -1,7 +1,7 @@
 import type { JobHeaders } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import type { ActBytes } from './act-records.js';
-import type { KeyFields } from './key-table.js';
+import type { KeyFields, WrittenKey } from './key-table.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
 
 /*
@@ -104,17 +104,19 @@ export function findKeptOptions(view: DataView, from: number, to: number, found:
 }
 
 /** The key whose value begins there, in an option that is whole. @throws RecordError */
-export function dedupeAt({ buffer, view }: RecordBody, at: number): KeyFields {
+export function writtenKeyAt({ buffer, view }: RecordBody, at: number): WrittenKey {
   const bytes = view.getUint16(at - 2, true);
   if (bytes < 8) throw new RecordError('is shorter than its fields');
-  return { forMs: readU64(view, at), key: asBuffer(buffer).toString('utf8', at + 8, at + bytes) };
+  return { forMs: readU64(view, at), buffer, from: at + 8, to: at + bytes };
 }
 
 /** The key of the job, if it has one. @throws RecordError */
 export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
   let dedupe: KeyFields | undefined;
   walk(body.view, from, to, (tag, at) => {
-    if (tag === OPTION.dedupe) dedupe = dedupeAt(body, at);
+    if (tag !== OPTION.dedupe) return;
+    const key = writtenKeyAt(body, at);
+    dedupe = { forMs: key.forMs, key: asBuffer(key.buffer).toString('utf8', key.from, key.to) };
   });
   return dedupe;
 }

@@ -1,4 +1,4 @@
-import { dedupeAt, findKeptOptions, type KeptOptions } from './enqueue-options.js';
+import { findKeptOptions, type KeptOptions, writtenKeyAt } from './enqueue-options.js';
 import { behindNames, OPTIONS_BYTES_AT, PRIORITY_AT, SHAPE_AT } from './enqueue-record.js';
 import type { RecordPlace } from './forgotten-record.js';
 import type { NewRows } from './job-columns.js';
@@ -116,8 +116,8 @@ export class EnqueueRun implements NewRows {
       const expiryAt = kept[at++]!;
       const slot = this.slot[index]!;
       if (keyAt > 0) {
-        const job = { id: this.id[index]!, enqueuedAtMs: this.enqueuedAtMs[index]!, dedupe: dedupeAt(record, keyAt) };
-        keys.take(slot, job, shapes.at(this.shape[index]!).queue);
+        const { queue } = shapes.at(this.shape[index]!);
+        keys.takeWritten(slot, this.enqueuedAtMs[index]!, queue, writtenKeyAt(record, keyAt));
       }
       const expiresAtMs = expiryAt > 0 ? readU64(record.view, expiryAt) : 0;
       if (expiresAtMs === 0) continue;

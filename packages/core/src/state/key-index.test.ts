@@ -27,6 +27,23 @@ describe('KeyIndex', () => {
     );
   });
 
+  it('takes bytes as the key that their string is, also those that are no UTF-8', () => {
+    const anyBytes = fc.oneof(
+      anyText.map((text) => Buffer.from(text)),
+      fc.uint8Array(),
+    );
+    fc.assert(
+      fc.property(fc.array(anyBytes), (keys) => {
+        const index = new KeyIndex(1);
+        for (const bytes of keys) {
+          const key = index.useBytes('q', Uint8Array.of(1, ...bytes, 1), 1, 1 + bytes.length);
+          const text = Buffer.from(bytes).toString();
+          expect([index.find('q', text), index.textOf(key)]).toEqual([key, text]);
+        }
+      }),
+    );
+  });
+
   it('tells so many keys apart that some have one hash, and uses their room again', () => {
     const many = 200_000;
     const index = new KeyIndex(1);

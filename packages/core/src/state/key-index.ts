@@ -1,8 +1,10 @@
 import { grownCapacity, grownWords } from './grown-columns.js';
+import { HashedNumbers, NO_NUMBER, type Sought } from './hashed-numbers.js';
+import { asBuffer } from './record-body.js';
 import { SparseColumn } from './sparse-column.js';
 
 /** The number of no key. */
-export const NO_KEY = 0;
+export const NO_KEY = NO_NUMBER;
 
 /** A text in words of four bytes: the number of its queue, how many bytes of UTF-8 it has, and those, filled up with zeros. */
 const TEXT = { queue: 0, bytes: 1, head: 2 } as const;
@@ -12,19 +14,14 @@ const ASCII_MAX = 0x7f;
 /**
  * Gives each key of a queue a small number for as long as somebody uses it. All of it lies in typed arrays: millions of keys are no work for the
  * garbage collector and do not count against the limit of the heap.
- *
- * It is a hash table with chains that grows by one bucket at a time (linear hashing: Litwin, 1980), so no call waits for all keys to be hashed again.
  * As with the rows of jobs, room is used again but not given back.
  */
-export class KeyIndex {
+export class KeyIndex implements Sought {
   readonly #seed: number;
   readonly #queueNumbers = new Map<string, number>();
   readonly #queueNames: string[] = [];
-  /** By bucket: its first key. */
-  readonly #first = new SparseColumn('words');
-  /** By key: the next of its bucket; of a free number the next free one. */
-  readonly #next = new SparseColumn('words');
-  readonly #hashes = new SparseColumn('words');
+  readonly #byHash = new HashedNumbers();
+  /** By key: where its text is; of a free number the next free one. */
   readonly #textAt = new SparseColumn('words');
   /** Beside the first one. */
   readonly #moreUses = new SparseColumn('words');
@@ -38,12 +35,12 @@ export class KeyIndex {
   #firstFree = NO_KEY;
   #end = 1;
 
-  /** @param seed keys may come from outside: whoever does not know it cannot prepare keys that all fall into one bucket */
+  /** @param seed keys may come from outside: whoever does not know it cannot prepare keys that all have one hash */
   constructor(seed: number) {
     this.#seed = seed;
   }
 
-  /** Every number in use is below it. There are as many buckets. */
+  /** Every number in use is below it. */
   get end(): number {
     return this.#end;
   }
@@ -56,16 +53,24 @@ export class KeyIndex {
   /** @returns its number, or NO_KEY */
   find(queue: string, key: string): number {
     const queueNumber = this.#queueNumbers.get(queue);
-    return queueNumber === undefined ? NO_KEY : this.#findSought(this.#seek(queueNumber, key));
+    return queueNumber === undefined ? NO_KEY : this.#byHash.find(this.#seek(queueNumber, key), this);
   }
 
   /** @returns its number, which stays until each use was released */
   use(queue: string, key: string): number {
-    const hash = this.#seek(this.#queueNumbers.get(queue) ?? this.#addQueue(queue), key);
-    const found = this.#findSought(hash);
-    if (found === NO_KEY) return this.#addSought(hash);
-    this.useAgain(found);
-    return found;
+    return this.#useSought(this.#seek(this.#numberOf(queue), key));
+  }
+
+  /** As `use`, of a key that lies between two offsets as UTF-8. To make a string of it would take longer than all the rest. */
+  useBytes(queue: string, buffer: Uint8Array, from: number, to: number): number {
+    const text = this.#roomToSeek(to - from);
+    for (let at = from; at < to; at++) {
+      const byte = buffer[at]!;
+      // Bytes that are no UTF-8 must be the same key as their string.
+      if (byte > ASCII_MAX) return this.use(queue, asBuffer(buffer).toString('utf8', from, to));
+      text[at - from] = byte;
+    }
+    return this.#useSought(this.#seekWritten(this.#numberOf(queue), to - from));
   }
 
   useAgain(key: number): void {
@@ -90,7 +95,9 @@ export class KeyIndex {
     return this.#soughtBytes.toString('utf8', 0, bytes);
   }
 
-  #addQueue(queue: string): number {
+  #numberOf(queue: string): number {
+    const known = this.#queueNumbers.get(queue);
+    if (known !== undefined) return known;
     const number = this.#queueNames.push(queue) - 1;
     this.#queueNumbers.set(queue, number);
     return number;
@@ -98,26 +105,33 @@ export class KeyIndex {
 
   /** Makes it the text that is looked for. @returns its hash */
   #seek(queueNumber: number, key: string): number {
-    const wordsMax = wordsOf(3 * key.length);
-    if (wordsMax > this.#sought.length) {
-      this.#sought = new Uint32Array(Math.max(FIRST_WORDS, wordsMax));
+    return this.#seekWritten(queueNumber, writeUtf8(this.#roomToSeek(3 * key.length), key));
+  }
+
+  #roomToSeek(bytes: number): Buffer {
+    if (wordsOf(bytes) > this.#sought.length) {
+      this.#sought = new Uint32Array(Math.max(FIRST_WORDS, wordsOf(bytes)));
       this.#soughtBytes = Buffer.from(this.#sought.buffer, 4 * TEXT.head);
     }
-    const text = this.#soughtBytes;
-    const bytes = writeUtf8(text, key);
-    for (let at = bytes; (at & 3) !== 0; at++) text[at] = 0;
+    return this.#soughtBytes;
+  }
+
+  /** As `#seek`, of so many bytes that were written into its room. */
+  #seekWritten(queueNumber: number, bytes: number): number {
+    for (let at = bytes; (at & 3) !== 0; at++) this.#soughtBytes[at] = 0;
     this.#sought[TEXT.queue] = queueNumber;
     this.#sought[TEXT.bytes] = bytes;
-    return hashOf(this.#sought, wordsOf(bytes), this.#seed);
+    return hashOf(this.#sought, 0, this.#seed);
   }
 
-  #findSought(hash: number): number {
-    let key = this.#first.at(this.#bucketOf(hash));
-    while (key !== NO_KEY && !(this.#hashes.at(key) === hash && this.#isSought(key))) key = this.#next.at(key);
-    return key;
+  #useSought(hash: number): number {
+    const found = this.#byHash.find(hash, this);
+    if (found === NO_KEY) return this.#addSought(hash);
+    this.useAgain(found);
+    return found;
   }
 
-  #isSought(key: number): boolean {
+  isSought(key: number): boolean {
     const at = this.#textAt.at(key);
     const words = wordsOf(this.#sought[TEXT.bytes]!);
     for (let word = 0; word < words; word++) if (this.#texts[at + word] !== this.#sought[word]) return false;
@@ -129,11 +143,10 @@ export class KeyIndex {
     const at = this.#roomFor(words);
     for (let word = 0; word < words; word++) this.#texts[at + word] = this.#sought[word]!;
     let key = this.#firstFree;
-    if (key === NO_KEY) key = this.#grow();
-    else this.#firstFree = this.#next.at(key);
+    if (key === NO_KEY) key = this.#end++;
+    else this.#firstFree = this.#textAt.at(key);
     this.#textAt.set(key, at);
-    this.#hashes.set(key, hash);
-    this.#link(key);
+    this.#byHash.add(hash, key);
     return key;
   }
 
@@ -148,52 +161,15 @@ export class KeyIndex {
     return this.#textsEnd - words;
   }
 
-  /** One more number, and one more bucket: that takes its keys from the one that differs in the highest bit. */
-  #grow(): number {
-    const added = this.#end++;
-    const split = added - highestBit(added);
-    let key = this.#first.at(split);
-    this.#first.set(split, NO_KEY);
-    while (key !== NO_KEY) {
-      const next = this.#next.at(key);
-      this.#link(key);
-      key = next;
-    }
-    return added;
-  }
-
-  #bucketOf(hash: number): number {
-    const bit = highestBit(this.#end);
-    const bucket = hash & (2 * bit - 1);
-    return bucket < this.#end ? bucket : bucket - bit;
-  }
-
-  #link(key: number): void {
-    const bucket = this.#bucketOf(this.#hashes.at(key));
-    this.#next.set(key, this.#first.at(bucket));
-    this.#first.set(bucket, key);
-  }
-
   #remove(key: number): void {
-    unlink(key, this.#first, this.#bucketOf(this.#hashes.at(key)), this.#next);
-    this.#next.set(key, this.#firstFree);
-    this.#firstFree = key;
     const at = this.#textAt.at(key);
+    this.#byHash.remove(hashOf(this.#texts, at, this.#seed), key);
+    this.#textAt.set(key, this.#firstFree);
+    this.#firstFree = key;
     const words = wordsOf(this.#texts[at + TEXT.bytes]!);
     this.#texts[at] = this.#freeTexts.at(words);
     this.#freeTexts.set(words, at);
   }
-}
-
-/** Takes an item out of the chain that begins in a row of `first` and ends with zero, if it is there. */
-export function unlink(item: number, first: SparseColumn, row: number, next: SparseColumn): void {
-  let before = first.at(row);
-  if (before === item) {
-    first.set(row, next.at(item));
-    return;
-  }
-  while (before !== 0 && next.at(before) !== item) before = next.at(before);
-  if (before !== 0) next.set(before, next.at(item));
 }
 
 /** Most keys are short and ASCII, and for those a call into the runtime takes longer than this loop. @returns bytes */
@@ -210,15 +186,12 @@ function wordsOf(bytes: number): number {
   return TEXT.head + ((bytes + 3) >> 2);
 }
 
-function highestBit(value: number): number {
-  return 1 << (31 - Math.clz32(value));
-}
-
-/** 30 bits. Each word is mixed twice, with the seed in between, so that what a change of it does depends on the seed. Not cryptographic. */
-function hashOf(text: Uint32Array, words: number, seed: number): number {
+/** Of the text that begins there. Each word is mixed twice, with the seed in between, so that what a change of it does depends on the seed. Not cryptographic. */
+function hashOf(texts: Uint32Array, from: number, seed: number): number {
+  const end = from + wordsOf(texts[from + TEXT.bytes]!);
   let hash = seed | 0;
-  for (let word = 0; word < words; word++) hash = mixed((mixed(hash ^ text[word]!) + seed) | 0);
-  return hash >>> 2;
+  for (let at = from; at < end; at++) hash = mixed((mixed(hash ^ texts[at]!) + seed) | 0);
+  return hash;
 }
 
 /** The factor is 2^32 divided by the golden ratio. */

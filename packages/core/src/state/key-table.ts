@@ -1,6 +1,6 @@
 import { type JobColumns, NONE } from './job-columns.js';
 import { STATE } from './job-state.js';
-import { KeyIndex, NO_KEY, unlink } from './key-index.js';
+import { KeyIndex, NO_KEY } from './key-index.js';
 import { RecordError } from './record-body.js';
 import { windowBytes } from './remembered-record.js';
 import { SegmentBytes } from './segment-bytes.js';
@@ -11,6 +11,13 @@ export interface KeyFields {
   readonly key: string;
   /** For how long after it was accepted the key stays taken at least; 0: as long as the job is live. */
   readonly forMs: number;
+}
+
+/** As KeyFields, with the key as UTF-8 between two offsets. */
+export interface WrittenKey extends Pick<KeyFields, 'forMs'> {
+  readonly buffer: Uint8Array;
+  readonly from: number;
+  readonly to: number;
 }
 
 interface KeyedFields {
@@ -119,12 +126,22 @@ export class KeyTable {
   /** As `take`, of a job that took its key before: the window of an older one, which was leased then, may stand since. */
   hold(slot: number, fields: KeyedFields, queue: string): void {
     const window = windowOf(fields, queue);
-    const key = this.#index.use(queue, window.key);
+    this.#hold(slot, window.id, this.#index.use(queue, window.key), window.untilMs);
+  }
+
+  /** As `take`, of a key that still lies in its record. */
+  takeWritten(slot: number, enqueuedAtMs: number, queue: string, { buffer, from, to, forMs }: WrittenKey): void {
+    const key = this.#index.useBytes(queue, buffer, from, to);
+    this.#hold(slot, this.#jobs.id[slot]!, key, windowEndMs(enqueuedAtMs, forMs));
+    this.#endWindow(key);
+  }
+
+  #hold(slot: number, id: number, key: number, untilMs: number): void {
     this.#keys.set(slot, key);
-    this.#untilMs.set(slot, window.untilMs);
+    this.#untilMs.set(slot, untilMs);
     let younger = 0;
     let older = this.#youngest.at(key);
-    for (; older !== 0 && this.#jobs.id[older - 1]! > window.id; older = this.#older.at(older)) younger = older;
+    for (; older !== 0 && this.#jobs.id[older - 1]! > id; older = this.#older.at(older)) younger = older;
     this.#older.set(slot + 1, older);
     if (younger === 0) this.#youngest.set(key, slot + 1);
     else this.#older.set(younger, slot + 1);
@@ -308,5 +325,20 @@ export class KeyTable {
 function windowOf({ id, enqueuedAtMs, dedupe }: KeyedFields, queue: string): Window {
   if (dedupe === undefined) throw new RecordError(`says that job ${id} takes a key, which it does not have`);
   const { key, forMs } = dedupe;
-  return { queue, key, id, untilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs };
+  return { queue, key, id, untilMs: windowEndMs(enqueuedAtMs, forMs) };
+}
+
+function windowEndMs(enqueuedAtMs: number, forMs: number): number {
+  return forMs === 0 ? 0 : enqueuedAtMs + forMs;
+}
+
+/** Takes an item out of the chain that begins in a row of `first` and ends with zero, if it is there. */
+function unlink(item: number, first: SparseColumn, row: number, next: SparseColumn): void {
+  let before = first.at(row);
+  if (before === item) {
+    first.set(row, next.at(item));
+    return;
+  }
+  while (before !== 0 && next.at(before) !== item) before = next.at(before);
+  if (before !== 0) next.set(before, next.at(item));
 }

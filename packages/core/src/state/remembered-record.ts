@@ -1,7 +1,7 @@
 import { answeredJobs, type EachAnswer, type EnqueueAnswer, isAllReady, OUTCOMES } from './enqueue-answer.js';
 import { STATES } from './job-state.js';
 import type { Window } from './key-table.js';
-import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
+import { BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError } from './record-body.js';
 
 /*
  * REMEMBERED  what u8 (1 requests, 2 keys) · count u32 · count × …
@@ -91,6 +91,26 @@ export function decodeRemembered(body: RecordBody, location: number): Remembered
   }
   reader.end();
   return { requests, windows };
+}
+
+/**
+ * Whether it says one request where that was made, not written again, in a few bytes: all of its jobs are ready. `decodeRemembered` takes each
+ * such body.
+ */
+export function isPlainRequest({ view, offset, bodyBytes }: RecordBody): boolean {
+  const idBytes = bodyBytes - HEAD_BYTES - REQUEST_BYTES;
+  if (idBytes < 0 || view.getUint8(offset) !== WHAT.requests || view.getUint32(offset + 1, true) !== 1) return false;
+  const orderAt = offset + HEAD_BYTES;
+  const idAt = orderAt + 8 + 8 + FINGERPRINT_BYTES;
+  const formAt = idAt + 1 + idBytes;
+  return (
+    (view.getInt32(orderAt, true) | view.getInt32(orderAt + 4, true)) === 0 &&
+    isExactU64(view, orderAt + 8) &&
+    view.getUint8(idAt) === idBytes &&
+    view.getUint8(formAt) === FORM.allReady &&
+    view.getUint32(formAt + 1, true) <= JOBS_MAX &&
+    isExactU64(view, formAt + 5)
+  );
 }
 
 function readRequest(reader: BodyReader, location: number): Request {

@@ -1,7 +1,9 @@
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { answeredJobs, type EnqueueAnswer, isAllReady } from './enqueue-answer.js';
 import { KeyIndex, NO_KEY } from './key-index.js';
-import { type Request, requestBytes } from './remembered-record.js';
+import { LastRecords } from './last-records.js';
+import type { RecordBody } from './record-body.js';
+import { decodeRemembered, type Request, requestBytes } from './remembered-record.js';
 import { SegmentBytes } from './segment-bytes.js';
 import { SparseColumn } from './sparse-column.js';
 
@@ -41,6 +43,7 @@ export class RequestTable {
   /** A ring from NO_KEY over the oldest to the youngest; after a replay only once `settle` was called. */
   readonly #younger = new SparseColumn('words');
   readonly #older = new SparseColumn('words');
+  #unread: LastRecords | undefined;
   #size = 0;
   #allJobs = 0;
 
@@ -73,8 +76,19 @@ export class RequestTable {
     if (this.#size >= 2 * this.#bounds.requests || this.#allJobs >= 2 * this.#bounds.jobs) this.settle();
   }
 
+  /**
+   * As `restore`, of a record that `isPlainRequest`. Such requests come in their order, so of the millions that a long log may have only the
+   * last are read, by `settle`.
+   */
+  restoreLater(body: RecordBody, location: number): void {
+    this.#unread ??= new LastRecords(this.#bounds.requests);
+    this.#unread.add(body, location);
+  }
+
   /** A replay has ended. */
   settle(): void {
+    this.#unread?.visit((body, location) => this.#put(decodeRemembered(body, location).requests[0]!, location));
+    this.#unread = undefined;
     const rows: number[] = [];
     for (let row = this.#younger.at(NO_KEY); row !== NO_KEY; row = this.#younger.at(row)) rows.push(row);
     rows.sort((one, other) => this.#order.at(one) - this.#order.at(other));
@@ -121,12 +135,12 @@ export class RequestTable {
     };
   }
 
-  /** Of two requests with one id the later one stays. */
+  /** Of two requests with one id the later one stays, and of two records of one request. */
   #put(request: Request, location: number): void {
     const { answer } = request;
     const row = this.#ids.use(NO_QUEUE, request.id);
     if (this.#bytes.at(row) > 0) {
-      if (this.#order.at(row) > request.order) {
+      if ((this.#order.at(row) - request.order || this.#location.at(row) - location) > 0) {
         this.#ids.release(row);
         return;
       }
