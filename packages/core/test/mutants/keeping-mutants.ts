@@ -287,6 +287,39 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     ),
   },
   {
+    name: 'gap-hides-keys',
+    mistake: 'A key that is removed leaves a gap, behind which others are not found any more.',
+    file: `${STATE}/hashed-numbers.ts`,
+    text: 'closeGap(shard, at);',
+    replacement: 'shard[at + 1] = NO_NUMBER;',
+    caughtBy: {
+      file: `${STATE}/hashed-numbers.test.ts`,
+      title: 'finds each number that was added and not removed, however their hashes crowd',
+    },
+  },
+  {
+    name: 'hash-taken-for-key',
+    mistake: 'Two keys with one hash count as one key.',
+    file: `${STATE}/hashed-numbers.ts`,
+    text: ' && sought.isSought(number)',
+    replacement: '',
+    caughtBy: {
+      file: `${STATE}/key-index.test.ts`,
+      title: 'tells so many keys apart that some have one hash, and uses their room again',
+    },
+  },
+  {
+    name: 'last-requests-lost',
+    mistake: 'A replay reads fewer of the last requests than are remembered.',
+    file: `${STATE}/last-records.ts`,
+    text: 'this.#older.visit(this.#younger.count, visit);',
+    replacement: '',
+    caughtBy: {
+      file: `${ENGINE}/restore-remembered.test.ts`,
+      title: 'are entered only if they are among the last',
+    },
+  },
+  {
     name: 'forgotten-frees-key',
     mistake: 'A completed job that is forgotten frees its key, though a younger one has taken it since.',
     file: `${STATE}/key-table.ts`,
