@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 // its process (timers, environment, globals).
 export default defineConfig({
   test: {
+    globalSetup: 'scripts/test-seed.mjs',
     // Vitest would leave one core to itself, which on a machine of two is half of it.
     maxWorkers: availableParallelism(),
     // Tests that run concurrently mostly wait: those of the stores on databases, in real time.

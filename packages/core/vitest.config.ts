@@ -12,6 +12,7 @@ export default defineConfig({
     name: 'core',
     isolate: false,
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
+    setupFiles: 'test/seed-properties.ts',
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },
