@@ -106,9 +106,17 @@ it('hands back what does not end in time, uncounted and claimable at once', asyn
 });
 
 it('can be closed twice', async () => {
-  const { app } = await startApp(metadata);
-  await Promise.all([app.close(), app.close()]);
+  // Without `LastWords`: Nest calls its hook each time, also when the store is long closed.
+  const { app, log, directory } = await startApp({ ...metadata, providers: [Mailer] });
+  const { id } = await app.get(getQueueToken('mail')).enqueue('long', null);
+  await log.seen('long began');
+  const closed = Promise.all([app.close(), app.close()]);
+  log.add('ending');
+  await closed;
   await app.close();
+  const store = await openLogStore({ directory });
+  expect(await store.job(id)).toMatchObject({ state: 'completed', attempts: 1 });
+  await store.close();
 });
 
 it('can be closed before it is up, and starts no worker after that', async () => {

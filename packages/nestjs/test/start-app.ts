@@ -28,15 +28,23 @@ export async function startAppWith(
   directory: string,
 ): Promise<TestApp> {
   const log = new EventLog();
+  let isClosed = false;
+  const noteClosed = () => {
+    isClosed = true;
+  };
   const logModule = {
     module: class LogModule {},
     global: true,
-    providers: [{ provide: EventLog, useValue: log }],
+    providers: [
+      { provide: EventLog, useValue: log },
+      { provide: 'end', useValue: { onApplicationShutdown: noteClosed } },
+    ],
     exports: [EventLog],
   };
   const builder = Test.createTestingModule({ imports: [root, logModule, ...imports], providers });
   const app = (await builder.compile()).createNestApplication({ logger: false });
-  onTestFinished(() => app.close());
+  // Each `close` calls all hooks again, and one that enqueues then throws: Nest 12 logs that, Nest 11 rejects.
+  onTestFinished(() => (isClosed ? undefined : app.close()));
   await app.init();
   return { app, log, directory };
 }
