@@ -1,5 +1,9 @@
+import { CancelJob, JobAbortedError, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 import { type ArgumentsHost } from '@nestjs/common';
 import { lastValueOf } from './last-value.js';
+
+/** Errors that tell the worker what is to become of the job. */
+const VERDICTS = [Snooze, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
 
 /** The filters around one method, as Nest holds them. */
 interface Filters {
@@ -30,10 +34,15 @@ async function answerTo(error: unknown, host: ArgumentsHost, filters: Filters): 
   try {
     answer = await lastValueOf(await filters.invokeCustomFilters(error, host));
   } catch (thrown) {
-    // A filter that is written for requests stumbles over a job. That must not hide why the job failed.
+    // A filter that is written for requests stumbles over a job. That must not undo what the handler decided, or hide why it failed.
+    if (isVerdict(error) && !isVerdict(thrown)) throw error;
     if (thrown instanceof TypeError && thrown !== error) thrown.cause ??= error;
     throw thrown;
   }
   if (answer === undefined || answer === null) throw error;
   return answer;
+}
+
+function isVerdict(thrown: unknown): boolean {
+  return VERDICTS.some((kind) => thrown instanceof kind);
 }

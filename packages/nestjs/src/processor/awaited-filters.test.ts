@@ -1,0 +1,54 @@
+import { CancelJob, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
+import { type ArgumentsHost, type ExceptionFilter, InternalServerErrorException } from '@nestjs/common';
+import { APP_FILTER } from '@nestjs/core';
+import { describe, expect, it, vi } from 'vitest';
+import { startApp } from '../../test/start-app.js';
+import { Process } from '../decorators/process.decorator.js';
+import { Processor } from '../decorators/processor.decorator.js';
+import { HoldfastModule } from '../holdfast.module.js';
+import { getQueueToken, getStoreToken } from '../holdfast.tokens.js';
+
+const HOUR_MS = 3_600_000;
+
+/** The job after one attempt that throws under a global filter. */
+async function jobAfter(thrown: Error, filter: ExceptionFilter['catch']) {
+  @Processor('mail')
+  class Mailer {
+    @Process()
+    send() {
+      throw thrown;
+    }
+  }
+  const imports = [HoldfastModule.registerQueue({ name: 'mail' })];
+  const providers = [Mailer, { provide: APP_FILTER, useValue: { catch: filter } }];
+  const { app } = await startApp({ imports, providers }, { globalEnhancers: true });
+  const { id } = await app.get(getQueueToken('mail')).enqueue('send', null);
+  return vi.waitFor(async () => {
+    const job = await app.get(getStoreToken()).job(id);
+    expect(['scheduled', 'dead', 'cancelled']).toContain(job?.state);
+    return job;
+  }, 20_000);
+}
+
+const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().getResponse().status(500);
+
+describe('what a handler says about its job', () => {
+  it.each([
+    ['Snooze', new Snooze(HOUR_MS), { state: 'scheduled', attempts: 0 }],
+    ['RetryAfter', new RetryAfter(HOUR_MS), { state: 'scheduled', lastError: { class: 'RetryAfter' } }],
+    ['CancelJob', new CancelJob('not wanted'), { state: 'cancelled' }],
+    ['UnrecoverableError', new UnrecoverableError('no such street'), { state: 'dead', attempts: 1 }],
+  ])('holds under a filter that takes the job for a request: %s', async (_, thrown, expected) => {
+    expect(await jobAfter(thrown, forRequests)).toMatchObject(expected);
+  });
+
+  it('holds under a filter that makes an HTTP error of everything', async () => {
+    const job = await jobAfter(new Snooze(HOUR_MS), () => Promise.reject(new InternalServerErrorException()));
+    expect(job).toMatchObject({ state: 'scheduled', attempts: 0 });
+  });
+
+  it('gives way to a filter that says something else about the job', async () => {
+    const job = await jobAfter(new Snooze(HOUR_MS), () => Promise.reject(new UnrecoverableError('too late')));
+    expect(job).toMatchObject({ state: 'dead' });
+  });
+});
