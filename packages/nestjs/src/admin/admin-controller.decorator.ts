@@ -1,5 +1,6 @@
 import { applyDecorators, Controller, UseFilters, UseGuards, VERSION_NEUTRAL } from '@nestjs/common';
 import { AdminAccessGuard } from './admin-access.guard.js';
+import { OwnOriginGuard } from './own-origin.guard.js';
 import { ProblemFilter } from './refusal.filter.js';
 import { RequestBudgetGuard } from './request-budget.guard.js';
 
@@ -7,7 +8,7 @@ import { RequestBudgetGuard } from './request-budget.guard.js';
 export function ApiController(noun: string): ClassDecorator {
   return applyDecorators(
     Controller({ path: `api/v1/${noun}`, version: VERSION_NEUTRAL }),
-    UseGuards(AdminAccessGuard, RequestBudgetGuard),
+    UseGuards(AdminAccessGuard, OwnOriginGuard, RequestBudgetGuard),
     UseFilters(ProblemFilter),
   );
 }

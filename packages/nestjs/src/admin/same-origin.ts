@@ -13,6 +13,15 @@ export function requireSameOrigin(headers: IncomingHttpHeaders): void {
     throw new Refusal(415, 'NOT_JSON', 'The request must have Content-Type: application/json.');
   }
   if (headers['x-holdfast-request'] !== '1') throw crossSite('it lacks the header X-Holdfast-Request: 1');
+  requireOwnPage(headers);
+}
+
+/** A browser names the origin of each page that asks to read from another one; scripts and links name none. @throws Refusal */
+export function refuseOtherOrigin(headers: IncomingHttpHeaders): void {
+  if (headers.origin !== undefined) requireOwnPage(headers);
+}
+
+function requireOwnPage(headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
   if (site === undefined ? !originMatchesHost(headers) : site !== 'same-origin') {
     throw crossSite('it does not come from a page of this origin');
