@@ -73,6 +73,7 @@ export class BulkOperations {
   readonly #store: JobStore;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #activity: ActivityLog;
+  #lastWish: Promise<unknown> = Promise.resolve();
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
@@ -152,8 +153,17 @@ export class BulkOperations {
     return { id, note, wish: wish === undefined ? 'run' : contents<{ wish: Wish }>(wish).wish };
   }
 
-  /** @throws Refusal where it is unknown or over */
-  async wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
+  /**
+   * One after the other: a resume that has looked before an abort came would write over it.
+   * @throws Refusal where it is unknown or over
+   */
+  wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
+    const wished = this.#lastWish.then(() => this.#wish(id, wish, by));
+    this.#lastWish = wished.catch(() => undefined);
+    return wished;
+  }
+
+  async #wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
     const before = await this.find(id);
     if (before === undefined) throw noSuchOperation();
     const { status } = shown(before);

@@ -8,6 +8,7 @@ import { AdminAccess } from './admin-access.js';
 import { ApiController } from './admin-controller.decorator.js';
 import { AdminReply } from './admin-reply.js';
 import type { AdminRequest } from './admin-request.js';
+import { refuseOwnJobs, refuseOwnQueue } from './own-queues.js';
 import { REDRIVES_BODY, validate } from './request-schema.js';
 
 /** A redrive is created: dead jobs become ready again, and the act is recorded with who asked for it and why. */
@@ -30,6 +31,8 @@ export class RedrivesController {
   @NeedsRole('operator')
   async create(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { ids, allDead, reason = '' } = validate(REDRIVES_BODY, request.body, 'body');
+    if (ids !== undefined) await refuseOwnJobs(this.#store, ids);
+    if (allDead?.queue !== undefined) refuseOwnQueue(allDead.queue, 'allDead.queue');
     const selection: Selection = ids === undefined ? { all: { state: 'dead', ...allDead } } : { ids };
     const by = actingPerson(this.#access.identityOf(request), reason);
     const target = ids === undefined ? { filter: { state: 'dead' as const, ...allDead } } : listed(ids);

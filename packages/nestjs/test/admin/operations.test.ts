@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { BulkOperation } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -51,6 +52,30 @@ it('notes who pauses, resumes and aborts an operation, but nothing that it refus
     { act: 'bulk pause', ...byBob },
     { act: 'bulk remove', actor: 'ada' },
   ]);
+});
+
+it('keeps to an abort that comes while a resume is under way', async () => {
+  const { store, get, post, plan, begin } = await rigOf();
+  const operation = `bulk/operations/${await begin(await plan('remove'))}`;
+  const enqueue = store.enqueue.bind(store);
+  let aborted: Promise<unknown> | undefined;
+  // The resume has seen that nobody aborted, and now its entry of the audit takes long.
+  vi.spyOn(store, 'enqueue').mockImplementationOnce(async (jobs) => {
+    aborted = post(`${operation}/abort`);
+    // An abort that waits for its turn gives no sign of it.
+    await Promise.race([aborted, delay(200)]);
+    return enqueue(jobs);
+  });
+  await post(`${operation}/resume`);
+  expect(await aborted).toMatchObject({ operation: { status: 'aborted' } });
+  expect((await get(operation)).operation.status).toBe('aborted');
+});
+
+it('redrives nothing of what Holdfast keeps for itself', async () => {
+  const { post, plan, begin } = await rigOf();
+  const refused = { status: 403, code: 'OWN_QUEUE' };
+  expect(await post('redrives', { allDead: { queue: 'holdfast.activity' } })).toMatchObject(refused);
+  expect(await post('redrives', { ids: [await begin(await plan('remove'))] })).toMatchObject(refused);
 });
 
 it('leaves a job alone that a plan names, but that has begun to run since', async () => {
