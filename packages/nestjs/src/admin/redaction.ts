@@ -5,17 +5,33 @@ import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
 import { Refusal } from './refusal.js';
 
-/** Keys whose values nobody should read on a screen. */
-const SECRET_KEY =
-  /pass(word|wd|phrase|code)|^(pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban)$|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number/i;
-/** The same in running text: `password=…`, `"token": "…"`, `\"token\":\"…\"` as JSON within JSON has it, `Bearer …`. */
-const SECRET_IN_TEXT =
-  /((?:pass(?:word|wd|phrase)|secret|token|api[-_]?key|access[-_]?key|private[-_]?key|authori[sz]ation|cookie)\\{0,8}["']?\s{0,3}[:=]\s{0,3})("[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?:Bearer|Basic)\s[^\s,;&]+|[^\s,;&"']+)/gi;
+/** Anywhere in a name, these say that nobody should read its value on a screen. */
+const SECRET_WORDS =
+  'pass(?:word|wd|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number';
+/** These say it only on their own. */
+const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
+const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
+/** `TokenExpiredError: …` is how a stack begins, and names no secret. */
+const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
+/** In quotes, in the escaped quotes of JSON within JSON, in brackets, behind a scheme, or bare. Its end may be cut off. */
+const VALUE_IN_TEXT =
+  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|\[[^\]]*\]?|\{[^}]*\}?|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
+/** The same in running text: `password=…`, `"token": "…"`, `'token' => '…'`. */
+const SECRET_IN_TEXT = new RegExp(
+  String.raw`((?:${KEY_IN_TEXT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3})(?:${VALUE_IN_TEXT.source})`,
+  'gi',
+);
 /** `cookie: theme=dark; sid=…`: any of them may be the secret. */
 const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
-const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=-]{8,}/g;
+/** In the message of a group its digits have become `<number>`. */
+const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=<>-]{8,}/g;
 /** `https://user:password@host`, `redis://:password@host` */
 const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
+/**
+ * In the message of a group quoted texts have become `<text>`. After an apostrophe, an escaped quote or a cut the wrong quotes were paired: a secret is
+ * then left standing, and the key that would tell is gone.
+ */
+const AFTER_STRAY_QUOTE = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?:\s?)["'].*/;
 
 const LIST_PLACE = /^\d+$/;
 
@@ -86,7 +102,8 @@ export class Redaction {
   }
 
   group(group: DeadGroup): DeadGroup {
-    return { ...group, message: this.text(group.message) };
+    if (this.#options.redactByDefault === false) return group;
+    return { ...group, message: this.text(group.message.replace(AFTER_STRAY_QUOTE, REDACTED)) };
   }
 
   text(text: string): string {
