@@ -1,4 +1,4 @@
-import { type AdminRole, InvalidArgumentError } from '@holdfast/contract';
+import { type AdminRole, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from './admin-options.js';
 import type { AdminRequest } from './admin-request.js';
@@ -56,7 +56,13 @@ export class AdminAccess implements OnModuleInit {
   async #identify(request: AdminRequest): Promise<AdminIdentity> {
     if (this.#options.authorize === undefined) return this.#identifyLocally(request);
     const { headers, ip } = request;
-    const identity = await this.#options.authorize({ request, headers, ip });
+    let identity: AdminIdentity | null;
+    try {
+      identity = await this.#options.authorize({ request, headers, ip });
+    } catch (cause) {
+      // Its message is written for operators, and whoever asks here may be anybody.
+      throw cause instanceof HoldfastError ? new Error('authorize failed.', { cause }) : cause;
+    }
     if (identity === null) throw new Refusal(403, 'ACCESS_DENIED', 'You may not use this dashboard.');
     return checked(identity);
   }

@@ -43,12 +43,14 @@ abstract class RefusalFilter implements ExceptionFilter {
     // Without the query, which may hold what nobody should read in a log.
     const place = `${request.method} ${JSON.stringify(rawPath(request).slice(0, 200))}`;
     const line = `${place}: ${problem.status} ${problem.code}, request ${problem.requestId}`;
+    // It may name a field as the client wrote it, line breaks and all.
+    const detail = problem.detail.replace(/\p{Cc}/gu, ' ');
     if (problem.status >= 500 && problem.code !== 'DASHBOARD_NOT_BUILT') {
       this.#logger.error(line, thrown instanceof Error ? causes(thrown) : String(thrown));
     } else if (request.method === 'GET') {
-      this.#logger.debug(`${line}: ${problem.detail}`);
+      this.#logger.debug(`${line}: ${detail}`);
     } else {
-      this.#logger.warn(`${line}: ${problem.detail}`);
+      this.#logger.warn(`${line}: ${detail}`);
     }
   }
 }

@@ -1,4 +1,10 @@
-import { CursorInvalidError, InvalidArgumentError, LogCorruptError, StoreFailedError } from '@holdfast/contract';
+import {
+  CursorInvalidError,
+  InvalidArgumentError,
+  LogCorruptError,
+  StoreClosedError,
+  StoreFailedError,
+} from '@holdfast/contract';
 import {
   type CallHandler,
   Controller,
@@ -55,6 +61,20 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
       /^error GET "\/admin\/queues\/api\/v1\/overview": 500 INTERNAL[\s\S]*secret\.key[\s\S]*the deeper reason/,
     );
     expect(line).not.toContain('t0p');
+  });
+
+  it('lets no request write a line of its own into the log', async () => {
+    app = await startAdminApp(platform, { settings: viewer });
+    await app.http.get('/admin/queues/api/v1/jobs?x%0Aforged%1B=1').expect(400);
+    expect(app.log.lines.at(-1)).toContain('x forged  is not known');
+  });
+
+  it('tells nothing of an error of Holdfast to somebody whom authorize has not let in', async () => {
+    const authorize = () => Promise.reject(new StoreClosedError());
+    app = await startAdminApp(platform, { settings: { authorize } });
+    const { body } = await app.http.get('/admin/queues/api/v1/jobs');
+    expect(body).toMatchObject({ status: 500, code: 'INTERNAL' });
+    expect(app.log.lines.at(-1)).toContain('The store is closed');
   });
 
   it('uses the id that a logger gave the request, but no mere counter', async () => {
