@@ -20,6 +20,8 @@ it.each([
   ['a name that goes on after the word', 'SECRET_KEY=abc-secret is wrong'],
   ['a list', "{ 'set-cookie': [ 'theme=dark', 'sid=abc-secret' ], note: 'kept' }"],
   ['an object', JSON.stringify({ credentials: { user: 'ada', key: 'abc-secret' }, note: 'kept' })],
+  ['a value that begins with brackets', 'password={noop}abc-secret is wrong'],
+  ['a key behind another', "Invalid credentials: db.password='abc-secret' is wrong"],
   ['a Map', "Map(2) { 'x-api-key' => 'abc-secret', 'note' => 'kept' }"],
   ...['cardNumber', 'cvv', 'pwd', 'passcode', 'sessionId', 'passwordHash'].map((key) => [
     `JSON with the key ${key}`,

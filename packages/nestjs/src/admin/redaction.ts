@@ -15,10 +15,12 @@ const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
 const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
 /** In quotes, in the escaped quotes of JSON within JSON, in brackets, behind a scheme, or bare. Its end may be cut off. */
 const VALUE_IN_TEXT =
-  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|\[[^\]]*\]?|\{[^}]*\}?|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
-/** The same in running text: `password=…`, `"token": "…"`, `'token' => '…'`. */
+  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?:\[[^\]]*|\{[^}]*)[^\s,;&"']*|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
+/** `password=`, `"token": `, `'token' => ` */
+const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
+/** In `credentials: password='…'` the second key must not be taken for the whole value of the first. */
 const SECRET_IN_TEXT = new RegExp(
-  String.raw`((?:${KEY_IN_TEXT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3})(?:${VALUE_IN_TEXT.source})`,
+  String.raw`(${BEFORE_VALUE})(?:["']?[\w.-]{0,40}?${BEFORE_VALUE})*(?:${VALUE_IN_TEXT.source})`,
   'gi',
 );
 /** `cookie: theme=dark; sid=…`: any of them may be the secret. */
