@@ -154,7 +154,8 @@ it('an application that opens one directory for two connections does not wait fo
 it('an application whose directory was taken over while it booted fails to boot, and says why', async () => {
   const directory = temporaryDirectory();
   const module = await compile({ imports: [rootIn(directory)] });
-  onTestFinished(() => module.close());
+  // Nest 11 answers `close` with the error of a boot that failed.
+  onTestFinished(() => module.close().catch(() => undefined));
   await expectToWork(directory);
   await expect(module.init()).rejects.toThrow(expect.objectContaining({ code: 'STORE_TAKEN_OVER', directory }));
 });
