@@ -83,11 +83,10 @@ import { EnqueueBatching } from './enqueue-batching.js';
 import type { HealthListener } from './health-report.js';
 import type { LogStore } from './log-store.js';
 import { MergedCalls } from './merged-calls.js';
-import { wholePlan } from './plan-parts.js';
 import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
 import { type AskForQueues, allQueues, namedQueues } from './queues-in-parts.js';
 import { RepeatableEnqueues } from './repeatable-enqueues.js';
-import { searchPage } from './search-page.js';
+import { Searches } from './searches.js';
 import { AckBatching, ExtendBatching, FailBatching, NoteBatching, ReleaseBatching } from './settle-batching.js';
 import { StoreEvents } from './store-events.js';
 
@@ -125,6 +124,7 @@ export class LogStoreClient implements LogStore {
   readonly #extends: MergedCalls<JobCalls, 'extend', ExtendItem, SettleAnswer>;
   readonly #notes: MergedCalls<JobCalls, 'note', NoteItem, SettleAnswer>;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
+  readonly #searches: Searches;
   readonly #clock: Clock;
   #storeTag = '';
 
@@ -149,6 +149,7 @@ export class LogStoreClient implements LogStore {
     const backlog = new EnqueueBacklog();
     this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
     this.#repeatable = new RepeatableEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
+    this.#searches = new Searches((name, args) => this.#ask(name, args), options.clock);
     this.#keeper = new EngineKeeper<JobCalls>({
       ...options,
       startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
@@ -224,8 +225,7 @@ export class LogStoreClient implements LogStore {
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    const args = { filter: checkedFilter(filter), page: checkedPage(page) };
-    return searchPage((part) => this.#ask('browse', { filter: args.filter, page: part }), args.page, this.#clock);
+    return this.#searches.page(checkedFilter(filter), checkedPage(page));
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
@@ -233,8 +233,7 @@ export class LogStoreClient implements LogStore {
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
-    const planned = checkedPlanned(jobs);
-    return wholePlan((part) => this.#ask('plan', { planned, ...part }), options.scanMax);
+    return this.#searches.plan(checkedPlanned(jobs), options.scanMax);
   }
 
   async workers(): Promise<WorkerSummary[]> {

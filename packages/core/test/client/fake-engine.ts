@@ -141,10 +141,12 @@ export class FakeEngine implements HostedEngine {
   }
 
   browse(): Page<never> {
+    this.told.push('browse');
     return { rows: [], total: { value: 0, relation: 'exact' } };
   }
 
   plan(): PlanPart {
+    this.told.push('plan');
     return { asOf: '0.0.0', states: {}, queues: [], samples: [], scanned: 0 };
   }
 

@@ -1,0 +1,50 @@
+import type { Clock, JobFilter, JobRow, Page, PageRequest, SelectionPlan } from '@holdfast/contract';
+import { isSearch } from '@holdfast/contract/rules';
+import type { EnginePlan } from '../engine/engine-calls.js';
+import type { JobCalls } from '../protocol/job-calls.js';
+import { wholePlan } from './plan-parts.js';
+import { searchPage } from './search-page.js';
+
+type AskForSlice = <Name extends 'browse' | 'plan'>(
+  name: Name,
+  args: JobCalls[Name]['args'],
+) => Promise<JobCalls[Name]['answer']>;
+
+/** Pages and plans. Those that search take turns with their slices, so an enqueue waits for one slice however many operators are searching. */
+export class Searches {
+  readonly #ask: AskForSlice;
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
+  readonly #waiting: (() => void)[] = [];
+  #isAsking = false;
+
+  constructor(ask: AskForSlice, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#ask = ask;
+    this.#clock = clock;
+  }
+
+  page(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    const ask = this.#askFor(filter);
+    return searchPage((part) => ask('browse', { filter, page: part }), page, this.#clock);
+  }
+
+  plan(planned: EnginePlan['planned'], scanMax: number | undefined): Promise<SelectionPlan> {
+    const ask = 'all' in planned ? this.#askFor(planned.all) : this.#ask;
+    return wholePlan((part) => ask('plan', { planned, ...part }), scanMax);
+  }
+
+  #askFor(filter: JobFilter): AskForSlice {
+    return isSearch(filter) ? (name, args) => this.#inTurn(() => this.#ask(name, args)) : this.#ask;
+  }
+
+  async #inTurn<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+    if (this.#isAsking) await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    this.#isAsking = true;
+    try {
+      return await ask();
+    } finally {
+      const next = this.#waiting.shift();
+      if (next === undefined) this.#isAsking = false;
+      else next();
+    }
+  }
+}
