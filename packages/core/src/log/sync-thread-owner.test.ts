@@ -69,6 +69,15 @@ it('tells of a sync that is done as soon as it is asked, and once', async () => 
   expect(told).toBe(1);
 });
 
+it('tells as soon as it is asked of a sync that was done before its thread ran, and once', async () => {
+  const told: number[] = [];
+  for (const number of [1, 2]) owner.sync(descriptor, () => told.push(number));
+  owner.tellDone();
+  expect(told).toEqual([1]);
+  await sync();
+  expect(told).toEqual([1, 2]);
+});
+
 it('believes a thread that died before its message came, and takes what that had done for no other sync', async () => {
   const thread = await untilThreadRuns();
   const notify = vi.spyOn(Atomics, 'notify');

@@ -20,6 +20,11 @@ interface Request {
   readonly done: SyncDone;
 }
 
+interface DoneHere {
+  readonly request: Request;
+  readonly failure: Error | undefined;
+}
+
 /**
  * A thread that does `fdatasync` for this one, so that this one can go on. Not the thread pool of libuv: an app that fills that
  * with hashing or file work would stall every commit.
@@ -35,7 +40,7 @@ export class SyncThreadOwner {
   /** The first one is under way. */
   readonly #requests: Request[] = [];
   /** The request that this thread does itself. */
-  #doneHere: Request | undefined;
+  #doneHere: DoneHere | undefined;
   #worker: Worker | undefined;
   #ready = false;
   #closed = false;
@@ -54,8 +59,13 @@ export class SyncThreadOwner {
     if (this.#requests.length === 1) this.#next();
   }
 
-  /** Tells of a sync that the thread has done, before its message comes: this thread may take long to get to that. */
+  /** Tells of a sync that has ended well, before the event loop comes round to it: this thread may take long to get there. */
   tellDone(): void {
+    if (this.#doneHere !== undefined && this.#doneHere.failure === undefined) this.#tellDoneHere(this.#doneHere);
+    else this.#tellDoneThere();
+  }
+
+  #tellDoneThere(): void {
     if (Atomics.load(this.#shared, DONE) === this.#told) return;
     // It wraps as the count of the thread does, which has 32 bits.
     this.#told = (this.#told + 1) | 0;
@@ -97,7 +107,7 @@ export class SyncThreadOwner {
     worker.unref();
     worker.on('message', (message: 'ready' | 'done' | SyncFailure) => {
       if (message === 'ready') this.#ready = true;
-      else if (message === 'done') this.tellDone();
+      else if (message === 'done') this.#tellDoneThere();
       else this.#finish(this.#requests[0], Object.assign(new Error(message.message), { code: message.code }));
     });
     worker.on('error', (error) => this.#lose(worker, asError(error)));
@@ -112,11 +122,15 @@ export class SyncThreadOwner {
     } catch (error) {
       failure = asError(error);
     }
-    this.#doneHere = request;
-    setImmediate(() => {
-      this.#doneHere = undefined;
-      this.#finish(request, failure);
-    });
+    const here = { request, failure };
+    this.#doneHere = here;
+    setImmediate(() => this.#tellDoneHere(here));
+  }
+
+  #tellDoneHere(here: DoneHere): void {
+    if (this.#doneHere !== here) return;
+    this.#doneHere = undefined;
+    this.#finish(here.request, here.failure);
   }
 
   #finish(request: Request | undefined, failure: Error | undefined, tookMs?: number): void {
@@ -132,9 +146,9 @@ export class SyncThreadOwner {
     this.#ready = false;
     Atomics.store(this.#shared, DESCRIPTOR, NO_REQUEST);
     // Its last sync may have ended well before it did: what it counted must not be taken for the sync of another thread.
-    this.tellDone();
+    this.#tellDoneThere();
     const request = this.#requests[0];
-    if (request !== undefined && request !== this.#doneHere) this.#finish(request, error);
+    if (request !== undefined && request !== this.#doneHere?.request) this.#finish(request, error);
   }
 
   #stop(): void {
