@@ -99,6 +99,25 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
+  it('gives the queue large rows a few at a time: a store refuses all calls beyond so many bytes that wait', async () => {
+    const payload = JSON.stringify('x'.repeat(1_000_000));
+    for (let row = 0; row < 40; row++) outbox.add({ name: `${row}`, payload });
+    const names: string[] = [];
+    let waiting = 0;
+    const enqueue = async (name: string) => {
+      if (waiting === 20) throw new StoreFailedError('rejected', 'Too many bytes wait.');
+      waiting++;
+      names.push(name);
+      await Promise.resolve();
+      waiting--;
+    };
+    const relay = start({ queue: { name: 'receipts', enqueue } });
+    await clock.advance(0);
+    expect([told, outbox.carries]).toEqual([[], [40]]);
+    expect(names).toEqual(Array.from({ length: 40 }, (_, row) => `${row}`));
+    await relay.close();
+  });
+
   it('looks every so often, and soon when it is woken, once for all who call meanwhile', async () => {
     const relay = start({ lookEveryMs: 1000 });
     await clock.advance(999);

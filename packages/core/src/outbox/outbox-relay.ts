@@ -31,6 +31,8 @@ const ROWS = 100;
 const ROWS_MAX = 1000;
 const RETRY_REFUSED_EVERY_MS = 3_600_000;
 const EVERY_MS_MAX = 86_400_000;
+/** Of payloads that are enqueued at once. A log refuses all calls while too much waits for its disk, and would do so at each try of the same rows. */
+const CHARACTERS_AT_ONCE = 8 * 1024 * 1024;
 
 /**
  * Carries jobs from an outbox into a queue, one batch after the other. Any number of relays, in any number of processes, may stand beside each other over
@@ -118,8 +120,17 @@ export class OutboxRelay {
     return rows;
   }
 
-  /** All at once, so that they share a sync of the log. @throws what the store failed with */
+  /** @throws what the store failed with */
   async #store(rows: readonly OutboxRow[]): Promise<Refusals> {
+    const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
+    for (const piece of piecesOf(rows)) {
+      for (const [row, refusal] of await this.#storeAtOnce(piece)) refusals.set(row, refusal);
+    }
+    return refusals;
+  }
+
+  /** So that they share a sync of the log. */
+  async #storeAtOnce(rows: readonly OutboxRow[]): Promise<Refusals> {
     const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
     // Every one is over before the transaction is, also when another one has failed.
     const answers = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
@@ -155,6 +166,20 @@ export class OutboxRelay {
     } catch (thrown) {
       warn(thrown);
     }
+  }
+}
+
+/** In order; one piece unless the payloads are large. */
+function* piecesOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> {
+  let from = 0;
+  let characters = 0;
+  for (const [index, { payload }] of rows.entries()) {
+    // A table of somebody's own making may hold no text there: that row is refused like any other.
+    characters += typeof payload === 'string' ? payload.length : 0;
+    if (characters < CHARACTERS_AT_ONCE && index < rows.length - 1) continue;
+    yield rows.slice(from, index + 1);
+    from = index + 1;
+    characters = 0;
   }
 }
 
