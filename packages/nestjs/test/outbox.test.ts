@@ -67,7 +67,7 @@ describe.each([
   ['PostgreSQL', () => postgresOutbox()],
   ['PostgreSQL with another level of isolation', () => postgresOutbox('serializable')],
   ['MySQL or MariaDB', mysqlOutboxDatabase],
-])('an outbox in %s', (_kind, open) => {
+])('an outbox in %s', (kind, open) => {
   async function opened(context: TestContext): Promise<OutboxDatabase> {
     const database = await open();
     return typeof database === 'string' ? context.skip(database) : database;
@@ -144,6 +144,22 @@ describe.each([
       expect.arrayContaining([{ number: 1 }, { number: 2 }]),
     );
     expect(told).toHaveLength(1);
+  });
+
+  it('tells rows apart whose ids are too large for a number', async (context) => {
+    const database = await opened(context);
+    const { queue, jobs } = await openQueue();
+    const own = kind.startsWith('PostgreSQL') ? 'OVERRIDING SYSTEM VALUE' : '';
+    // A number makes 2^60 of each. The first row was refused before, and the second one is now.
+    const rows = ["'0', 'before'", "'no JSON', NULL", "'2', NULL", "'3', NULL"].map(
+      (rest, index) => `(${2n ** 60n + 3n - BigInt(index)}, 'send', ${rest})`,
+    );
+    await database.ask(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
+    const { told } = relayOf(database, queue, { rowsMax: 2 });
+    await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
+    expect((await jobs()).map(({ payload }) => payload).sort()).toEqual([0, 2, 3]);
+    const kept = await database.ask('SELECT payload FROM outbox WHERE refused IS NOT NULL');
+    expect([kept, told.length]).toEqual([[{ payload: 'no JSON' }], 1]);
   });
 
   it('says which table it did not find, and carries on when it is there', async (context) => {

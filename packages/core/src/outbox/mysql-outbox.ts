@@ -39,7 +39,7 @@ export function mysqlOutbox<Jobs extends object = JobMap>(
         text:
           `DELETE ${table} FROM JSON_TABLE(?, '$[*]' COLUMNS (id bigint PATH '$')) AS carried ` +
           `STRAIGHT_JOIN ${table} FORCE INDEX (PRIMARY) ON ${table}.id = carried.id`,
-        values: [JSON.stringify(ids)],
+        values: [`[${ids.join(',')}]`],
       }),
       // In the usual level the lock of the rows is one of the gap behind them, too: nobody could write into the outbox meanwhile.
       begin: ['SET TRANSACTION ISOLATION LEVEL READ COMMITTED', 'START TRANSACTION'],

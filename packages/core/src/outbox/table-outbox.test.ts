@@ -23,7 +23,7 @@ function scripted(failing = /^nothing/) {
   const released: (boolean | undefined)[] = [];
   const listeners: unknown[] = [];
   const rows = [1, 2, 3].map((id) => ({
-    id: `${id}`,
+    id_text: `${id}`,
     request_id: `r-${id}`,
     name: 'send',
     payload: '1',
@@ -143,8 +143,8 @@ describe('a table as an outbox', () => {
     expect(asked).toEqual([
       ['BEGIN ISOLATION LEVEL READ COMMITTED', []],
       [expect.stringMatching(/^SELECT .* FROM "outbox" WHERE refused IS NULL ORDER BY id .* SKIP LOCKED$/), [10]],
-      ['DELETE FROM "outbox" WHERE id IN ($1, $2)', [1, 3]],
-      ['UPDATE "outbox" SET refused = $1 WHERE id = $2', ['The payload is a \uFFFD.', 2]],
+      ['DELETE FROM "outbox" WHERE id IN ($1, $2)', ['1', '3']],
+      ['UPDATE "outbox" SET refused = $1 WHERE id = $2', ['The payload is a \uFFFD.', '2']],
       ['COMMIT', []],
     ]);
     expect(released).toEqual([false]);
@@ -164,13 +164,13 @@ describe('a table as an outbox', () => {
   });
 
   it('comes to an end with refused rows, though another relay refuses them again at once', async () => {
-    const marked = Array.from({ length: 1500 }, (_, index) => index + 1);
+    const marked = Array.from({ length: 1500 }, (_, index) => `${index + 1}`);
     const unmarked: unknown[] = [];
     const query = async (text: string, values: unknown[]) => {
       if (text.startsWith('UPDATE')) unmarked.push(...values);
       if (unmarked.length > marked.length) throw new Error('The same rows again.');
       const after = text.includes('id >') ? Number(values[0]) : 0;
-      return { rows: marked.slice(after, after + Number(values.at(-1))).map((id) => ({ id })) };
+      return { rows: marked.slice(after, after + Number(values.at(-1))).map((id) => ({ id_text: id })) };
     };
     const client = { query, on() {}, removeListener() {}, release() {} };
     await pgOutbox({ connect: async () => client }, { table: 'outbox' }).retryRefused();

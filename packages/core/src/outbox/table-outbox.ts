@@ -28,7 +28,7 @@ export interface OutboxDatabase<Client> {
   /** The table as one whose rows are to be found by their ids alone: what looks at others may wait for their locks, or lock them. */
   readonly byId: string;
   /** Deletes the rows with these ids, of which there is one at least, and looks at no others. */
-  removal(ids: readonly number[]): OutboxStatement;
+  removal(ids: readonly string[]): OutboxStatement;
   /** What begins a transaction. */
   readonly begin: readonly string[];
   /** Where the value with this number stands in a text, counted from 1. */
@@ -47,13 +47,15 @@ export interface OutboxSession {
 }
 
 interface TableRow {
-  readonly id: unknown;
+  readonly id_text: string;
   readonly request_id: unknown;
   readonly name: string;
   readonly payload: string;
   readonly options: string | null;
 }
 
+/** As its digits: a number would make one id of neighbours beyond 2^53, and another row would be deleted than was carried. */
+const ID = 'concat(id) AS id_text';
 const REFUSED_BYTES_MAX = 2000;
 /** In one transaction. */
 const UNMARKED_MAX = 1000;
@@ -96,7 +98,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     return this.#inTransaction(async (session) => {
       const found = (await session.rows(this.#select, [rowsMax])) as TableRow[];
       if (found.length === 0) return 0;
-      const ids = new Map(found.map((row) => [toOutboxRow(row), Number(row.id)]));
+      const ids = new Map(found.map((row) => [toOutboxRow(row), row.id_text]));
       const refusals = await store([...ids.keys()]);
       // Killed here, the rows are found again, and their request ids are known.
       const stored = [...ids].filter(([row]) => !refusals.has(row)).map(([, id]) => id);
@@ -111,20 +113,20 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 
   /** Each piece begins behind the last: another relay may have refused those rows again already. */
   async retryRefused(): Promise<void> {
-    let ids: readonly number[] = [];
+    let ids: readonly string[] = [];
     do {
-      const afterId = ids.at(-1) ?? 0;
+      const afterId = ids.at(-1) ?? '0';
       ids = await this.#inTransaction((session) => this.#unmark(session, afterId));
     } while (ids.length === UNMARKED_MAX);
   }
 
   get #select(): string {
     const { byId } = this.#database;
-    const columns = 'id, request_id, name, payload, options';
+    const columns = `${ID}, request_id, name, payload, options`;
     return `SELECT ${columns} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#places(1)} FOR UPDATE SKIP LOCKED`;
   }
 
-  async #mark(session: OutboxSession, id: number, because: string): Promise<void> {
+  async #mark(session: OutboxSession, id: string, because: string): Promise<void> {
     const { table, place } = this.#database;
     // What a database cannot keep in a text would leave the row unmarked, and all rows with it where they are.
     const kept = cutText(because.replaceAll('\0', '\uFFFD').toWellFormed(), REFUSED_BYTES_MAX);
@@ -132,12 +134,12 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   }
 
   /** By their ids: an update that looks for them would wait for all rows that somebody is carrying. @returns which they were */
-  async #unmark(session: OutboxSession, afterId: number): Promise<number[]> {
+  async #unmark(session: OutboxSession, afterId: string): Promise<string[]> {
     const { table, byId, place } = this.#database;
-    const marked = `SELECT id FROM ${table} WHERE refused IS NOT NULL AND id > ${place(1)} ORDER BY id LIMIT ${place(2)}`;
-    const found = (await session.rows(marked, [afterId, UNMARKED_MAX])) as Pick<TableRow, 'id'>[];
+    const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${place(1)} ORDER BY id LIMIT ${place(2)}`;
+    const found = (await session.rows(marked, [afterId, UNMARKED_MAX])) as Pick<TableRow, 'id_text'>[];
     if (found.length === 0) return [];
-    const ids = found.map(({ id }) => Number(id));
+    const ids = found.map(({ id_text }) => id_text);
     await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#places(ids.length)})`, ids);
     return ids;
   }
