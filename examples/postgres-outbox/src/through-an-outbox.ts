@@ -17,6 +17,8 @@ interface ReceiptJobs {
 
 export async function throughAnOutbox(connectionString: string, directory: string) {
   const pool = new pg.Pool({ connectionString });
+  // Without a listener, an idle connection that is lost ends the process.
+  pool.on('error', (error) => console.error(error.message));
   await pool.query(
     `CREATE TABLE IF NOT EXISTS example_orders (id text PRIMARY KEY); ${pgOutboxTable('example_outbox')}`,
   );

@@ -38,6 +38,7 @@ if (STEP === 'place') {
   // The order is there already, so the transaction is rolled back, and its job with it.
   await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`refused: ${error}`));
 }
+if (STEP === 'carry') await loseIdleConnection();
 if (STEP !== 'place') {
   if (STEP === 'carry') await orders.place('o-live', 'ada@example.org');
   while ((await pool.query('SELECT 1 FROM outbox LIMIT 1')).rowCount !== 0)
@@ -49,3 +50,14 @@ if (STEP !== 'place') {
 }
 await app.close();
 console.log('ended');
+
+/** As when the database is restarted between two looks of the relay. */
+async function loseIdleConnection(): Promise<void> {
+  const [lost, other] = [await pool.connect(), await pool.connect()];
+  const { rows } = await lost.query('SELECT pg_backend_pid() AS pid');
+  const ended = new Promise((resolve) => lost.once('end', resolve));
+  lost.release();
+  await other.query('SELECT pg_terminate_backend($1)', [rows[0].pid]);
+  await ended;
+  other.release();
+}
