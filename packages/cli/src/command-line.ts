@@ -151,6 +151,8 @@ function parseMove(args: string[]): Command {
 function knownPlace(word: string): StorePlace {
   const place = storePlace(word);
   if (typeof place === 'string') return place;
+  // Not shown: in what is no URL a password cannot be told from the rest.
+  if (place.scheme === undefined) throw new Error('The address of a database begins with postgres:// or mysql://.');
   throw new Error(`A store is in a directory, or at a postgres:// or mysql:// URL, and not at ${place.scheme}://.`);
 }
 

@@ -11,6 +11,7 @@ it.for([
   ['snapshot', 'postgres://app:secret@db/app', 'backup'],
   ['move', 'redis://:secret@db', 'data'],
   ['move', 'postgres:/app:secret@db/app', 'mysql://app@127.0.0.1:1/'],
+  ['move', 'mysql://app@127.0.0.1:1/', 'postgres//app:secret@db/app'],
   ['dashboard', 'redis://:secret@db'],
   ['dashboard', 'postgres:/app:secret@db/app'],
 ])('are not shown, whatever is wrong with the words: %s', async (words) => {

@@ -9,12 +9,26 @@ it.for([
   ['data/queue', 'directory'],
   ['C:\\data', 'directory'],
   ['postgres', 'directory'],
+  ['mysql/queue', 'directory'],
+  ['backups/2026-01-01T10:00:00', 'directory'],
 ] as const)('takes %s for a %s', ([word, place]) => {
   expect(storePlace(word)).toBe(place);
 });
 
 it('takes no other URL for a directory', () => {
   expect(storePlace('redis://here')).toEqual({ scheme: 'redis' });
+});
+
+it.for([
+  'postgres:/app@db/app',
+  'mysql:app@db',
+  'jdbc:postgresql://db/app',
+  ' postgres://db/app',
+  '"postgres://db/app"',
+  'postgres//app:secret@db/app',
+  'host=db dbname=app',
+])('takes %s for a mistake, and makes no directory of that name', (word) => {
+  expect(storePlace(word)).toEqual({ scheme: undefined });
 });
 
 it.for([

@@ -8,10 +8,14 @@ const SCHEMES: Readonly<Record<string, StorePlace>> = {
   mariadb: 'mysql',
 };
 
-/** @returns the scheme of a URL that names no store: that is no directory of that name either */
-export function storePlace(word: string): StorePlace | { readonly scheme: string } {
+/** A URL with a slash or colon too few or with something before it, or the words that `psql` takes in its place. */
+const MISTYPED_ADDRESS = /:\/\/|^(?:postgres(?:ql)?|mysql|mariadb)(?::|\/\/)|(?:^|\s)dbname=/i;
+
+/** @returns of an address that names no store its scheme, if it has one: that is no directory of that name either */
+export function storePlace(word: string): StorePlace | { readonly scheme: string | undefined } {
   const scheme = /^([a-z][a-z0-9+.-]+):\/\//i.exec(word)?.[1];
-  return scheme === undefined ? 'directory' : (SCHEMES[scheme.toLowerCase()] ?? { scheme });
+  if (scheme !== undefined) return SCHEMES[scheme.toLowerCase()] ?? { scheme };
+  return MISTYPED_ADDRESS.test(word) ? { scheme } : 'directory';
 }
 
 /** From the colon behind the user to the last @: of a URL with a slash too few, or an unescaped @ or space in its password, too. */
