@@ -122,7 +122,7 @@ export interface MovableStore {
   readonly location: string;
   /** The same text for two names of one store, as two spellings of a URL are. */
   place(): Promise<string>;
-  /** Its id; `undefined` where there is none yet, or it never held anything. */
+  /** Its id; `undefined` where there is none yet, or it was never used. */
   storeId(): Promise<string | undefined>;
   /** @throws MoveRefusedError while somebody works with it */
   readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer>;

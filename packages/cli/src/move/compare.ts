@@ -16,7 +16,7 @@ export class CopyDiffersError extends Error {
 export interface Comparison {
   readonly counts: JobCounts;
   readonly jobs: number;
-  /** Jobs of which the copy keeps less history. */
+  /** Jobs of which the copy lacks the oldest history. */
   readonly cutHistories: number;
 }
 
@@ -36,17 +36,24 @@ export async function compareStores(
   let cutHistories = 0;
   for await (const job of eachJob(source)) {
     const { value: other } = await others.next();
-    if (requireSameJob(job, other, formatId(tag, job.number))) cutHistories++;
+    // A log shows more of a history than it keeps, and hands on only that.
+    if (requireSameJob(job, other, formatId(tag, job.number)) || job.historyCut) cutHistories++;
     compared(++jobs);
   }
   const { value: extra } = await others.next();
   if (extra !== undefined) throw new CopyDiffersError(`The copy has a job ${formatId(tag, extra.number)} too many.`);
   if (total(counts) !== jobs) throw new CopyDiffersError(`The source counts ${total(counts)} jobs, but holds ${jobs}.`);
-  await compareRest('a dedupe key', source.keys(), copy.keys(), ({ untilMs }) => untilMs > nowMs + SOON_MS);
+  const [keys, otherKeys] = [keysAt(source, nowMs), keysAt(copy, nowMs)];
+  await compareRest('a dedupe key', keys, otherKeys, ({ untilMs }) => untilMs > nowMs + SOON_MS);
   const since = nowMs - STORE_LIMITS.requestKeptMs + SOON_MS;
   const kept = await requestsWithinBounds(source);
   await compareRest('a request id', source.requests(), copy.requests(), ({ id, atMs }) => atMs > since && kept.has(id));
   return { counts, jobs, cutHistories };
+}
+
+/** A window that is over is gone from a log when that is read, and from a database only with a sweep. */
+async function* keysAt(store: StoreContents, nowMs: number): AsyncGenerator<MovedKey[]> {
+  for await (const keys of store.keys()) yield keys.filter(({ untilMs }) => untilMs > nowMs);
 }
 
 /** Ids of the newest ones. A database holds more until its next sweep; a log forgets those as soon as it is read. */

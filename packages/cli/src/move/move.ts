@@ -79,6 +79,9 @@ async function compareWith(
 ): Promise<Comparison> {
   const all = total(await source.counts());
   try {
+    if (what === 'there' && copy.identity.nextNumber < source.identity.nextNumber) {
+      throw new CopyDiffersError('The source has given out ids that the copy would give out again.');
+    }
     return await compareStores(source, copy, now(), (jobs) => progress.reportJobs('Comparing', jobs, all));
   } catch (error) {
     if (!(error instanceof CopyDiffersError)) throw error;

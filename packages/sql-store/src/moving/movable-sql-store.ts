@@ -17,6 +17,7 @@ const TOLD_MS = 30_000;
 const TELLS_AGAIN_MS = 11_000;
 
 const STOP_FIRST = 'Stop the application first, in all its processes.';
+const OVERTAKEN = 'Another move of the same store has just ended there: run the command again to compare the two.';
 
 /** The store in a schema of a database as one that is moved, or moved to. */
 export class MovableSqlStore implements MovableStore {
@@ -35,9 +36,12 @@ export class MovableSqlStore implements MovableStore {
   }
 
   storeId(): Promise<string | undefined> {
-    return this.#failures.told(async () =>
-      (await this.#database.isThere()) ? this.#database.looks.heldId() : undefined,
-    );
+    const { looks } = this.#database;
+    return this.#failures.told(async () => {
+      if (!(await this.#database.isThere())) return undefined;
+      // A store that never held anything may have been moved here, too.
+      return (await looks.wasOpened()) ? (await looks.reach()).store_id : looks.heldId();
+    });
   }
 
   async readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer> {
@@ -61,7 +65,7 @@ export class MovableSqlStore implements MovableStore {
     return this.#failures.across(
       (work: (held: HeldTarget) => Promise<Answer>) => this.#database.writing(work),
       async ({ looks, rows, tables }) => {
-        await this.#requireEmpty(looks);
+        await this.#requireEmpty(looks, contents.identity.storeId);
         await writeWhole(contents, tables((await looks.reach()).at_ms));
         // Nobody else sees it.
         return check(new WholeStore(rows, identityOf(await looks.reach()), async () => {}));
@@ -102,10 +106,11 @@ export class MovableSqlStore implements MovableStore {
     }
   }
 
-  async #requireEmpty(looks: StoreLooks): Promise<void> {
+  async #requireEmpty(looks: StoreLooks, comingId: string): Promise<void> {
     await this.#requireClosed(looks);
     const nextStep = 'Choose another schema (--schema), or drop this one.';
-    if ((await looks.heldId()) !== undefined) throw this.#refused('is not empty', nextStep);
+    const heldId = await looks.heldId();
+    if (heldId !== undefined) throw this.#refused('is not empty', heldId === comingId ? OVERTAKEN : nextStep);
     if (!(await looks.wasOpened())) return;
     const problem =
       'is empty, but was opened before, and a process that has it open still would go on under its old id';
