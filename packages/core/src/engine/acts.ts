@@ -9,6 +9,7 @@ import {
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../identity.js';
+import { RECORD_HEADER_BYTES } from '../log/record-codec.js';
 import {
   ACT_PARTS,
   type ActBytes,
@@ -30,10 +31,12 @@ import type { Done, EngineLeaseRef, JobAct } from './engine-calls.js';
 import type { Events } from './events.js';
 import { JobChoice } from './job-choice.js';
 import type { JobSearch } from './job-search.js';
+import { briefText, type LastRoom } from './last-room.js';
 
 export interface ActParts {
   readonly table: JobTable;
   readonly commits: Commits;
+  readonly room: LastRoom;
   readonly events: Events;
   readonly search: JobSearch;
   readonly clock: Clock;
@@ -53,6 +56,8 @@ class ActCall implements DurableCall {
   readonly bytes = 0;
   readonly act: JobAct;
   readonly by: ActBytes;
+  /** For when the whole reason has no room. */
+  readonly briefBy: ActBytes;
   /** In the order in which they are done; 0 is no job. Empty until they are chosen. */
   ids: readonly number[] | Float64Array;
   /** While its jobs are chosen. */
@@ -63,6 +68,8 @@ class ActCall implements DurableCall {
   asOf: AsOf | undefined;
   /** Where the next piece of a planned act begins. */
   nextPiece: string | undefined;
+  /** There was no room for any of it. */
+  refusal: HoldfastError | undefined;
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
@@ -77,6 +84,7 @@ class ActCall implements DurableCall {
   ) {
     this.act = act;
     this.by = actBytes(by.actor, by.reason);
+    this.briefBy = actBytes(by.actor, briefText(by.reason ?? ''));
     this.ids = ids;
     this.state = state;
     this.#done = done;
@@ -88,7 +96,8 @@ class ActCall implements DurableCall {
 
   durable(): void {}
 
-  finish(error: HoldfastError | undefined): void {
+  finish(failure: HoldfastError | undefined): void {
+    const error = failure ?? this.refusal;
     const { done, skipped, nextPiece } = this;
     const next = nextPiece === undefined ? {} : { next: nextPiece };
     const matched = Object.values(skipped).reduce((sum, count) => sum + count, done);
@@ -217,8 +226,46 @@ export class Acts {
       else if (call.act.kind === 'transfer' && this.#isIn(slot, call.act.queue)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;
     }
+    if (count === 0) return;
+    const by = this.#fittingBy(call, count);
+    if (by === undefined) {
+      this.#leaveOut(call, count);
+      return;
+    }
     call.done += count;
-    if (count > 0) this.#apply(call.act, call.by, count);
+    this.#apply(call.act, by, count);
+  }
+
+  /** Who acts and why, as there is room to write it for the jobs of this slice; `undefined` where there is none. */
+  #fittingBy({ act, by, briefBy, ids, next, done }: ActCall, count: number): ActBytes | undefined {
+    const { room } = this.#parts;
+    if (act.kind !== 'cancel' && act.kind !== 'remove') {
+      // It frees nothing on its way, so it is not begun unless all of it fits.
+      const jobs = done === 0 ? count + ids.length - next : count;
+      return this.#bytesOf(act, by, count, jobs) <= room.bytesFor('change') ? by : undefined;
+    }
+    if (this.#bytesOf(act, by, count, count) <= room.bytesFor('text')) return by;
+    const roomBytes = room.bytesFor(act.kind === 'remove' ? 'removal' : 'upkeep');
+    return this.#bytesOf(act, briefBy, count, count) <= roomBytes ? briefBy : undefined;
+  }
+
+  /** About what the act writes for so many jobs, if they are like the `count` of this slice. */
+  #bytesOf(act: JobAct, by: ActBytes, count: number, jobs: number): number {
+    if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
+    const parts = ACT_PARTS[act.kind];
+    const records = Math.ceil(jobs / ACT_SLICE_JOBS) * (act.kind === 'transfer' ? this.#byQueue(count).size : 1);
+    return records * RECORD_HEADER_BYTES + (records - 1) * actBodyBytes(parts, by, 0) + actBodyBytes(parts, by, jobs);
+  }
+
+  /** A refusal says that nothing was changed. So once something was, jobs without room are skipped instead. */
+  #leaveOut(call: ActCall, count: number): void {
+    const { table, room } = this.#parts;
+    if (call.done > 0) {
+      for (const slot of this.#slots.subarray(0, count)) call.skip(stateName(table.columns.state[slot]!), 1);
+      return;
+    }
+    call.refusal = room.refusal();
+    call.next = call.ids.length;
   }
 
   #isIn(slot: number, queue: string): boolean {

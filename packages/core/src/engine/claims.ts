@@ -1,7 +1,6 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
-import type { DiskSpace } from '../log/disk-space.js';
 import { ranksBefore } from '../state/job-heaps.js';
 import type { JobTable } from '../state/job-table.js';
 import type { Lane } from '../state/lane.js';
@@ -11,6 +10,7 @@ import { CAUSE, RECORD } from '../state/record-kinds.js';
 import type { Call, Commits } from './commits.js';
 import type { ClaimedJob, Done, EngineClaim, PendingClaim } from './engine-calls.js';
 import type { ExpiredJobs } from './expired-jobs.js';
+import type { LastRoom } from './last-room.js';
 import type { Metrics } from './metrics.js';
 import type { Pauses } from './pauses.js';
 import { extrasIn, type LadenPayload, type Payloads, payloadIn } from './payloads.js';
@@ -32,7 +32,7 @@ export interface ClaimParts {
   readonly workers: WorkerRegistry;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly space: Pick<DiskSpace, 'isExhausted'>;
+  readonly room: LastRoom;
 }
 
 /** A lane, or all of a queue. */
@@ -115,7 +115,7 @@ export class Claims {
     expired.cancelDue();
     pauses.endDue();
     if (table.waiting.scheduled.size > 0) table.due(clock.now(), DUE_BATCH);
-    if (this.#waitsForRoom && !this.#parts.space.isExhausted) this.#wakeAll();
+    if (this.#waitsForRoom && this.#parts.room.startableJobs > 0) this.#wakeAll();
     while (table.waiting.hasGained) {
       for (const queue of table.waiting.takeGained()) {
         const waiting = this.#waitingOn.get(queue.name);
@@ -191,13 +191,14 @@ export class Claims {
 
   /** @returns whether the call has got jobs */
   #lease(call: ClaimCall): boolean {
-    if (this.#parts.space.isExhausted) {
+    const { startableJobs } = this.#parts.room;
+    if (startableJobs <= 0) {
       this.#waitsForRoom = true;
       return false;
     }
     const choices = this.#choices(call.request);
     while (choices.length > 0) {
-      const count = this.#take(choices, Math.min(call.request.limit, LIMITS.claimJobsMax));
+      const count = this.#take(choices, Math.min(call.request.limit, LIMITS.claimJobsMax, startableJobs));
       if (count === 0) return false;
       const failures = this.#readFailures;
       call.jobs = this.#handOut(call.request, count);

@@ -13,6 +13,7 @@ import { Events } from './events.js';
 import { ExpiredJobs } from './expired-jobs.js';
 import { Expiries } from './expiries.js';
 import { JobSearch } from './job-search.js';
+import { LastRoom } from './last-room.js';
 import { Metrics } from './metrics.js';
 import { Notes } from './notes.js';
 import { Pauses } from './pauses.js';
@@ -45,11 +46,12 @@ export function makeEngineParts(
   const events = new Events({ table, commits, clock, storeTag: tag, epoch: log.epoch });
   const shapes = new Shapes(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
-  const settling = new Settling({ table, commits, events, metrics, workers, clock, random });
+  const room = new LastRoom(table, log);
+  const settling = new Settling({ table, commits, room, events, metrics, workers, clock, random });
   const reads = new Reads({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, payloads, reads, clock, storeTag: tag });
   const tokens = new Tokens(log.epoch);
-  const pauses = new Pauses({ table, commits, events, clock });
+  const pauses = new Pauses({ table, commits, room, events, clock });
   const expired = new ExpiredJobs({ table, commits, events, clock });
   const onLeasesDue = () => options.onLeasesDue();
   const onLeasesCancelled = (leases: readonly EngineLeaseRef[]) => options.onLeasesCancelled?.(leases);
@@ -65,7 +67,7 @@ export function makeEngineParts(
     enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, log }),
     workers,
     search,
-    acts: new Acts({ table, commits, events, search, clock, storeTag: tag, onLeasesCancelled }),
+    acts: new Acts({ table, commits, room, events, search, clock, storeTag: tag, onLeasesCancelled }),
     claims: new Claims({
       table,
       commits,
@@ -78,12 +80,12 @@ export function makeEngineParts(
       workers,
       metrics,
       clock,
-      space: log.space,
+      room,
     }),
     expiries: new Expiries({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
     compaction: new Compaction({ table, log, commits, clock, stepJobs }),
-    snapshots: new Snapshots({ log, commits, clock }),
+    snapshots: new Snapshots({ log, commits, room, clock }),
   };
 }

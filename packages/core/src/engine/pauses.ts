@@ -6,10 +6,12 @@ import { RECORD } from '../state/record-kinds.js';
 import type { Commits, DurableCall } from './commits.js';
 import type { Done, EnginePause } from './engine-calls.js';
 import type { Events } from './events.js';
+import type { LastRoom } from './last-room.js';
 
 export interface PauseParts {
   readonly table: JobTable;
   readonly commits: Commits;
+  readonly room: LastRoom;
   readonly events: Events;
   readonly clock: Clock;
 }
@@ -49,6 +51,7 @@ export class Pauses {
     const name = Buffer.from(queue, 'utf8');
     const act = actBytes(by.actor, by.reason);
     const bodyBytes = pauseBodyBytes(name, act);
+    if (this.#refuses(bodyBytes, done)) return;
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.pause, bodyBytes);
     const { location, recordBytes } = record;
@@ -62,11 +65,12 @@ export class Pauses {
   resume({ queue, by }: Omit<EnginePause, 'forMs'>, done: Done<boolean>): void {
     this.endDue();
     const { table, commits, events, clock } = this.#parts;
+    const name = Buffer.from(queue, 'utf8');
+    const act = actBytes(by.actor, by.reason);
+    const bodyBytes = resumeBodyBytes(name, act);
+    if (table.shapes.queue(queue)?.pause !== undefined && this.#refuses(bodyBytes, done)) return;
     const resumed = table.pauses.resume(queue);
     if (resumed !== undefined) {
-      const name = Buffer.from(queue, 'utf8');
-      const act = actBytes(by.actor, by.reason);
-      const bodyBytes = resumeBodyBytes(name, act);
       commits.room(bodyBytes);
       encodeResume(commits.reserve(RECORD.resume, bodyBytes), clock.now(), name, act);
       table.waiting.wake(resumed);
@@ -80,6 +84,15 @@ export class Pauses {
     const { table, clock } = this.#parts;
     if (table.pauses.nextEndMs === Number.POSITIVE_INFINITY) return;
     for (const queue of table.pauses.endDue(clock.now())) table.waiting.wake(queue);
+  }
+
+  /** Answers the call if the disk has no room for it. */
+  #refuses<Answer>(bodyBytes: number, done: Done<Answer>): boolean {
+    const { commits, room } = this.#parts;
+    if (bodyBytes <= room.bytesFor('upkeep')) return false;
+    const refusal = room.refusal();
+    commits.answerWritten({ finish: (failure) => done(failure ?? refusal, undefined) });
+    return true;
   }
 }
 

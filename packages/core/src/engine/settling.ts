@@ -18,12 +18,14 @@ import {
 import type { Call, Commits } from './commits.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleDone } from './engine-calls.js';
 import type { Events } from './events.js';
+import type { LastRoom } from './last-room.js';
 import type { Metrics } from './metrics.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
 export interface SettlingParts {
   readonly table: JobTable;
   readonly commits: Commits;
+  readonly room: LastRoom;
   readonly events: Events;
   readonly metrics: Metrics;
   readonly workers: WorkerRegistry;
@@ -58,15 +60,16 @@ export class Settling {
     this.#parts = parts;
   }
 
-  ack(items: readonly EngineAck[], done: SettleDone): void {
+  ack(given: readonly EngineAck[], done: SettleDone): void {
+    const items = this.#parts.room.fittingAcks(given);
     const answers: SettleAnswer[] = [];
     for (let from = 0; from < items.length; from = answers.length) this.#ackSome(items, answers);
     this.#parts.commits.answerWritten(new SettleCall(answers, done));
   }
 
   fail(items: readonly EngineFail[], done: SettleDone): void {
-    const { table } = this.#parts;
-    const answers = items.map(({ id, token, error, then }) => {
+    const { table, room } = this.#parts;
+    const answers = room.fittingFails(items).map(({ id, token, error, then }) => {
       const answer = this.check(id, token);
       if (answer !== 'ok') return answer;
       const slot = table.ids.find(id);

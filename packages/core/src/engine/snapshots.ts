@@ -3,10 +3,12 @@ import type { LogBackup } from '../log/log-backup.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { Call, Commits } from './commits.js';
 import type { Done } from './engine-calls.js';
+import type { LastRoom } from './last-room.js';
 
 export interface SnapshotParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
+  readonly room: LastRoom;
   readonly clock: Clock;
 }
 
@@ -43,7 +45,15 @@ export class Snapshots {
   }
 
   start(target: string, done: Done<SnapshotReport>): void {
-    this.#pending.push(new SnapshotCall(target, this.#parts.log.activeSegment, done));
+    const { log, commits, room } = this.#parts;
+    const call = new SnapshotCall(target, log.activeSegment, done);
+    // Each one starts a segment, which takes a block of the disk at least.
+    if (room.bytesFor('upkeep') < 0) {
+      call.error = room.refusal();
+      commits.answerWritten(call);
+      return;
+    }
+    this.#pending.push(call);
     this.#sealFirst();
   }
 

@@ -4,7 +4,7 @@ import type { JobTable } from '../state/job-table.js';
 
 /** What a job that succeeds at once adds to the log at most: its ATTEMPT and its ACK, each in a frame of its own. */
 export const JOB_END_BYTES = 256;
-const NO_STARTS = 'So little is left that no jobs are started either.';
+const NO_STARTS = 'So little is left that no jobs are started either; long errors are cut short, and long results are not kept.';
 
 /**
  * The room that the jobs in a table need before they give any back, since only whole segments are freed, and the oldest first: that of their

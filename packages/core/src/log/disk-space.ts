@@ -23,7 +23,7 @@ export interface DiskSpaceOptions {
 /** Beside the reserve so much of it must be free, for what others write between two looks. */
 const FLOOR_PART = 0.25;
 /** With less of it left the disk is exhausted. More than the floor, so that compaction can still let segments go. */
-const EXHAUSTED_PART = 1 / 3;
+export const EXHAUSTED_PART = 1 / 3;
 /** No segment has to be smaller than so much of it. */
 const SEGMENT_PART_MIN = 1 / 8;
 /** What the system said is believed for this long. */
@@ -102,15 +102,30 @@ export class DiskSpace {
     return this.#freeBytes;
   }
 
-  /** What those may write in all who write at one go, so that some of the reserve is left for others. */
+  /** What those may write in all who write at one go, and free more than that: all but the copy of the smallest segment. */
   available(): number {
     this.#look();
-    return this.#leftBytes - this.#floorBytes;
+    return this.#leftBytes - this.#options.reserveBytes * SEGMENT_PART_MIN;
   }
 
   /** As `available`, for what may be cut short before it has freed anything: that must not leave the disk exhausted. */
   spare(): number {
-    return this.available() - this.#floorBytes;
+    this.#look();
+    return this.#leftBytes - 2 * this.#floorBytes;
+  }
+
+  /** What is left beyond so much of the reserve, as of the last look; Infinity without a reserve. */
+  beyond(part: number): number {
+    const { reserveBytes } = this.#options;
+    return reserveBytes === 0 ? Number.POSITIVE_INFINITY : this.#leftBytes - reserveBytes * part;
+  }
+
+  /** Asks the system now, and tells if the disk has become full or exhausted. */
+  check(): void {
+    if (this.#options.reserveBytes === 0) return;
+    this.#look();
+    if (this.#roomBytes <= 0) this.#setFull();
+    this.#tellExhausted();
   }
 
   /** Whether so many bytes may be added. They count as written from then on. */
@@ -189,9 +204,7 @@ export class DiskSpace {
     this.#roomBytes -= bytes;
     this.#lookAfterBytes -= bytes;
     if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < LOOK_AGAIN_MS) return;
-    this.#look();
-    if (this.#roomBytes <= 0) this.#setFull();
-    this.#tellExhausted();
+    this.check();
   }
 
   #look(): void {

@@ -272,7 +272,8 @@ it('fails as after any failed write where no reserve is left, and goes on from t
   const [id] = rig.enqueue({ payload: PAYLOAD });
   rig.claim();
   leave(rig, 0);
-  // What operators do is never refused for want of room.
+  // Nothing is refused in time where the system counts free bytes that are not for it.
+  rig.files.freeBytes = () => 1e9;
   for (let turn = 0; turn < 2000 && rig.fatal.length === 0; turn++) {
     rig.engine.pause({ queue: 'other', by: { actor: 'olga' } }, () => {});
     rig.settle();

@@ -1,0 +1,104 @@
+import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
+import { cutText } from '@holdfast/contract/rules';
+import { EXHAUSTED_PART } from '../log/disk-space.js';
+import type { SegmentedLog } from '../log/segmented-log.js';
+import { payloadLength } from '../state/enqueue-record.js';
+import type { JobTable } from '../state/job-table.js';
+import type { EngineAck, EngineFail } from './engine-calls.js';
+import { JOB_END_BYTES, storeFullError } from './store-full.js';
+
+/** The part of the reserve that each kind of write has to leave: the less, the more it does to make room. */
+const LEFT_PART = {
+  /** Acts after which there are as many jobs as before. */
+  change: 1,
+  /** Errors, results and reasons in full. */
+  text: EXHAUSTED_PART,
+  /** The ends of jobs that were started, cancels, pauses, the seal before a snapshot. */
+  upkeep: 1 / 4,
+  /** More than the smallest segment, of which an open makes a copy. */
+  removal: 1 / 6,
+} as const;
+
+export type RoomUse = keyof typeof LEFT_PART;
+
+const BRIEF_TEXT_BYTES = 80;
+const CUT_MARK = ' [cut: disk full]';
+/** So much of an error or a result is within JOB_END_BYTES, and always kept. */
+const ALWAYS_KEPT_BYTES = 128;
+
+/** What is kept of a text that has no room. */
+export function briefText(text: string): string {
+  const brief = cutText(text, BRIEF_TEXT_BYTES);
+  return brief.length + CUT_MARK.length < text.length ? `${brief}${CUT_MARK}` : text;
+}
+
+/**
+ * Shares out the room that is not for new jobs (docs/recovery.md, "A full disk"), so that no call can use it up: a store without any
+ * cannot even be opened to remove its jobs.
+ */
+export class LastRoom {
+  readonly #table: JobTable;
+  readonly #log: SegmentedLog;
+
+  constructor(table: JobTable, log: SegmentedLog) {
+    this.#table = table;
+    this.#log = log;
+  }
+
+  /** What may be written for this now. Asks the system. */
+  bytesFor(use: RoomUse): number {
+    // A change may be what gets a full store going again, so it may have half of what is kept for the ends of jobs.
+    const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
+    this.#log.space.check();
+    return this.#log.space.beyond(LEFT_PART[use]) - this.#log.pendingBytes - forEnds;
+  }
+
+  /** What a caller is told for whose call there is too little. */
+  refusal(): StoreFullError {
+    return storeFullError(this.#log);
+  }
+
+  /** How many more jobs could be ended, beside those that are leased. Cheap: asked for each claim. */
+  get startableJobs(): number {
+    const { space } = this.#log;
+    if (space.isExhausted) return 0;
+    return Math.max(1, Math.floor(space.beyond(LEFT_PART.upkeep) / JOB_END_BYTES)) - this.#table.leases.size;
+  }
+
+  /** The work is done, so a result without room is left out: to refuse the ack would run the job again, and others of the call. */
+  fittingAcks(items: readonly EngineAck[]): readonly EngineAck[] {
+    return this.#fitting(
+      items,
+      ({ result }) => resultBytes(result),
+      ({ id, token }) => ({ id, token }),
+    );
+  }
+
+  fittingFails(items: readonly EngineFail[]): readonly EngineFail[] {
+    return this.#fitting(
+      items,
+      ({ error }) => textBytes(error),
+      (item) => ({ ...item, error: { class: briefText(item.error.class), message: briefText(item.error.message) } }),
+    );
+  }
+
+  #fitting<Item>(items: readonly Item[], bytesOf: (item: Item) => number, brief: (item: Item) => Item) {
+    if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
+    // The first long texts must not take the room in which the other leases end.
+    let roomBytes = this.bytesFor('text') - this.#table.leases.size * JOB_END_BYTES;
+    return items.map((item) => {
+      const bytes = bytesOf(item);
+      if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);
+      roomBytes -= bytes;
+      return item;
+    });
+  }
+}
+
+function resultBytes(result: Payload | undefined): number {
+  return result === undefined ? 0 : payloadLength(result);
+}
+
+function textBytes(error: JobError): number {
+  return Buffer.byteLength(error.class) + Buffer.byteLength(error.message) + Buffer.byteLength(error.stack ?? '');
+}
