@@ -9,7 +9,6 @@ import {
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../identity.js';
-import { RECORD_HEADER_BYTES } from '../log/record-codec.js';
 import {
   ACT_PARTS,
   type ActBytes,
@@ -49,6 +48,8 @@ export interface ActParts {
 export const ACT_SLICE_JOBS = 1000;
 /** Places of the table at which all acts together look in one turn to choose their jobs: as long. */
 export const ACT_SLICE_LOOKS = 20_000;
+/** What a record takes beside its body, for estimates. */
+const RECORD_HEADER_BYTES = 12;
 
 /** One act on its way through its selection. */
 class ActCall implements DurableCall {

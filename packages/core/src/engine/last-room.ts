@@ -1,6 +1,5 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
-import { EXHAUSTED_PART } from '../log/disk-space.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
 import type { JobTable } from '../state/job-table.js';
@@ -11,8 +10,8 @@ import { JOB_END_BYTES, storeFullError } from './store-full.js';
 const LEFT_PART = {
   /** Acts after which there are as many jobs as before. */
   change: 1,
-  /** Errors, results and reasons in full. */
-  text: EXHAUSTED_PART,
+  /** Errors, results and reasons in full: as long as jobs are started. */
+  text: 1 / 3,
   /** The ends of jobs that were started, cancels, pauses, the seal before a snapshot. */
   upkeep: 1 / 4,
   /** More than the smallest segment, of which an open makes a copy. */
