@@ -272,7 +272,7 @@ export class LogEngine {
     return storageReport(this.#log, location, kept, this.#recovery, this.#parts.compaction.report());
   }
 
-  /** Why no new jobs are taken at present, beside failure and closing; `undefined` while they are. */
+  /** Why no new jobs are taken at present, or only by turns, beside failure and closing; `undefined` while they are. */
   get full(): string | undefined {
     return fullDetail(this.#log);
   }

@@ -4,7 +4,8 @@ import type { JobTable } from '../state/job-table.js';
 
 /** What a job that succeeds at once adds to the log at most: its ATTEMPT and its ACK, each in a frame of its own. */
 export const JOB_END_BYTES = 256;
-const NO_STARTS = 'So little is left that no jobs are started either; long errors are cut short, and long results are not kept.';
+const NO_STARTS =
+  'So little is left that no jobs are started either; long errors are cut short, and long results are not kept.';
 
 /**
  * The room that the jobs in a table need before they give any back, since only whole segments are freed, and the oldest first: that of their
@@ -19,9 +20,9 @@ export function storeFullError(log: SegmentedLog): StoreFullError {
   return new StoreFullError(log.directory, log.space.freeBytes());
 }
 
-/** Why no jobs are taken at present; `undefined` while they are. */
+/** Why no jobs are taken at present, or only by turns; `undefined` while they are. */
 export function fullDetail(log: SegmentedLog): string | undefined {
-  if (!log.space.isFull) return undefined;
+  if (!log.space.isFull && !log.space.isWavering) return undefined;
   const { detail } = storeFullError(log);
   return log.space.isExhausted ? `${detail} ${NO_STARTS}` : detail;
 }

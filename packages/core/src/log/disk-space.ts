@@ -22,8 +22,8 @@ export interface DiskSpaceOptions {
 
 /** Beside the reserve so much of it must be free, for what others write between two looks. */
 const FLOOR_PART = 0.25;
-/** With less of it left the disk is exhausted. More than the floor, so that compaction can still let segments go. */
-export const EXHAUSTED_PART = 1 / 3;
+/** With less of it left the disk is exhausted. The rest is for what is under way, and for what makes room. */
+const EXHAUSTED_PART = 1 / 3;
 /** No segment has to be smaller than so much of it. */
 const SEGMENT_PART_MIN = 1 / 8;
 /** What the system said is believed for this long. */
@@ -35,6 +35,8 @@ const STEP_PAUSE_MS = 2;
 /** While the disk is full. */
 const RETRY_MS_MIN = 250;
 const RETRY_MS_MAX = 5000;
+/** A disk that is full again sooner than this is said to be full until it has had room for so long. */
+const CALM_MS = 5000;
 
 /**
  * How much may still be written to the disk of a log (docs/recovery.md, "A full disk"): who wants to add to what is kept asks `admits`; all
@@ -59,6 +61,8 @@ export class DiskSpace {
   #lookAfterBytes = 0;
   #lookedMs = 0;
   #fullSinceMs: number | undefined;
+  #roomySinceMs = Number.NEGATIVE_INFINITY;
+  #isWavering = false;
   #retryMs = RETRY_MS_MIN;
   #stepAtMs: number;
 
@@ -77,6 +81,11 @@ export class DiskSpace {
 
   get isFull(): boolean {
     return this.#fullSinceMs !== undefined;
+  }
+
+  /** Full by turns of late, whatever it is at this moment: to tell each turn would be noise. */
+  get isWavering(): boolean {
+    return this.#isWavering;
   }
 
   /** Full, or still without room for what was refused last: where all that comes is large, the disk never becomes full. */
@@ -148,13 +157,15 @@ export class DiskSpace {
   /** Monotonic time of the next step; Infinity when there is nothing to do. */
   nextMs(): number {
     const { reserveBytes } = this.#options;
-    return this.isFull || this.#reserve.heldBytes < reserveBytes ? this.#stepAtMs : Number.POSITIVE_INFINITY;
+    if (this.isFull || this.#reserve.heldBytes < reserveBytes) return this.#stepAtMs;
+    return this.#isWavering ? this.#roomySinceMs + CALM_MS : Number.POSITIVE_INFINITY;
   }
 
   /** Fills up the reserve a little, or looks whether there is room again, if it is time for that. */
   step(): void {
     const nowMs = this.#options.monotonicMs();
     if (nowMs < this.nextMs()) return;
+    if (this.#isWavering && !this.isFull) this.#calmDown();
     this.#look();
     const wanted = this.isFull ? this.#floorBytes : 0;
     const grown = this.#roomBytes + this.#neededBytes >= wanted ? this.#grow() : 'diskFull';
@@ -222,18 +233,26 @@ export class DiskSpace {
     this.#fullSinceMs = this.#options.now();
     this.#retryMs = RETRY_MS_MIN;
     this.#stepAtMs = this.#options.monotonicMs() + this.#retryMs;
+    if (this.#isWavering) return;
+    this.#isWavering = this.#options.monotonicMs() < this.#roomySinceMs + CALM_MS;
     this.#options.onFullChange?.(true);
   }
 
   #tellExhausted(): void {
     if (this.#toldExhausted === this.isExhausted) return;
     this.#toldExhausted = this.isExhausted;
-    if (this.isFull) this.#options.onFullChange?.(true);
+    if (this.isFull || this.#isWavering) this.#options.onFullChange?.(true);
   }
 
   #setRoomy(): void {
     if (!this.isFull) return;
     this.#fullSinceMs = undefined;
+    this.#roomySinceMs = this.#options.monotonicMs();
+    if (!this.#isWavering) this.#options.onFullChange?.(false);
+  }
+
+  #calmDown(): void {
+    this.#isWavering = false;
     this.#options.onFullChange?.(false);
   }
 }

@@ -171,6 +171,21 @@ it('takes jobs again by itself when there is room, and fills the reserve up', ()
   expect(rig.clock.timers).toBeLessThanOrEqual(1);
 });
 
+it('says that it is full all the while it is so by turns, and takes jobs whenever it can', () => {
+  const rig = rigOn(1024 * KIB);
+  for (let turn = 0; turn < 10; turn++) {
+    leave(rig, 0);
+    fill(rig);
+    leave(rig, 4 * RESERVE);
+    rig.advance(1000);
+    rig.enqueue({ payload: PAYLOAD });
+    expect(rig.engine.full !== undefined).toBe(turn > 0);
+  }
+  expect(rig.fullChanges).toBe(3);
+  rig.advance(5000);
+  expect([rig.engine.full, rig.fullChanges]).toEqual([undefined, 4]);
+});
+
 it('stays full after a refused write where the system counts free bytes that are not for it', () => {
   const rig = rigOn(1024 * KIB);
   rig.enqueue({ payload: PAYLOAD });
