@@ -293,6 +293,7 @@ export class JobTable {
   note(slot: number, note: NoteFields, location: number): void {
     this.#requireLease(slot, note.token);
     this.leases.note(this.columns.position[slot]!, note, location);
+    this.kept.addLines(slot, note, this.columns);
     this.columns.history[slot] = location;
   }
 
@@ -378,9 +379,8 @@ export class JobTable {
   remove(slot: number): void {
     this.#refuse(slot, EVENT.remove);
     const { lane } = this.shapeOf(slot);
-    const state = this.columns.state[slot]!;
     this.keys.free(slot);
-    this.#leave(slot, state, lane);
+    this.#leave(slot, this.columns.state[slot]!, lane);
     this.#forget(slot);
   }
 

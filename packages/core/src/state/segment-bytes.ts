@@ -1,6 +1,8 @@
+import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { grownDoubles } from './grown-columns.js';
 import type { JobColumns } from './job-columns.js';
 import { HISTORY_BYTES_MAX, HISTORY_ENTRIES_MAX } from './move-record.js';
+import { type NoteFields, noteBodyBytes } from './note-record.js';
 import { SparseColumn } from './sparse-column.js';
 
 const WORD = 2 ** 32;
@@ -46,17 +48,22 @@ export class KeptBytes {
   readonly #histories = new SparseColumn('words');
   #historyBytes = 0;
 
-  /** By about how much the homes of all jobs will grow for the errors and results that they have had since. That is not in `total` until a MOVE takes them along. */
+  /** By about how much the homes of all jobs will grow for the errors, lines and results that they have had since. That is not in `total` until a MOVE takes them along. */
   get historyBytes(): number {
     return this.#historyBytes;
   }
 
   /** A history that is full does not grow: old errors make way. To count them all would keep compaction waiting for room that it does not need. */
   addError(slot: number, recordBytes: number, columns: JobColumns): void {
-    const counted = this.#histories.at(slot);
-    const inHome = columns.enqueueBytes.at(slot) - columns.payloadBytes.at(slot);
-    const room = Math.min(HISTORY_BYTES_MAX, JOB_ERRORS_MAX * recordBytes) - inHome;
-    if (counted < room) this.#setHistory(slot, Math.min(room, counted + recordBytes));
+    this.#grow(slot, recordBytes, Math.min(HISTORY_BYTES_MAX, JOB_ERRORS_MAX * recordBytes), columns);
+  }
+
+  /** As of errors, only the last lines are kept. Progress takes the place of what was told before. */
+  addLines(slot: number, note: NoteFields, columns: JobColumns): void {
+    if (note.lines.length === 0) return;
+    const bytes = noteBodyBytes({ ...note, progress: '' });
+    const bytesMax = Math.ceil(bytes / note.lines.length) * STORE_LIMITS.logLinesMax;
+    this.#grow(slot, bytes, Math.min(STORE_LIMITS.logBytesMax, bytesMax), columns);
   }
 
   addResult(slot: number, resultBytes: number): void {
@@ -72,6 +79,13 @@ export class KeptBytes {
   leaveHome(slot: number, columns: JobColumns): void {
     this.homes.remove(columns.enqueueLocation[slot]!, columns.enqueueBytes.at(slot));
     if (this.#historyBytes > 0) this.#setHistory(slot, 0);
+  }
+
+  #grow(slot: number, bytes: number, historyBytesMax: number, columns: JobColumns): void {
+    const counted = this.#histories.at(slot);
+    const inHome = columns.enqueueBytes.at(slot) - columns.payloadBytes.at(slot);
+    const room = historyBytesMax - inHome;
+    if (counted < room) this.#setHistory(slot, Math.min(room, counted + bytes));
   }
 
   #setHistory(slot: number, bytes: number): void {

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Compaction } from '../../src/engine/compaction.js';
 import { EngineRig, SHAPE } from './engine-rig.js';
 
 const KIB = 1024;
@@ -86,6 +87,49 @@ describe('compaction with little room', () => {
     letCompact(rig);
     expect(rig.engine.storage().compaction!.movedJobs).toBe(0);
     expect(rig.engine.full).toBeUndefined();
+  });
+
+  it('copies no log lines that would only fill the disk', () => {
+    const rig = withRoom(350 * KIB, (made) => {
+      made.enqueue(...Array.from({ length: 100 }, () => ({})));
+      const jobs = made.claim();
+      const lines = Array.from({ length: 5 }, () => ({ atMs: 1, text: 'l'.repeat(1000) }));
+      for (const job of jobs) made.note({ ...job, note: { progress: undefined, lines, droppedLines: 0 } });
+      made.fail(jobs, 'dead');
+    });
+    letCompact(rig);
+    expect(rig.engine.storage().compaction!.movedJobs).toBe(0);
+    expect(rig.engine.full).toBeUndefined();
+  });
+
+  it('does not wait for room for more log lines than a job keeps', () => {
+    const rig = withRoom(350 * KIB, (made) => {
+      made.enqueue({});
+      const [job] = made.claim();
+      const lines = [{ atMs: 1, text: 'l'.repeat(1000) }];
+      for (let line = 0; line < 500; line++)
+        made.note({ ...job!, note: { progress: undefined, lines, droppedLines: 0 } });
+      made.fail(job!, 'dead');
+    });
+    letCompact(rig);
+    expect(rig.engine.storage().compaction!.movedJobs).toBe(1);
+  });
+
+  it('asks for no step within the pause after the last one, though its wait for room is over', () => {
+    const step = vi.spyOn(Compaction.prototype, 'step');
+    onTestFinished(() => step.mockRestore());
+    const rig = withRoom(40 * KIB, (made) => {
+      made.enqueue(...Array.from({ length: 150 }, () => ({})));
+      made.fail(made.claim({ limit: 150 }), 'dead', LONG_ERROR);
+    });
+    letCompact(rig);
+    const compaction = step.mock.contexts.at(-1) as Compaction;
+    // The timer makes a step whatever it has fired for: here just before the next look for room.
+    rig.clock.stall(compaction.nextMs() - rig.clock.monotonicMs() - 0.5);
+    compaction.step();
+    rig.clock.stall(0.5);
+    compaction.step();
+    expect(compaction.nextMs()).toBeGreaterThan(rig.clock.monotonicMs());
   });
 
   it('leaves so much of the reserve that jobs are still started', () => {

@@ -73,18 +73,17 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expectWayOut(rig);
   });
 
-  it.each([
-    { kind: 'reprioritise', priority: 1 },
-    { kind: 'runNow' },
-    { kind: 'transfer', queue: 'other' },
-  ] as const)('refuses $kind before it takes from the reserve', (act) => {
-    const { rig, ids } = filled(segmentBytes, 86_400_000);
-    expect(() => {
-      for (const id of ids) rig.act(act, rig.ids(id), WORDY);
-    }).toThrow(FULL);
-    expect(rig.engine.storage().diskReserve).toMatchObject({ heldBytes: RESERVE });
-    expectWayOut(rig);
-  });
+  it.each([{ kind: 'reprioritise', priority: 1 }, { kind: 'runNow' }, { kind: 'transfer', queue: 'other' }] as const)(
+    'refuses $kind before it takes from the reserve',
+    (act) => {
+      const { rig, ids } = filled(segmentBytes, 86_400_000);
+      expect(() => {
+        for (const id of ids) rig.act(act, rig.ids(id), WORDY);
+      }).toThrow(FULL);
+      expect(rig.engine.storage().diskReserve).toMatchObject({ heldBytes: RESERVE });
+      expectWayOut(rig);
+    },
+  );
 
   it('cuts the reasons of cancels short when they have no room', () => {
     const { rig, ids } = filled(segmentBytes);
