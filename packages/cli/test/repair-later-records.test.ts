@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLogStore } from '@holdfast/core';
+import { type LogStore, openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
 import { jobsOf } from './job-log.js';
 import { flipByte, holdfast, scratchDirectory, segmentsOf } from './rig.js';
@@ -16,7 +16,7 @@ async function repairWithout(directory: string, text: string) {
   const target = join(scratchDirectory(), 'new');
   const { out } = await holdfast(['repair', directory, '--to', target]);
   const report: unknown = JSON.parse(readFileSync(join(target, 'repair-report.json'), 'utf8'));
-  return { out, report, jobs: await jobsOf(target) };
+  return { out, report, target, jobs: await jobsOf(target) };
 }
 
 it.each([
@@ -36,12 +36,17 @@ it.each([
   expect(report).toMatchObject({ jobsLost: [], jobsNeverSeen: [], completedJobsWithoutBeginning: 0 });
 });
 
-/** A log that has both the ENQUEUE and the MOVE of a job. */
-async function justMoved(): Promise<{ directory: string; id: string }> {
-  const directory = scratchDirectory();
-  const store = await openLogStore({ directory, segmentBytes: 64 * 1024 });
+async function reprioritised(store: LogStore): Promise<string> {
   const [job] = await store.enqueue([{ ...JOB, payload: 'first payload' }]);
   await store.reprioritise({ ids: [job!.id] }, 7, BY);
+  return job!.id;
+}
+
+/** A log that has both the ENQUEUE and the MOVE of a job. */
+async function justMoved(makeJob = reprioritised): Promise<{ directory: string; id: string }> {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory, segmentBytes: 64 * 1024 });
+  const id = await makeJob(store);
   while ((await store.storage()).compaction?.movedJobs === 0) {
     const [noise] = await store.enqueue([{ ...JOB, payload: 'x'.repeat(3000) }]);
     await store.remove({ ids: [noise!.id] }, BY);
@@ -49,7 +54,7 @@ async function justMoved(): Promise<{ directory: string; id: string }> {
   await store.close();
   // A segment that was begun after the MOVE may have retired the first one.
   const isLast = readFileSync(segmentsOf(directory).at(-1)!).includes('first payload');
-  return isLast ? { directory, id: job!.id } : justMoved();
+  return isLast ? { directory, id } : justMoved(makeJob);
 }
 
 it('does not call a job lost that a MOVE holds whole', async () => {
@@ -57,6 +62,19 @@ it('does not call a job lost that a MOVE holds whole', async () => {
   const { report, jobs } = await repairWithout(directory, 'first payload');
   expect(jobs.get(id)).toBe('waiting');
   expect(report).toMatchObject({ jobsLost: [], jobsNeverSeen: [] });
+});
+
+it('takes the payload of a lost REPLACE from the MOVE that followed it', async () => {
+  const { directory, id } = await justMoved(async (store) => {
+    await store.enqueue([{ ...KEYED, payload: 'former payload' }]);
+    const [job] = await store.enqueue([{ ...KEYED, payload: 'first payload' }]);
+    return job!.id;
+  });
+  const { target } = await repairWithout(directory, 'first payload');
+  const store = await openLogStore({ directory: target });
+  const job = await store.job(id);
+  await store.close();
+  expect(job).toMatchObject({ state: 'ready', payload: 'first payload' });
 });
 
 it('says that a lost REPLACE leaves the former payload, and how many jobs with a key were waiting', async () => {

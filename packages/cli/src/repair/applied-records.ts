@@ -25,6 +25,7 @@ import {
   type NoteFields,
   noteBodyBytes,
   RECORD,
+  type RecordBody,
   type Remembered,
   type Request,
   redriveBodyBytes,
@@ -113,6 +114,13 @@ export class AppliedRecords {
 
   replace(record: LogRecord, slot: number, fields: EnqueueFields, shape: Shape): void {
     const made = this.#copy(record);
+    this.#table.replace(slot, fields, shape, made.location, made.recordBytes);
+  }
+
+  /** A REPLACE that is lost, from the copy of its body in a MOVE. */
+  replaceAs({ buffer, offset, bodyBytes }: RecordBody, slot: number, fields: EnqueueFields, shape: Shape): void {
+    const made = this.#sink.reserve(RECORD.replace, bodyBytes, 0);
+    made.buffer.set(buffer.subarray(offset, offset + bodyBytes), made.offset);
     this.#table.replace(slot, fields, shape, made.location, made.recordBytes);
   }
 

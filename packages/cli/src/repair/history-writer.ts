@@ -18,6 +18,7 @@ import {
   decodeRelease,
   decodeRemembered,
   decodeRetry,
+  type EnqueueFields,
   EVENT,
   type JobTable,
   NONE,
@@ -172,7 +173,18 @@ export class HistoryWriter {
     } else if (!isSameState(this.#stateOf(slot), move.state)) {
       const problem = `the record moves job ${fields.id} as ${stateName(move.state)}, but records before it are lost`;
       this.#loss.leftOut.push(leftOut(record, problem));
+    } else if (move.historyCount === 0 && this.#wasReplaced(slot, fields)) {
+      // Nothing has happened to the job since, so the REPLACE may as well stand here.
+      const shape = table.shapes.internBytes(record.view, shapeAt, optionsAt - shapeAt);
+      this.#write.replaceAs(move.enqueue, slot, fields, shape);
     }
+  }
+
+  /** Whether a job that waits is another one in these fields: nothing but a REPLACE changes them. */
+  #wasReplaced(slot: number, { enqueuedAtMs, payloadBytes }: EnqueueFields): boolean {
+    const { columns } = this.#table;
+    if (refuses(this.#stateOf(slot), EVENT.replace)) return false;
+    return enqueuedAtMs !== columns.enqueuedAtMs[slot] || payloadBytes !== columns.payloadBytes.at(slot);
   }
 
   #enqueue(record: LogRecord): void {
