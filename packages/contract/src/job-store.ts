@@ -107,7 +107,8 @@ export interface JobStore<Transaction = never> {
   /*
    * Acts of operators: recorded with actor, reason and time (JobDetail.acts) and durable when they are answered. A large selection is
    * worked off in slices between other calls, so claims do not wait for it; it still has one answer. If the store
-   * fails on the way (`unknown`), a part of the jobs may have been changed. Each job is changed as a whole or not at all.
+   * fails on the way (`unknown`), a part of the jobs may have been changed. Each job is changed as a whole or not at all. Where the disk has no room
+   * for an act it is rejected with StoreFullError; a log store that runs out of room on the way skips the jobs that are left.
    */
 
   /** Dead jobs become ready again with their attempts at 0, ranking as if they had been enqueued now. */

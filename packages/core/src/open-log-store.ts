@@ -51,8 +51,9 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * - Acks, failures, releases and started attempts are written before they are answered, so the end of the process loses none of them.
  *   They are on stable storage with the next sync, which begins within 50 ms or after the one under way: a power cut in between runs a
  *   job again.
- * - When the disk is full, only new jobs are refused (`StoreFullError`, nothing written), and taken again by itself when there is room:
- *   see `diskReserveBytes`. `health()` says `full` meanwhile.
+ * - When the disk is full, new jobs are refused (`StoreFullError`, nothing written), and taken again by itself when there is room:
+ *   see `diskReserveBytes`. `health()` says `full` meanwhile. When next to nothing is left, acts are refused too, long errors are cut
+ *   short and long results are not kept.
  * - If the engine is lost (its thread ended, the disk failed) calls under way fail with `StoreFailedError`, outcome
  *   `unknown`. The store then opens itself again from the log; calls made meanwhile wait, up to 10 seconds, and are then
  *   rejected. `health()` tells, and `onHealthChange`. Where its directory is gone, empty or another's by then, it stays failed
