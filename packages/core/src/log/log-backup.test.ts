@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { LogBackup } from './log-backup.js';
+import { examineLog } from './log-examination.js';
 import { NodeFileSystem } from './node-file-system.js';
 import { segmentName } from './segment-name.js';
 
@@ -26,15 +27,15 @@ const NEXT = {
 };
 
 /** Backups of two segments, all into the same directory, each as a process of its own would make it. */
-function backups() {
+function backups(bytes = 300) {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-backup-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const target = join(directory, 'target');
   mkdirSync(target);
   const segments = [1, 2].map((number) => {
     const file = join(directory, segmentName(number));
-    writeFileSync(file, String(number).repeat(300));
-    return { file, bytes: 300, mayLink: false };
+    writeFileSync(file, String(number).repeat(bytes));
+    return { file, bytes, mayLink: false };
   });
   const random = { fraction: () => 0, bytes: (count: number) => new Uint8Array(count) };
   const begin = () => {
@@ -53,4 +54,13 @@ it('leaves alone what another one makes in the same place, which is whole in the
   while (one.step());
   expect(readdirSync(target)).toEqual([1, 2, 3].map(segmentName));
   expect(readFileSync(join(target, segmentName(1)), 'utf8')).toBe('1'.repeat(300));
+});
+
+it('leaves nothing that passes for an empty directory when it is cut off in its first segment', () => {
+  const { target, begin } = backups(2 * 1024 * 1024);
+  const backup = begin();
+  onTestFinished(() => backup.undo());
+  backup.step();
+  const refusal = { code: 'LOG_CORRUPT', problem: expect.stringContaining('backup that was cut off') };
+  expect(() => examineLog(new NodeFileSystem(), target, {})).toThrow(expect.objectContaining(refusal));
 });

@@ -4,7 +4,7 @@ import { LIMITS } from '../limits.js';
 import type { FileSystem, LogFile } from './file-system.js';
 import { randomSalt } from './recovery.js';
 import type { SegmentHeader } from './segment-header.js';
-import { segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
+import { COPY_SUFFIX, segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
 import { createSegment, writeFully } from './segment-writer.js';
 
 /** Segments that nobody changes any more, oldest first, and the facts for the one that a copy of them goes on with. */
@@ -50,7 +50,7 @@ export function prepareTarget(fileSystem: FileSystem, directory: string, target:
 
 /**
  * Makes a copy of whole segments in an empty directory, a piece at a time. Each file gets its name when it is whole and durable, and the
- * last one, a segment without frames, when all others have theirs: until then the sealed segments before it are a log that is refused
+ * last one, a segment without frames, when all others have theirs: until then what is there is refused
  * as damaged, so that no half of a backup is ever taken for a whole one.
  */
 export class LogBackup {
@@ -145,7 +145,7 @@ export class LogBackup {
 
   #beginCopy(file: string) {
     const { source, target } = this.#place;
-    const temporary = join(target, `${basename(file)}${TEMPORARY_SUFFIX}`);
+    const temporary = join(target, `${basename(file)}${COPY_SUFFIX}`);
     const from = source.open(file, 'read');
     try {
       return { from, to: this.#create(temporary, basename(file)), temporary, done: 0 };

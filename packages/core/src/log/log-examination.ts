@@ -9,7 +9,7 @@ import { ReadWindow, readUpTo } from './read-window.js';
 import { RecordCursor } from './record-codec.js';
 import { checkNeighbours, checkPrevious, type FoundSegment, type ReadSegment } from './segment-chain.js';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
-import { makeLocation, parseSegmentName, segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
+import { COPY_SUFFIX, makeLocation, parseSegmentName, segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
 
 /** Called while a log is read, in order. What is passed is valid only during the call. */
 export interface LogVisitor {
@@ -75,6 +75,7 @@ class Examiner {
   run(startPrefetch: StartPrefetch | undefined): LogExamination {
     const entries = this.#fileSystem.list(this.#directory);
     const { live, retired } = this.#findSegments(entries.filter(({ name }) => parseSegmentName(name) !== undefined));
+    if (live.length === 0) refuseBegunBackup(entries, this.#directory);
     checkNeighbours(live, this.#directory);
     const last = live.at(-1);
     const unused = last?.size === SEGMENT_HEADER_BYTES ? last : undefined;
@@ -208,6 +209,13 @@ class Examiner {
       opened.close();
     }
   }
+}
+
+/** Else a new store would begin where somebody believes to have restored one. */
+function refuseBegunBackup(entries: readonly { readonly name: string }[], directory: string): void {
+  const begun = entries.find(({ name }) => name.endsWith(COPY_SUFFIX));
+  if (begun === undefined) return;
+  throw new LogCorruptError(join(directory, begun.name), 0, 'it is all there is of a backup that was cut off');
 }
 
 /** A segment that has a successor with frames is whole: every byte of it had been durable before. */
