@@ -143,8 +143,9 @@ export class DiskSpace {
     if (this.isFull) return false;
     if (bytes > this.#roomBytes || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
       this.#look();
-      if (this.#roomBytes <= 0) this.#setFull();
       if (bytes > this.#roomBytes) {
+        // Nothing is admitted beyond the room, so it does not run out: what is left may be too little for any job.
+        if (this.#roomBytes < this.#floorBytes) this.#setFull();
         this.#refusedBytes = bytes;
         return false;
       }
