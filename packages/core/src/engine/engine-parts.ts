@@ -64,7 +64,7 @@ export function makeEngineParts(
     events,
     pauses,
     notes: new Notes({ table, commits, settling, clock, log }),
-    enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, log }),
+    enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, room }),
     workers,
     search,
     acts: new Acts({ table, commits, room, events, search, clock, storeTag: tag, onLeasesCancelled }),

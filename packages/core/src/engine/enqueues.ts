@@ -1,6 +1,5 @@
 import { type Clock, RequestMismatchError } from '@holdfast/contract';
 import type { LogRecord } from '../log/log-record.js';
-import type { SegmentedLog } from '../log/segmented-log.js';
 import { type EachAnswer, OUTCOME } from '../state/enqueue-answer.js';
 import type { RecordOptions } from '../state/enqueue-options.js';
 import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../state/enqueue-record.js';
@@ -16,11 +15,12 @@ import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueAnswer } fr
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
 import { AnsweredCall, EnqueueCall, RefusedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
 import type { Events } from './events.js';
+import type { LastRoom } from './last-room.js';
 import type { Metrics } from './metrics.js';
 import type { Payloads } from './payloads.js';
 import { RECORD_HEAD_BYTES } from './record-head.js';
 import type { Shapes } from './shapes.js';
-import { JOB_END_BYTES, storeFullError } from './store-full.js';
+import { JOB_END_BYTES } from './store-full.js';
 
 export interface EnqueueParts {
   readonly table: JobTable;
@@ -30,7 +30,7 @@ export interface EnqueueParts {
   readonly shapes: Shapes;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly log: SegmentedLog;
+  readonly room: LastRoom;
 }
 
 const NOT_SAID = new Uint8Array(0);
@@ -107,12 +107,12 @@ export class Enqueues {
   }
 
   #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): void {
-    const { commits, payloads, table, clock, log } = this.#parts;
+    const { commits, payloads, table, clock, room } = this.#parts;
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return;
     const bytes = this.#measure(jobs, nowMs) + (request === undefined ? 0 : requestBytesMax(countOf(jobs)));
-    if (!log.space.admits(bytes + countOf(jobs) * JOB_END_BYTES)) {
-      commits.answerWritten(new RefusedEnqueue(storeFullError(log), done));
+    if (!room.admits(jobs, bytes + countOf(jobs) * JOB_END_BYTES)) {
+      commits.answerWritten(new RefusedEnqueue(room.refusal(), done));
       return;
     }
     commits.room(bytes);

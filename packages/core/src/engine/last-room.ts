@@ -1,15 +1,17 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
-import { cutText } from '@holdfast/contract/rules';
+import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
 import type { JobTable } from '../state/job-table.js';
-import type { EngineAck, EngineFail } from './engine-calls.js';
+import type { EngineAck, EngineFail, EngineJobs } from './engine-calls.js';
 import { JOB_END_BYTES, storeFullError } from './store-full.js';
 
 /** The part of the reserve that each kind of write has to leave: the less, the more it does to make room. */
 const LEFT_PART = {
   /** Acts after which there are as many jobs as before. */
   change: 1,
+  /** Jobs of Holdfast's own queues, which are how operators remove others. More than it takes to start them. */
+  own: 1 / 2,
   /** Errors, results and reasons in full: as long as jobs are started. */
   text: 1 / 3,
   /** The ends of jobs that were started, cancels, pauses, the seal before a snapshot. */
@@ -50,6 +52,12 @@ export class LastRoom {
     const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
     this.#log.space.check();
     return this.#log.space.beyond(LEFT_PART[use]) - this.#log.pendingBytes - forEnds;
+  }
+
+  /** Whether jobs may be enqueued that take so many bytes. */
+  admits({ shapes }: EngineJobs, bytes: number): boolean {
+    if (this.#log.space.admits(bytes)) return true;
+    return shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
   /** What a caller is told for whose call there is too little. */

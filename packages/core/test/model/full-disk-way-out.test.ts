@@ -58,6 +58,10 @@ function expectWayOut(rig: EngineRig): void {
 }
 
 describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes', (segmentBytes) => {
+  it('says that it is full, though its own jobs have left a few bytes', () => {
+    expect(filled(segmentBytes).rig.engine.full).toBeDefined();
+  });
+
   it('lets all its jobs be cancelled', () => {
     const { rig, ids } = filled(segmentBytes);
     expect(rig.act('cancel', all('ready'), WORDY).done).toBeGreaterThan(ids.length);
@@ -123,6 +127,20 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expect(ended.map((job) => job.result)).toEqual([result, undefined, 'true']);
     expect(rig.engine.full).toBeDefined();
     expectWayOut(rig);
+  });
+
+  it("takes jobs of Holdfast's own queues, and no others with them, as long as it can start them", () => {
+    const { rig } = filled(segmentBytes);
+    const own = { shape: { ...SHAPE, queue: 'holdfast.operations' }, payload: 'p'.repeat(KIB) };
+    othersFill(rig);
+    expect(() => rig.enqueue(own, {})).toThrow(FULL);
+    const taken: number[] = [];
+    expect(() => {
+      for (;;) taken.push(...rig.enqueue(own));
+    }).toThrow(FULL);
+    expect(taken.length).toBeGreaterThan(10);
+    expect(rig.claim({ queues: [own.shape.queue], limit: 1 })).toHaveLength(1);
+    expect(rig.fatal).toEqual([]);
   });
 
   it('starts no more jobs than it has room to end', () => {

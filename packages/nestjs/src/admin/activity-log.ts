@@ -4,6 +4,7 @@ import { HoldfastError } from '@holdfast/contract';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
+import { enqueueOwn } from './enqueue-own.js';
 import { QueueLooks } from './queue-looks.js';
 
 export const ACTIVITY_QUEUE = 'holdfast.activity';
@@ -144,7 +145,7 @@ export class ActivityLog {
       dedupe: { key, onConflict },
     };
     try {
-      const [written] = await this.#store.enqueue([job]);
+      const [written] = await enqueueOwn(this.#store, job);
       return written;
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.code !== 'STORE_FULL') throw error;

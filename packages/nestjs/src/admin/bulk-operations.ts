@@ -14,6 +14,7 @@ import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { type ActingPerson, ActivityLog, type BegunEntry } from './activity-log.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
 import { filterOf } from './bulk-plan.js';
+import { enqueueOwn } from './enqueue-own.js';
 import { Refusal } from './refusal.js';
 import { requestKey } from './request-key.js';
 import type { Plan } from './request-schema.js';
@@ -220,7 +221,7 @@ export class BulkOperations {
     const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
-    await this.#store.enqueue([{ ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) }]);
+    await enqueueOwn(this.#store, { ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) });
   }
 
   async #keep(
@@ -230,16 +231,14 @@ export class BulkOperations {
     onConflict: 'keep' | 'replace',
     name = 'note',
   ): Promise<Enqueued> {
-    const [kept] = await this.#store.enqueue([
-      {
-        queue,
-        name,
-        payload: JSON.stringify(value),
-        delayMs: KEPT_MS - SPARE_MS,
-        expiresInMs: KEPT_MS,
-        dedupe: { key, onConflict },
-      },
-    ]);
+    const [kept] = await enqueueOwn(this.#store, {
+      queue,
+      name,
+      payload: JSON.stringify(value),
+      delayMs: KEPT_MS - SPARE_MS,
+      expiresInMs: KEPT_MS,
+      dedupe: { key, onConflict },
+    });
     if (kept === undefined) throw new Error('The store took a job and did not say which one it is.');
     return kept;
   }

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { BulkOperation } from '@holdfast/contract';
+import { type BulkOperation, StoreFullError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
@@ -69,6 +69,16 @@ it('keeps to an abort that comes while a resume is under way', async () => {
   await post(`${operation}/resume`);
   expect(await aborted).toMatchObject({ operation: { status: 'aborted' } });
   expect((await get(operation)).operation.status).toBe('aborted');
+});
+
+it('works off an operation on a store that refuses whatever it merges with jobs of the application', async () => {
+  const { store, get, plan, begin, done } = await rigOf();
+  const enqueue = store.enqueue.bind(store);
+  vi.spyOn(store, 'enqueue').mockImplementation((jobs, options) =>
+    options?.requestId === undefined ? Promise.reject(new StoreFullError('data/queue', 0)) : enqueue(jobs, options),
+  );
+  expect(await done(await begin(await plan('cancel')))).toMatchObject({ planned: 2, done: 2 });
+  expect((await get('activity')).entries).toMatchObject([{ act: 'bulk cancel' }]);
 });
 
 it('redrives nothing of what Holdfast keeps for itself', async () => {
