@@ -8,8 +8,8 @@ const PAGE = { limit: 10 };
 it('asks for one slice at a time, however many search, and keeps no other call waiting for them', async () => {
   const rig = new ClientRig();
   const store = await rig.open();
-  const searches = Array.from({ length: 20 }, () => [store.browse(SEARCH, PAGE), store.plan({ all: SEARCH })]);
-  await Promise.all([store.browse({ state: 'dead' }, PAGE), store.plan({ ids: ['abcde-1'] }), store.enqueue([JOB])]);
+  const searches = Array.from({ length: 20 }, () => [store.browse(SEARCH, PAGE), store.plan!({ all: SEARCH })]);
+  await Promise.all([store.browse({ state: 'dead' }, PAGE), store.plan!({ ids: ['abcde-1'] }), store.enqueue([JOB])]);
   expect(rig.engine.told.length).toBeLessThan(7);
   await Promise.all(searches.flat());
   expect(rig.engine.told).toHaveLength(43);

@@ -1,10 +1,12 @@
 // npm run simulate -- [options]. The simulator and the engine are TypeScript: Vite reads them as the tests' runner does.
+import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { runnerImport } from 'vite';
 
-/** @type {{ module: { main(programArguments: readonly string[]): number } }} */
+/** @type {{ module: { main(programArguments: readonly string[], entry: string): Promise<number>, runShare(share: unknown): unknown } }} */
 const { module } = await runnerImport(`${import.meta.dirname}/main.ts`, {
   root: import.meta.dirname,
   configFile: false,
   logLevel: 'error',
 });
-process.exitCode = module.main(process.argv.slice(2));
+if (isMainThread) process.exitCode = await module.main(process.argv.slice(2), import.meta.filename);
+else parentPort?.postMessage(module.runShare(workerData));

@@ -34,6 +34,18 @@ it('lives the same life again from the same seed', { timeout: 1_800_000 }, () =>
   expect(other).not.toBe(first);
 });
 
+it('adds up all figures of two simulations, with their violations', { timeout: 1_800_000 }, () => {
+  const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
+  const [one, sum] = [new Simulation(seed, none), new Simulation(seed, none)];
+  one.liveOnce();
+  one.violations.set(5, 1);
+  sum.add(structuredClone(one));
+  expect(sum.summary()).toBe(one.summary());
+  sum.add(structuredClone(one));
+  const doubled = [2 * one.states.states, 2 * one.checks.counts.get(17)!, 2];
+  expect([sum.states.states, sum.checks.counts.get(17), sum.violations.get(5)]).toEqual(doubled);
+});
+
 it('shares no life with the simulations of other seeds nearby', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => seed + index);
   const lives = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, life) => seedOfLife(one, life)));

@@ -14,6 +14,9 @@ export function seedOfLife(seed: number, life: number): number {
   return (seed + Math.imul(life, LIFE_STEP)) >>> 0;
 }
 
+/** All that a simulation has counted: plain data, which can cross threads. */
+export type Figures = Pick<Simulation, 'checks' | 'states' | 'lives' | 'violations'>;
+
 /** Lives that follow from `seed`, one after the other, each with its crash states. */
 export class Simulation {
   readonly seed: number;
@@ -47,6 +50,14 @@ export class Simulation {
     return life.transcript;
   }
 
+  /** Counts what another one has tried, too. */
+  add(other: Figures): void {
+    addTally(this.checks, other.checks);
+    addTally(this.states, other.states);
+    addTally(this.lives, other.lives);
+    addCounts(this.violations, other.violations);
+  }
+
   summary(): string {
     const { states, lives } = this;
     return [
@@ -70,6 +81,19 @@ export class Simulation {
     const errors = this.violations.get('error') ?? 0;
     return errors === 0 ? rows : [...rows, `     ${errors} lives ended with an error that no invariant speaks of`];
   }
+}
+
+/** Of objects whose fields are all counts, or maps of counts. */
+function addTally<Tally extends object>(sum: Tally, other: Tally): void {
+  for (const [name, value] of Object.entries(other)) {
+    const own = Reflect.get(sum, name);
+    if (own instanceof Map) addCounts(own, value);
+    else Reflect.set(sum, name, own + value);
+  }
+}
+
+function addCounts<Key>(sum: Map<Key, number>, other: ReadonlyMap<Key, number>): void {
+  for (const [key, count] of other) sum.set(key, (sum.get(key) ?? 0) + count);
 }
 
 function listed(counts: ReadonlyMap<string, number>): string {
