@@ -121,6 +121,11 @@ export class Commits {
     return this.#undurableBytes > UNDURABLE_BYTES_MAX;
   }
 
+  /** Jobs wait for the disk, so a sync will end. */
+  get hasUndurableJobs(): boolean {
+    return this.#undurableBytes > 0;
+  }
+
   get hasUndurableCalls(): boolean {
     return this.#framed.length > 0 || this.#undurableFrom < this.#undurable.length;
   }
@@ -159,6 +164,7 @@ export class Commits {
   syncWhereWanted(): void {
     if (this.#log.syncing) return;
     const nowMs = this.#clock.monotonicMs();
+    if (this.#log.space.wantsSync) this.#syncWanted = true;
     if (this.#undurableFrom < this.#undurable.length || nowMs >= this.#lazySyncMs() || this.#syncWanted) {
       this.#sync(nowMs);
     } else if (nowMs >= this.#idleFrameMs()) {

@@ -60,6 +60,12 @@ export class CompactionOutlook {
     return this.haste() > this.#startHaste;
   }
 
+  /** By how many segments the log is larger than twice its live bytes and one segment. */
+  get debtSegments(): number {
+    const { log, table } = this.#parts;
+    return (log.bytes - 2 * table.kept.total) / log.space.segmentBytes - 1;
+  }
+
   /** Who writes slowly leaves time. */
   #judgeSpeed(): void {
     const ms = this.#parts.clock.monotonicMs() - this.#lookedAtMs;

@@ -7,6 +7,7 @@ import { type MoveContents, moveBodyBytes } from '../state/move-record.js';
 import type { Commits } from './commits.js';
 import { CompactionOutlook } from './compaction-outlook.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
+import { CompactionRoom } from './compaction-room.js';
 import { DrainWatch, WATCH_MS } from './drain-watch.js';
 import { JobMover } from './job-mover.js';
 import { writeStandingFacts } from './standing-facts.js';
@@ -57,6 +58,7 @@ export class Compaction {
   readonly #mover: JobMover;
   readonly #pace: CompactionPace;
   readonly #outlook: CompactionOutlook;
+  readonly #room: CompactionRoom;
   readonly #drain: DrainWatch;
   #notBeforeMs = 0;
   /** The segment that is being emptied, and how far. */
@@ -83,6 +85,7 @@ export class Compaction {
     this.#mover = new JobMover(parts.table, parts.log, parts.commits);
     this.#pace = new CompactionPace(parts.clock, parts.stepJobs);
     this.#outlook = new CompactionOutlook(parts, () => this.#emptied.length);
+    this.#room = new CompactionRoom(parts);
     this.#drain = new DrainWatch(parts.table.homes, parts.log);
   }
 
@@ -124,6 +127,7 @@ export class Compaction {
         this.#letGo();
         return true;
       case 'empty':
+        if (this.#room.awaitsSync(this.#parts.table.kept.facts.of(this.#oldestFull()!.segmentNumber))) return false;
         this.#empty(budget);
         return true;
       case 'move':
@@ -198,13 +202,6 @@ export class Compaction {
     return count > SMALL_SEGMENTS + 2 * Math.ceil(bytes / segmentBytes);
   }
 
-  /** By how many segments the log is larger than twice its live bytes and one segment. */
-  #debtSegments(): number {
-    const { log, table } = this.#parts;
-    const { segmentBytes } = log.space;
-    return (log.bytes - 2 * table.kept.total) / segmentBytes - 1;
-  }
-
   #mustRotate(): boolean {
     const { log, clock } = this.#parts;
     const { segmentBytes } = log.space;
@@ -219,7 +216,7 @@ export class Compaction {
     const { log } = this.#parts;
     const { segmentBytes } = log.space;
     const { bytes } = log.sealed.waiting;
-    const debt = this.#debtSegments();
+    const debt = this.#outlook.debtSegments;
     if (bytes < segmentBytes / 2 || debt <= 0 || log.rotationWanted) return Number.POSITIVE_INFINITY;
     return debt > HURRY_SEGMENTS ? this.#waitingSinceMs : this.#waitingSinceMs + ROTATE_AFTER_MS;
   }
@@ -253,6 +250,7 @@ export class Compaction {
     const before = log.appendedBytes;
     const isAll = this.#writeFacts(segmentNumber);
     budget.wroteFacts(log.appendedBytes - before);
+    this.#room.copied();
     if (!isAll) return;
     commits.write();
     this.#emptied.push({ segmentNumber, seq: log.writtenSeq });
@@ -298,8 +296,13 @@ export class Compaction {
       if (slot === undefined) continue;
       const contents = this.#read(slot, segmentNumber);
       if (contents === undefined || !this.#fits(contents, segmentNumber)) return;
+      if (this.#room.awaitsSync(moveBodyBytes(contents))) {
+        this.#cursor = slot;
+        return;
+      }
       const homeBytes = columns.enqueueBytes.at(slot);
       const bytes = this.#mover.write(slot, contents);
+      this.#room.copied();
       this.#drain.moved(homeBytes, bytes);
       budget.moved(homeBytes, bytes);
       this.#movedJobs++;
@@ -365,8 +368,7 @@ export class Compaction {
   #hasRoom(segmentNumber: number, bytes?: number): boolean {
     const { log, clock, table } = this.#parts;
     const wanted = bytes ?? table.kept.copyBytes(segmentNumber, table.columns.live);
-    const hasJobs = table.homes.of(segmentNumber) > 0;
-    const room = wanted === 0 ? 0 : hasJobs ? log.space.spare() : log.space.available();
+    const room = wanted === 0 ? 0 : this.#room.bytesFor(segmentNumber);
     this.#roomEndBytes = log.appendedBytes + room;
     if (room >= wanted) return true;
     const problem = `what it holds has to be written again, and there is room for ${Math.max(0, room)} bytes on the disk`;
@@ -391,9 +393,8 @@ export class Compaction {
   }
 
   #stopAt(segmentNumber: number, problem: string, untilMs: number): void {
-    const { table } = this.#parts;
     this.#moving = 0;
     const { file } = this.#oldestFull()!;
-    this.#stop = { segmentNumber, homeBytes: table.homes.of(segmentNumber), file, problem, untilMs };
+    this.#stop = { segmentNumber, homeBytes: this.#parts.table.homes.of(segmentNumber), file, problem, untilMs };
   }
 }

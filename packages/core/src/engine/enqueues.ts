@@ -20,7 +20,6 @@ import type { Metrics } from './metrics.js';
 import type { Payloads } from './payloads.js';
 import { RECORD_HEAD_BYTES } from './record-head.js';
 import type { Shapes } from './shapes.js';
-import { JOB_END_BYTES } from './store-full.js';
 
 export interface EnqueueParts {
   readonly table: JobTable;
@@ -63,10 +62,8 @@ export class Enqueues {
   }
 
   enqueue(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): void {
-    if (this.#waiting.length > 0 || this.#parts.commits.crowded) {
+    if (this.#waiting.length > 0 || this.#parts.commits.crowded || !this.#accept(jobs, request, done)) {
       this.#waiting.push(new WaitingEnqueue(jobs, request, done));
-    } else {
-      this.#accept(jobs, request, done);
     }
   }
 
@@ -78,8 +75,9 @@ export class Enqueues {
   admitWaiting(): void {
     let admitted = 0;
     while (admitted < this.#waiting.length && !this.#parts.commits.crowded) {
-      const { jobs, request, done } = this.#waiting[admitted++]!;
-      this.#accept(jobs, request, done);
+      const { jobs, request, done } = this.#waiting[admitted]!;
+      if (!this.#accept(jobs, request, done)) break;
+      admitted++;
     }
     if (admitted > 0) this.#waiting = this.#waiting.slice(admitted);
   }
@@ -106,20 +104,22 @@ export class Enqueues {
     this.#parts.metrics.totals.enqueued += count;
   }
 
-  #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): void {
+  /** @returns false if it has to wait until the jobs before it are durable */
+  #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): boolean {
     const { commits, payloads, table, clock, room } = this.#parts;
     const nowMs = clock.now();
-    if (request !== undefined && this.#isRepeated(request, nowMs, done)) return;
+    if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;
     const bytes = this.#measure(jobs, nowMs) + (request === undefined ? 0 : requestBytesMax(countOf(jobs)));
-    if (!room.admits(jobs, bytes + countOf(jobs) * JOB_END_BYTES)) {
+    if (commits.hasUndurableJobs && !room.isCopyable(bytes)) return false;
+    if (!room.admits(jobs, bytes)) {
       commits.answerWritten(new RefusedEnqueue(room.refusal(), done));
-      return;
+      return true;
     }
     commits.room(bytes);
     payloads.take(this.#encoded);
     if (jobs.dedupes !== undefined) {
       this.#acceptEach(jobs, request, nowMs, bytes, done);
-      return;
+      return true;
     }
     const firstId = table.nextId;
     const count = countOf(jobs);
@@ -130,6 +130,7 @@ export class Enqueues {
     const answer = { firstId, scheduled };
     if (request !== undefined) this.#remember(request, nowMs, answer);
     commits.answerDurable(new EnqueueCall(this, clock.monotonicMs(), answer, count, [], bytes, done));
+    return true;
   }
 
   /** As the rest of `#accept`, for a call with jobs that have keys. */

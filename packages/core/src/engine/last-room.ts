@@ -4,7 +4,8 @@ import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
 import type { JobTable } from '../state/job-table.js';
 import type { EngineAck, EngineFail, EngineJobs } from './engine-calls.js';
-import { JOB_END_BYTES, storeFullError } from './store-full.js';
+import { countOf } from './engine-jobs.js';
+import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
 
 /** The part of the reserve that each kind of write has to leave: the less, the more it does to make room. */
 const LEFT_PART = {
@@ -46,18 +47,29 @@ export class LastRoom {
     this.#log = log;
   }
 
-  /** What may be written for this now. Asks the system. */
+  /** What may be written for this now, beside the ends of the leases. Asks the system. */
   bytesFor(use: RoomUse): number {
     // A change may be what gets a full store going again, so it may have half of what is kept for the ends of jobs.
     const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
-    this.#log.space.check();
-    return this.#log.space.beyond(LEFT_PART[use]) - this.#log.pendingBytes - forEnds;
+    const { space, pendingBytes } = this.#log;
+    space.check();
+    const bytes = space.beyond(LEFT_PART[use]);
+    // Removals are short, and the way out.
+    if (use === 'removal') return bytes - pendingBytes;
+    const forLeases = bytesForLeases(this.#table);
+    return Math.min(bytes - Math.max(forEnds, forLeases), space.copyableBytes - forLeases / 2) - pendingBytes;
   }
 
-  /** Whether jobs may be enqueued that take so many bytes. */
-  admits({ shapes }: EngineJobs, bytes: number): boolean {
-    if (this.#log.space.admits(bytes)) return true;
-    return shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
+  /** Whether jobs may be enqueued whose records take so many bytes. */
+  admits(jobs: EngineJobs, recordBytes: number): boolean {
+    const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES;
+    if (this.#log.space.admits(bytes, this.#log.pendingBytes + recordBytes)) return true;
+    return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
+  }
+
+  /** Whether an open after a crash could still copy the last segment with so many more bytes in it. Cheap. */
+  isCopyable(bytes: number): boolean {
+    return this.#log.pendingBytes + bytes <= this.#log.space.copyableBytes;
   }
 
   /** What a caller is told for whose call there is too little. */
@@ -69,7 +81,7 @@ export class LastRoom {
   get startableJobs(): number {
     const { space } = this.#log;
     if (space.isExhausted) return 0;
-    return Math.max(1, Math.floor(space.beyond(LEFT_PART.upkeep) / JOB_END_BYTES)) - this.#table.leases.size;
+    return Math.max(1, Math.floor(space.beyond(LEFT_PART.upkeep) / LEASE_END_BYTES)) - this.#table.leases.size;
   }
 
   /** The work is done, so a result without room is left out: to refuse the ack would run the job again, and others of the call. */
@@ -91,8 +103,7 @@ export class LastRoom {
 
   #fitting<Item>(items: readonly Item[], bytesOf: (item: Item) => number, brief: (item: Item) => Item) {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
-    // The first long texts must not take the room in which the other leases end.
-    let roomBytes = this.bytesFor('text') - this.#table.leases.size * JOB_END_BYTES;
+    let roomBytes = this.bytesFor('text');
     return items.map((item) => {
       const bytes = bytesOf(item);
       if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);

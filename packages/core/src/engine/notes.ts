@@ -52,7 +52,7 @@ export class Notes {
     const previous = before?.previous ?? table.columns.history[slot]!;
     const fields = { atMs: clock.now(), id, token, previous, earlier: before?.linesAt ?? 0, told, progress, lines };
     const bodyBytes = noteBodyBytes(fields);
-    if (!log.space.admits(bodyBytes)) return false;
+    if (!log.space.admits(bodyBytes, log.pendingBytes + bodyBytes)) return false;
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.note, bodyBytes);
     encodeNote(record, fields);

@@ -4,6 +4,8 @@ import type { JobTable } from '../state/job-table.js';
 
 /** What a job that succeeds at once adds to the log at most: its ATTEMPT and its ACK, each in a frame of its own. */
 export const JOB_END_BYTES = 256;
+/** For the end of a lease that may be a failure, and for its copy: an open after a crash ends all leases at once, and the next one copies that. */
+export const LEASE_END_BYTES = 512;
 const NO_STARTS =
   'So little is left that no jobs are started either; long errors are cut short, and long results are not kept.';
 
@@ -13,6 +15,11 @@ const NO_STARTS =
  */
 export function bytesToWorkOff(table: JobTable, segmentBytes: number): number {
   return table.columns.live * JOB_END_BYTES + Math.min(table.kept.total, segmentBytes);
+}
+
+/** The room that belongs to the jobs that are running. */
+export function bytesForLeases(table: JobTable): number {
+  return table.leases.size * LEASE_END_BYTES;
 }
 
 /** What a caller is told whose jobs find no room. */

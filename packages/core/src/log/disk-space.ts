@@ -26,6 +26,8 @@ const FLOOR_PART = 0.25;
 const EXHAUSTED_PART = 1 / 3;
 /** No segment has to be smaller than so much of it. */
 const SEGMENT_PART_MIN = 1 / 8;
+/** Beside room for the copy that an open makes: for its next segment, and for short records that nobody holds back. */
+const COPY_SPARE_PART = 1 / 16;
 /** What the system said is believed for this long. */
 const LOOK_AGAIN_MS = 1000;
 const LOOK_BYTES_MIN = 64 * 1024;
@@ -57,6 +59,11 @@ export class DiskSpace {
   #toldExhausted = false;
   /** Admitted, and not written yet. */
   #promisedBytes = 0;
+  /** Written since the last look. */
+  #unseenBytes = 0;
+  /** The last segment when it could last have been followed by the next one, and what was written since. */
+  #tailBytes = 0;
+  #burstBytes = 0;
   #refusedBytes = Number.NEGATIVE_INFINITY;
   #lookAfterBytes = 0;
   #lookedMs = 0;
@@ -73,6 +80,7 @@ export class DiskSpace {
     this.#floorBytes = Math.floor(reserveBytes * FLOOR_PART);
     this.fileSystem = fileSystemWithReserve(fileSystem, {
       wrote: (bytes) => this.#wrote(bytes),
+      mayWriteAhead: (bytes) => reserveBytes === 0 || bytes <= this.#roomBytes,
       giveUp: () => this.#giveUpReserve(),
     });
     this.#stepAtMs = options.monotonicMs() + FIRST_STEP_MS;
@@ -102,7 +110,32 @@ export class DiskSpace {
   get segmentBytes(): number {
     const { segmentBytes, reserveBytes } = this.#options;
     if (reserveBytes === 0) return segmentBytes;
-    return Math.min(segmentBytes, Math.max(this.#leftBytes / 2, reserveBytes * SEGMENT_PART_MIN));
+    const halfBytes = (this.#leftBytes - this.#unseenBytes) / 2;
+    return Math.min(segmentBytes, Math.max(halfBytes, reserveBytes * SEGMENT_PART_MIN));
+  }
+
+  /**
+   * What may be written before the next sync, which is when a segment can end, so that an open after a crash still has room to copy the last
+   * one. Each byte counts twice: it makes the copy larger and the room smaller.
+   */
+  get copyableBytes(): number {
+    const { reserveBytes } = this.#options;
+    if (reserveBytes === 0) return Number.POSITIVE_INFINITY;
+    const leftBytes = this.#leftBytes - this.#unseenBytes;
+    // A larger one is so because others have taken the room: the next sync ends it, and only a write leads to that.
+    const tailBytes = Math.min(this.#tailBytes, (leftBytes + this.#burstBytes) / 2) + this.#burstBytes;
+    return (leftBytes - tailBytes - reserveBytes * COPY_SPARE_PART) / 2;
+  }
+
+  /** So little more may be written before the next sync that it should not be put off. */
+  get wantsSync(): boolean {
+    return this.#burstBytes > 0 && this.copyableBytes < this.#options.reserveBytes * COPY_SPARE_PART;
+  }
+
+  /** A sync begins, and the last segment goes on with so many bytes. */
+  noteTail(bytes: number): void {
+    this.#tailBytes = bytes;
+    this.#burstBytes = 0;
   }
 
   /** Without the reserve; `undefined` where the system does not say. */
@@ -137,13 +170,16 @@ export class DiskSpace {
     this.#tellExhausted();
   }
 
-  /** Whether so many bytes may be added. They count as written from then on. */
-  admits(bytes: number): boolean {
+  /**
+   * Whether so many bytes may be added. They count as written from then on.
+   * @param frameBytes of the coming frame, with those of them that are written now
+   */
+  admits(bytes: number, frameBytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
     if (this.isFull) return false;
-    if (bytes > this.#roomBytes || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
+    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
       this.#look();
-      if (bytes > this.#roomBytes) {
+      if (!this.#fits(bytes, frameBytes)) {
         // Nothing is admitted beyond the room, so it does not run out: what is left may be too little for any job.
         if (this.#roomBytes < this.#floorBytes) this.#setFull();
         this.#refusedBytes = bytes;
@@ -191,6 +227,10 @@ export class DiskSpace {
     this.#reserve.close();
   }
 
+  #fits(bytes: number, frameBytes: number): boolean {
+    return bytes <= this.#roomBytes && frameBytes <= this.copyableBytes;
+  }
+
   /** `yes`: the reserve is larger than before, or whole. */
   #grow(): 'yes' | 'diskFull' | 'failed' {
     const { reserveBytes } = this.#options;
@@ -215,6 +255,8 @@ export class DiskSpace {
     this.#promisedBytes = 0;
     this.#roomBytes -= bytes;
     this.#lookAfterBytes -= bytes;
+    this.#unseenBytes += bytes;
+    this.#burstBytes += bytes;
     if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < LOOK_AGAIN_MS) return;
     this.check();
   }
@@ -222,6 +264,7 @@ export class DiskSpace {
   #look(): void {
     const { fileSystem, directory, reserveBytes, monotonicMs } = this.#options;
     this.#lookedMs = monotonicMs();
+    this.#unseenBytes = 0;
     this.#freeBytes = fileSystem.freeBytes(directory);
     this.#leftBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
     this.#neededBytes = this.#options.neededBytes?.() ?? 0;

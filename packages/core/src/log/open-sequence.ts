@@ -30,6 +30,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
       const wanted = recoveryOptions(found, options, replay);
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });
+      space.noteTail(recovered.active.end);
       const recovery = describe(found, recovered, options.monotonicMs() - startedMs);
       return { lock, space, recovered, recovery };
     } catch (error) {

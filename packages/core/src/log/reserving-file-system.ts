@@ -4,6 +4,8 @@ import type { FileSystem, LogFile } from './file-system.js';
 export interface Reserve {
   /** So many bytes were written. */
   wrote(bytes: number): void;
+  /** Whether so many bytes are to spare for what need not be written. */
+  mayWriteAhead(bytes: number): boolean;
   /** @returns whether there is more room than before */
   giveUp(): boolean;
 }
@@ -52,6 +54,7 @@ function withReserve(file: LogFile, reserve: Reserve, again: <Result>(call: () =
     },
     // The reserve is for what has to be written.
     makeRoom: (bytes, position) => {
+      if (!reserve.mayWriteAhead(bytes)) return 0;
       const count = file.makeRoom(bytes, position);
       reserve.wrote(count);
       return count;

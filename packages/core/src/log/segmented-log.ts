@@ -250,14 +250,9 @@ export class SegmentedLog {
   }
 
   segments(): readonly SegmentReport[] {
-    const active = this.#active.header;
-    const last = {
-      segmentNumber: active.segmentNumber,
-      file: this.#path(active.segmentNumber),
-      bytes: this.#active.end,
-      firstSeq: active.firstSeq,
-      lastSeq: this.#writtenSeq,
-    };
+    const { segmentNumber, firstSeq } = this.#active.header;
+    const file = this.#path(segmentNumber);
+    const last = { segmentNumber, file, bytes: this.#active.end, firstSeq, lastSeq: this.#writtenSeq };
     return [...this.sealed.kept, last].map((segment) => ({
       number: segment.segmentNumber,
       file: segment.file,
@@ -338,8 +333,10 @@ export class SegmentedLog {
   }
 
   #rotateWhenFull(): void {
-    if (!(this.#active.end >= this.space.segmentBytes || this.#rotationWanted) || this.#frame.records > 0) return;
-    this.#poison.guard('start the next segment', () => this.#rotate());
+    if (this.#frame.records > 0) return;
+    const isFull = this.#active.end >= this.space.segmentBytes;
+    if (isFull || this.#rotationWanted) this.#poison.guard('start the next segment', () => this.#rotate());
+    this.space.noteTail(this.#active.end);
   }
 
   #rotate(): void {

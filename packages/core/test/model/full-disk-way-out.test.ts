@@ -184,3 +184,36 @@ it('refuses snapshots before their seals use up the reserve', () => {
   rig.reopen('killed');
   expect(rig.fatal).toEqual([]);
 });
+
+describe('a kill before the next sync', () => {
+  function small(): EngineRig {
+    const rig = new EngineRig({ segmentBytes: 256 * KIB, reserveBytes: RESERVE });
+    rig.disk.capacityBytes = 2048 * KIB;
+    rig.advance(100);
+    return rig;
+  }
+
+  const burst = (rig: EngineRig) =>
+    Array.from({ length: 12 }, () => rig.startEnqueue({ payload: 'p'.repeat(100 * KIB) }));
+
+  it('leaves room to copy a burst of enqueues', () => {
+    const rig = small();
+    burst(rig);
+    rig.engine.endTurn();
+    expect(() => rig.reopen('killed')).not.toThrow();
+  });
+
+  it('is no reason to refuse the rest of the burst, which waits for that sync', () => {
+    const rig = small();
+    const answers = burst(rig);
+    rig.settle();
+    expect(answers).toMatchObject(answers.map(() => ({ called: 1, error: undefined })));
+  });
+
+  it('leaves room to copy a burst of errors', () => {
+    const rig = small();
+    rig.enqueue(...Array.from({ length: 200 }, () => ({})));
+    rig.fail(rig.claim({ limit: 200 }), 'dead', LONG_ERROR);
+    expect(() => rig.reopen('killed')).not.toThrow();
+  });
+});
