@@ -2,36 +2,48 @@ const LOOK_MS_MIN = 10;
 const LOOK_MS_MAX = 500;
 /** Then whoever waits has found the jobs by polling. */
 const WATCH_MS_MAX = 60_000;
+/** Older ones are left to polling too: the looks for thousands of calls in one transaction would use up the pool. */
+const WATCHES_MAX = 32;
 
 /** What became of a transaction, as far as the database can tell; `ended` where it never will be committed. */
 export type CommitLook = () => Promise<'open' | 'committed' | 'ended'>;
 
+interface Watch {
+  readonly look: CommitLook;
+  readonly committed: () => void;
+  readonly untilMs: number;
+  timer?: NodeJS.Timeout;
+}
+
 /** Waits for the end of transactions of callers, to wake those who wait for their jobs. */
 export class CommitWatch {
-  readonly #timers = new Set<NodeJS.Timeout>();
+  /** The oldest first. */
+  readonly #watches = new Set<Watch>();
 
   watch(look: CommitLook, committed: () => void): void {
-    this.#lookIn(LOOK_MS_MIN, look, committed, performance.now() + WATCH_MS_MAX);
+    const [oldest] = this.#watches;
+    if (oldest !== undefined && this.#watches.size >= WATCHES_MAX) this.#end(oldest);
+    const watch = { look, committed, untilMs: performance.now() + WATCH_MS_MAX };
+    this.#watches.add(watch);
+    this.#lookIn(LOOK_MS_MIN, watch);
   }
 
   stop(): void {
-    for (const timer of this.#timers) clearTimeout(timer);
-    this.#timers.clear();
+    for (const watch of this.#watches) this.#end(watch);
   }
 
-  #lookIn(ms: number, look: CommitLook, committed: () => void, untilMs: number): void {
-    const timer = setTimeout(() => {
-      this.#timers.delete(timer);
-      look().then(
-        (status) => {
-          if (status === 'committed') committed();
-          if (status === 'open' && performance.now() < untilMs) {
-            this.#lookIn(Math.min(ms * 2, LOOK_MS_MAX), look, committed, untilMs);
-          }
-        },
-        () => {},
-      );
+  #lookIn(ms: number, watch: Watch): void {
+    watch.timer = setTimeout(async () => {
+      const status = await watch.look().catch(() => undefined);
+      if (status === 'committed') watch.committed();
+      const goesOn = status === 'open' && this.#watches.has(watch) && performance.now() < watch.untilMs;
+      if (goesOn) this.#lookIn(Math.min(ms * 2, LOOK_MS_MAX), watch);
+      else this.#end(watch);
     }, ms).unref();
-    this.#timers.add(timer);
+  }
+
+  #end(watch: Watch): void {
+    clearTimeout(watch.timer);
+    this.#watches.delete(watch);
   }
 }
