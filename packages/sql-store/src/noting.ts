@@ -2,11 +2,11 @@ import type { Attempt, LogLine, NoteItem, SettleAnswer } from '@holdfast/contrac
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
 import { type JobNames, tokenNumber } from './job-names.js';
 import type { LeaseKey } from './lease-rows.js';
-import { pastLocks } from './locked-leases.js';
+import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
 import { answerOf, leaseName, locate } from './settling.js';
 import type { Queries, RowOfNote, SqlDatabase } from './statements.js';
 
-const PATIENCE_MS = 100;
+const LOCK_WAITS = { patienceMs: 100, waitMs: WAIT_MS_MAX };
 
 interface NotesOfAttempt {
   readonly token: number;
@@ -35,7 +35,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
   const { leases } = call;
   if (leases.length === 0) return [];
   const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
-  const rows = await pastLocks(database, pairs, PATIENCE_MS, (left) =>
+  const rows = await pastLocks(database, pairs, LOCK_WAITS, (left) =>
     database.transaction(async (queries) => {
       const tried = await queries.run('holdLeases', [left]);
       const held = tried.filter((row) => !row.is_locked);

@@ -22,7 +22,7 @@ import {
 } from '@holdfast/contract/rules';
 import { type JobNames, NOBODY, tokenNumber } from './job-names.js';
 import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow } from './lease-rows.js';
-import { pastLocks } from './locked-leases.js';
+import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
 import { payloadColumns } from './payload-columns.js';
 import type { LocatedRow, Queries } from './statements.js';
 
@@ -139,12 +139,17 @@ export class SettleChecks {
 }
 
 const PATIENCE_MS_MAX = 1000;
+/** So long a brief lock may last on a busy server. */
+const WAIT_MS_MIN = 3000;
 
 /** A lease that an open transaction is ending counts as extended: it cannot run out while it is locked. */
 function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
+  const leaseMs = leases.reduce((least, { lease_ms }) => Math.min(least, lease_ms), Number.POSITIVE_INFINITY);
   // Well before the next extension of the others is due.
-  const patienceMs = leases.reduce((least, { lease_ms }) => Math.min(least, lease_ms / 10), PATIENCE_MS_MAX);
-  return pastLocks(queries, leases, patienceMs, (left) => queries.run('extend', [left]));
+  const patienceMs = Math.min(leaseMs / 10, PATIENCE_MS_MAX);
+  // When it is due, at the latest: a worker makes none while this one is under way.
+  const waitMs = Math.min(Math.max(Math.floor(leaseMs / 3), WAIT_MS_MIN), WAIT_MS_MAX);
+  return pastLocks(queries, leases, { patienceMs, waitMs }, (left) => queries.run('extend', [left]));
 }
 
 function resultColumns(result: Payload) {

@@ -73,3 +73,19 @@ overRig('an extension does not take a slow note for an ack that was undone', asy
   expect(answers).toEqual(['ok']);
   expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
 });
+
+overRig('an ack that a savepoint has undone holds up an extension for less long than its leases last', async (rig) => {
+  const store = await rig.open();
+  await store.sweepNow();
+  await store.enqueue(['undone', 'other'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
+  const leases = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
+  const { transaction } = await rig.begin();
+  // A rollback of all that a transaction has done frees its locks.
+  await store.enqueue([{ queue: 'mail', name: 'before', payload: '{}' }], { transaction });
+  await transaction.run('savepoint nested', []);
+  await store.ack(leases.slice(0, 1), { transaction });
+  await transaction.run('rollback to savepoint nested', []);
+  const extended = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 9000 })));
+  await expect(extended).rejects.toThrow('locked for 3000 ms');
+  expect(await rig.query(`select name from ${rig.schema}.lease where lease_ms = 9000`)).toEqual([{ name: 'other' }]);
+});
