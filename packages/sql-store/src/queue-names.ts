@@ -1,30 +1,37 @@
 import { type JobFilter, StoreFailedError } from '@holdfast/contract';
 import type { JobPlace, Queries } from './statements.js';
 
-/** Numbers of queues by name. They never change and are never forgotten, so what was read once holds. */
+/** Numbers of queues by name. They never change and are never forgotten, so what was read once holds for as long as the server is the same. */
 export class QueueNames {
   readonly #database: Queries;
-  readonly #ids = new Map<string, number>();
+  #ids = new Map<string, number>();
   readonly #names = new Map<number, string>();
 
   constructor(database: Queries) {
     this.#database = database;
   }
 
+  /** A standby that takes over may lack the newest queues, and give their numbers to others. Calls that are under way keep what they have read. */
+  forget(): void {
+    this.#ids = new Map();
+  }
+
   /** Of those that exist. */
   async known(names: readonly string[]): Promise<number[]> {
-    await this.#read(names);
-    return names.flatMap((name) => this.#ids.get(name) ?? []);
+    const ids = this.#ids;
+    await this.#read(ids, names, this.#database);
+    return names.flatMap((name) => ids.get(name) ?? []);
   }
 
   /** Makes those that are missing. */
-  async idsOf(names: readonly string[]): Promise<ReadonlyMap<string, number>> {
-    const missing = this.#missing(await this.#read(names));
+  async idsOf(names: readonly string[], queries = this.#database): Promise<ReadonlyMap<string, number>> {
+    const ids = this.#ids;
+    const missing = missingIn(ids, await this.#read(ids, names, queries));
     if (missing.length > 0) {
-      await this.#database.run('addQueues', [missing]);
-      await this.#read(missing);
+      await queries.run('addQueues', [missing]);
+      await this.#read(ids, missing, queries);
     }
-    return this.#ids;
+    return ids;
   }
 
   /**
@@ -38,13 +45,7 @@ export class QueueNames {
     kept: Queries | undefined,
     names: readonly string[],
   ): Promise<ReadonlyMap<string, number>> {
-    if (kept === undefined) return this.#idsWithin(queries, this.#missing(names));
-    const missing = this.#missing(await this.#read(names, kept));
-    if (missing.length > 0) {
-      await kept.run('addQueues', [missing]);
-      await this.#read(missing, kept);
-    }
-    return this.#ids;
+    return kept === undefined ? this.#idsWithin(queries, missingIn(this.#ids, names)) : this.idsOf(names, kept);
   }
 
   /** The transaction may be rolled back, and with it queues that an earlier call has made in it: nothing that it sees is remembered. */
@@ -88,17 +89,17 @@ export class QueueNames {
     return this.#names.get(id);
   }
 
-  async #read(names: readonly string[], queries = this.#database): Promise<readonly string[]> {
-    const missing = this.#missing(names);
+  async #read(ids: Map<string, number>, names: readonly string[], queries: Queries): Promise<readonly string[]> {
+    const missing = missingIn(ids, names);
     if (missing.length === 0) return missing;
     for (const { id, name } of await queries.run('queueIds', [missing])) {
-      this.#ids.set(name, id);
+      ids.set(name, id);
       this.#names.set(id, name);
     }
     return missing;
   }
+}
 
-  #missing(names: readonly string[]): string[] {
-    return [...new Set(names)].filter((name) => !this.#ids.has(name));
-  }
+function missingIn(ids: ReadonlyMap<string, number>, names: readonly string[]): string[] {
+  return [...new Set(names)].filter((name) => !ids.has(name));
 }

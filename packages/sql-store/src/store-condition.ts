@@ -1,7 +1,10 @@
 import type { StoreHealth } from '@holdfast/contract';
+import { Listeners } from '@holdfast/contract/rules';
 
 /** Whether the database can be reached, as the last call and the listening connection found it. */
 export class StoreCondition {
+  /** Told each time that it could not. */
+  readonly failures = new Listeners<unknown>();
   readonly #detailOf: (error: unknown) => string;
   #problem: string | undefined;
   #closed = false;
@@ -17,6 +20,7 @@ export class StoreCondition {
   readonly reached = (error: unknown): void => {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
     this.#problem = error === undefined ? undefined : this.#detailOf(error);
+    if (error !== undefined) this.failures.tell(error);
   };
 
   /**

@@ -123,6 +123,7 @@ export class StoreRun<Transaction> {
     this.#storeId = meta.store_id;
     this.#names = new JobNames(meta.store_id, parts.location);
     this.#queues = new QueueNames(database);
+    condition.failures.add(() => this.#queues.forget());
     this.checks = new SettleChecks(this.#names);
     const rows = new RowReader(this.#names, retention);
     const common = { database, queues: this.#queues, names: this.#names };

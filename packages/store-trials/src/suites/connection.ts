@@ -1,6 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
+import type { ReadableRig } from './at-once.js';
 import type { TrialRig } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -26,7 +27,7 @@ interface Hold {
   readonly release: () => Promise<unknown>;
 }
 
-export function exerciseConnection<Transaction, Rig extends TrialRig<Transaction>>(
+export function exerciseConnection<Transaction, Rig extends ReadableRig<Transaction>>(
   overRig: (name: string, test: (rig: Rig) => Promise<void>) => void,
   { port, tells, endSession, hold }: ConnectionSuite<Rig>,
 ): void {
@@ -53,6 +54,8 @@ export function exerciseConnection<Transaction, Rig extends TrialRig<Transaction
     expect(await store.claim(CLAIM)).toHaveLength(1);
   });
 
+  overRig('a queue that a failover has lost is made again', (rig) => expectQueueMadeAgain(rig, () => endSession(rig)));
+
   overProxy(
     'a call that a network swallows in the middle of a transaction fails in its time, and the store can be closed',
     (rig, url, proxy) => expectNotHeldUp(rig, url, proxy, () => hold(rig)),
@@ -67,6 +70,17 @@ export function exerciseConnection<Transaction, Rig extends TrialRig<Transaction
     'a call that is cut off before its commit leaves nothing behind, and can be made again',
     (rig, url, proxy) => expectNothingLeft(rig, url, proxy, () => hold(rig)),
   );
+}
+
+/** A standby that takes over may lack the last commits. */
+async function expectQueueMadeAgain(rig: ReadableRig<unknown>, endSession: () => Promise<unknown>): Promise<void> {
+  const store = await rig.open();
+  await store.pause('mail', { actor: 'ann' });
+  await rig.query(`delete from ${rig.schema}.queue`);
+  await endSession();
+  await vi.waitFor(() => expect(store.health().reopened).toBeGreaterThan(0), WITHIN);
+  await store.enqueue([JOB]);
+  expect(await (await rig.open()).claim(CLAIM)).toHaveLength(1);
 }
 
 async function expectNothingLeft(
