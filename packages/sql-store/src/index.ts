@@ -28,6 +28,7 @@ export type {
 export { inUse, MovableSqlStore } from './moving/movable-sql-store.js';
 export { MoveFailures } from './moving/move-failures.js';
 export type { HeldStore, HeldTarget, MovingDatabase, Reach, StoreLooks, Teller } from './moving/moving-database.js';
+export { PoolSockets } from './pool-sockets.js';
 export type { PauseRow, QueueRow } from './queue-rows.js';
 export { repeated } from './repeated.js';
 export type { SessionConnection, SessionLink, SessionListener } from './session-link.js';

@@ -14,7 +14,7 @@ export async function answeredIn<Answer>(ms: number, query: Promise<Answer>, wha
   }
 }
 
-/** A pool of the caller's may keep whoever asks it waiting for ever. A connection that comes too late goes back to it. */
+/** A pool may keep whoever asks it waiting for ever. A connection that comes too late goes back to it. */
 export async function takenIn<Connection extends { release(): void }>(
   ms: number,
   taking: Promise<Connection>,

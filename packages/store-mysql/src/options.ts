@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkedMs } from '@holdfast/contract/rules';
 import {
@@ -5,6 +6,7 @@ import {
   checkedSqlConnection,
   checkedSqlOptions,
   LOOK_MS_MIN,
+  PoolSockets,
   type SqlConnectionOptions,
   type SqlStoreOptions,
   takenIn,
@@ -65,16 +67,13 @@ function checkRoom(pool: MysqlPool | undefined): void {
 export function checkedConnection(options: MysqlConnection): CheckedConnection {
   const { connectionString, connection, pool } = options;
   const checked = checkedSqlConnection(options);
-  const { connectTimeoutMs } = checked;
   const config: mysql.PoolOptions = connectionString === undefined ? { ...connection } : { uri: connectionString };
   return {
     ...checked,
     location: pool === undefined ? locationOf(config) : 'of the given pool',
     isOwnPool: pool === undefined,
     pool: (connectionsMax) =>
-      pool === undefined
-        ? ownPool({ connectTimeout: connectTimeoutMs, ...config }, connectionsMax, checked.callTimeoutMs)
-        : givenPool(pool, checked.callTimeoutMs),
+      pool === undefined ? ownPool(config, connectionsMax, checked) : givenPool(pool, checked.callTimeoutMs),
   };
 }
 
@@ -83,6 +82,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
  * the driver expects.
  */
 const SETTINGS = [
+  'set names utf8mb4 collate utf8mb4_unicode_ci',
   'set session autocommit = 1',
   'set session transaction isolation level read committed',
   `set session sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = ${LOCK_WAIT_S}`,
@@ -90,17 +90,27 @@ const SETTINGS = [
 /** Whoever was cut off in a transaction would hold its locks until the server notices, which takes hours as it is set up usually. */
 const SILENCE_S_MIN = 3;
 
-function ownPool(config: mysql.PoolOptions, connectionLimit: number, callTimeoutMs: number) {
+/** Whatever the application has chosen for itself in the same URL or options: a time that comes as a text cannot be added to. */
+const READING = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
+
+type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
+
+function ownPool(config: mysql.PoolOptions, connectionLimit: number, { connectTimeoutMs, callTimeoutMs }: TimeLimits) {
   const waitS = Math.max(SILENCE_S_MIN, Math.ceil(callTimeoutMs / 1000));
-  const pool = mysql.createPool({ ...config, connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true });
-  // The pool listens only for the first error of a connection. A second one without a listener would end the process.
-  pool.pool.on('connection', (connection) => connection.on('error', () => {}));
-  // Sent before whatever the connection was made for. One that fails is told by that.
+  const own = { connectionLimit, charset: 'utf8mb4_unicode_ci', enableKeepAlive: true };
+  const pool = mysql.createPool({ connectTimeout: connectTimeoutMs, ...config, ...own });
+  const sockets = new PoolSockets();
   pool.pool.on('connection', (connection) => {
+    // The pool listens only for the first error of a connection. A second one without a listener would end the process.
+    connection.on('error', () => {});
+    if ('stream' in connection) sockets.add(connection.stream as Duplex);
+    // Not among the options of the pool, where the URL wins over a `false`.
+    Object.assign(connection.config, READING);
+    // Sent before whatever the connection was made for. One that fails is told by that.
     for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});
   });
-  // A connection that could not even be made is told here too.
-  return { pool, end: () => pool.end().catch(() => {}) };
+  const getConnection = () => takenIn(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
+  return { pool: { getConnection }, end: () => sockets.closeAfter(pool.end()) };
 }
 
 function givenPool(pool: MysqlPool, waitMs: number) {

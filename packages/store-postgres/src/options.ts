@@ -3,6 +3,7 @@ import {
   type CheckedSqlOptions,
   checkedSqlConnection,
   checkedSqlOptions,
+  PoolSockets,
   type SqlConnectionOptions,
   type SqlStoreOptions,
   takenIn,
@@ -55,7 +56,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     isOwnPool: pool === undefined,
     pool: (connectionsMax, isSession) =>
       pool === undefined
-        ? ownPool({ query_timeout: callTimeoutMs, ...config }, connectionsMax, connectTimeoutMs, isSession)
+        ? ownPool({ ...config, max: connectionsMax }, { connectTimeoutMs, callTimeoutMs }, isSession)
         : givenPool(pool, callTimeoutMs),
   };
 }
@@ -68,12 +69,34 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
 export const PLANNER =
   'set enable_seqscan = off; set enable_bitmapscan = off; set jit = off; set plan_cache_mode = force_generic_plan';
 
-function ownPool(config: pg.PoolConfig, max: number, connectionTimeoutMillis: number, isSession: boolean) {
-  const pool = new pg.Pool({ keepAlive: true, application_name: 'holdfast', ...config, max, connectionTimeoutMillis });
+/**
+ * The server does not notice that a call was given up. Its statement would go on waiting for a lock, beside those of all later calls until the server has no
+ * connection left, and then lease jobs to nobody. A limit that the role has is kept.
+ */
+function statementLimit(ms: number): string {
+  return `select set_config('statement_timeout', '${ms}', false) where current_setting('statement_timeout') = '0'`;
+}
+
+type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
+
+function ownPool(config: pg.PoolConfig, { connectTimeoutMs, callTimeoutMs }: TimeLimits, isSession: boolean) {
+  const ofClients = { keepAlive: true, application_name: 'holdfast', query_timeout: callTimeoutMs, ...config };
+  // The pool has one limit for making a connection and for waiting until one is free, but a busy server is not one that cannot be reached.
+  class Client extends pg.Client {
+    constructor() {
+      super({ ...ofClients, connectionTimeoutMillis: connectTimeoutMs });
+    }
+  }
+  const connectionTimeoutMillis = Math.max(connectTimeoutMs, callTimeoutMs);
+  const pool = new pg.Pool({ Client, ...ofClients, connectionTimeoutMillis });
   ignoreErrorEvents(pool);
-  // Behind a pooler a setting would stay with a connection that others use too.
-  if (isSession) pool.on('connect', (client) => void client.query(PLANNER).catch(() => {}));
-  return { pool, end: () => pool.end() };
+  const sockets = new PoolSockets();
+  pool.on('connect', (client) => {
+    if (client instanceof pg.Client) sockets.add(client.connection.stream);
+    // Behind a pooler a setting would stay with a connection that others use too.
+    if (isSession) client.query(`${PLANNER}; ${statementLimit(callTimeoutMs)}`).catch(() => {});
+  });
+  return { pool, end: () => sockets.closeAfter(pool.end()) };
 }
 
 function givenPool(pool: PostgresPool, waitMs: number) {

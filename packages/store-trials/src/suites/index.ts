@@ -7,6 +7,7 @@ export { exerciseManyProcesses } from './many-processes.js';
 export { exerciseMoving, type MovingRig, type MovingSuite } from './moving.js';
 export { exerciseNestModule } from './nest-module.js';
 export { exercisePlans } from './plans.js';
+export { exercisePools } from './pools.js';
 export { NO_PRISMA, type PrismaApplication, prismaLibrary } from './prisma.js';
 export { exerciseReplacing } from './replacing.js';
 export { exerciseTransactions, type InTransaction, type Library, type TransactionSuite } from './transactions.js';

@@ -11,6 +11,8 @@ export interface OpenTransaction<Transaction> {
 export interface TrialOptions {
   /** Another way to the server. */
   readonly connectionString?: string;
+  readonly connectionsMax?: number;
+  readonly connectTimeoutMs?: number;
   readonly callTimeoutMs?: number;
   readonly session?: boolean;
   readonly pollMs?: number;

@@ -1,0 +1,4 @@
+import { exercisePools } from '@holdfast/store-trials/suites';
+import { rigTests } from './test-database.js';
+
+exercisePools(rigTests(), 3306);

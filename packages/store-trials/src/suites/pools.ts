@@ -1,0 +1,60 @@
+import net from 'node:net';
+import { expect, vi } from 'vitest';
+import { TcpProxy } from '../tcp-proxy.js';
+import type { OverRig, TrialRig } from './trial-rig.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const KEYED = { ...JOB, dedupe: { key: 'k' } };
+
+/**
+ * The pools that a store makes for itself.
+ * @param port of a server whose URL names none
+ */
+export function exercisePools<Transaction>(overRig: OverRig<Transaction>, port: number): void {
+  const overProxy = (name: string, test: (rig: TrialRig<Transaction>, url: string, proxy: TcpProxy) => Promise<void>) =>
+    overRig(name, async (rig) => {
+      await (await rig.open()).close();
+      const { proxy, url } = await TcpProxy.before(rig.url, port);
+      await test(rig, url, proxy).finally(() => proxy.close());
+    });
+
+  overRig('a call waits for a busy pool for longer than a connection may take to be made', expectPatience);
+  overProxy('calls that stand in line for a silent server fail together, not one after the other', expectNoLine);
+  overProxy('a store that was closed while its server was silent does not keep the process alive', expectNoSockets);
+}
+
+async function expectPatience<Transaction>(rig: TrialRig<Transaction>): Promise<void> {
+  const store = await rig.open({ connectionsMax: 1, connectTimeoutMs: 1000 });
+  await store.enqueue([JOB]);
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([KEYED], { transaction });
+  const calls = Promise.allSettled([store.enqueue([KEYED]), store.enqueue([KEYED])]);
+  await new Promise((resolve) => setTimeout(resolve, 1200));
+  await commit();
+  expect(await calls).toMatchObject([{ status: 'fulfilled' }, { status: 'fulfilled' }]);
+}
+
+/** One after the other they would take longer than a test may. */
+async function expectNoLine(rig: TrialRig<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
+  const store = await rig.open({ connectionString, connectionsMax: 1, connectTimeoutMs: 1000, callTimeoutMs: 1000 });
+  proxy.swallow();
+  const calls = await Promise.allSettled(Array.from({ length: 200 }, () => store.enqueue([JOB])));
+  expect(calls.at(-1)).toMatchObject({ reason: { code: 'STORE_FAILED', outcome: 'rejected' } });
+}
+
+async function expectNoSockets(rig: TrialRig<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
+  const connect = vi.spyOn(net.Socket.prototype, 'connect');
+  try {
+    const store = await rig.open({ connectionString, callTimeoutMs: 1000 });
+    await store.sweepNow();
+    await Promise.all([store.queues(), store.queues()]);
+    const port = Number(new URL(connectionString).port);
+    const sockets = (connect.mock.contexts as net.Socket[]).filter(({ remotePort }) => remotePort === port);
+    expect(sockets.length).toBeGreaterThan(1);
+    proxy.swallow();
+    await store.close();
+    expect(sockets.filter(({ destroyed }) => !destroyed).length).toBe(0);
+  } finally {
+    connect.mockRestore();
+  }
+}
