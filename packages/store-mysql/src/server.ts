@@ -25,6 +25,7 @@ const NAMES = [
   'max_allowed_packet',
   'sql_mode',
   'autocommit',
+  'character_set_connection',
   'innodb_doublewrite',
 ] as const;
 
@@ -75,6 +76,9 @@ export function problemOf({ kind, version }: Server, settings: Settings, acceptD
   }
   if (settings.autocommit === 'OFF') {
     return 'the connections of the given pool have autocommit off, so what the store writes in one statement would not be committed. Turn it on, or give the store a connectionString.';
+  }
+  if ((settings.character_set_connection ?? 'utf8mb4') !== 'utf8mb4') {
+    return `the connections of the given pool have the character set ${settings.character_set_connection}, which would garble payloads. Set their charset to utf8mb4, or give the store a connectionString.`;
   }
   return acceptDataLoss ? undefined : lossOf(settings);
 }

@@ -99,6 +99,8 @@ export function prismaTransaction(transaction: PrismaTransaction): MysqlTransact
   return { source: transaction, run: (text, values) => Promise.resolve(transaction.$queryRawUnsafe(text, ...values)) };
 }
 
+const ABOUT_CONNECTION = "select connection_id() as id, @@character_set_connection <> 'utf8mb4' as garbles";
+
 /** How the store works in transactions of callers. */
 export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   readonly #database: Database;
@@ -119,7 +121,11 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     _queries: CallerQueries,
     call: () => Promise<Answer>,
   ): Promise<Answer> {
-    const [connection] = (await transaction.run('select connection_id() as id', [])) as { id: unknown }[];
+    const [connection] = (await transaction.run(ABOUT_CONNECTION, [])) as { id: unknown; garbles: unknown }[];
+    if (Number(connection?.garbles) === 1) {
+      const allowed = 'one on a connection whose charset is utf8mb4: any other would garble payloads';
+      throw new InvalidArgumentError('transaction', 'in another character set', allowed);
+    }
     return inTurnOf(transaction, String(connection?.id), call);
   }
 
