@@ -105,6 +105,7 @@ export class StoreRun<Transaction> {
     const [process] = await database.run('nextProcess', []);
     if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, NO_STORE);
     const run = new StoreRun(parts, meta, process.id);
+    parts.condition.failures.add(() => run.#queues.forget());
     run.before = { lastExpiry: meta.last_expiry, totals: await run.reading.totals() };
     await run.#session?.connect();
     const lost = run.#session?.lost ?? 0;
@@ -123,7 +124,6 @@ export class StoreRun<Transaction> {
     this.#storeId = meta.store_id;
     this.#names = new JobNames(meta.store_id, parts.location);
     this.#queues = new QueueNames(database);
-    condition.failures.add(() => this.#queues.forget());
     this.checks = new SettleChecks(this.#names);
     const rows = new RowReader(this.#names, retention);
     const common = { database, queues: this.#queues, names: this.#names };
