@@ -1,8 +1,9 @@
 import { type StorageReport } from '@holdfast/contract';
 import { type OnApplicationBootstrap } from '@nestjs/common';
 import { type Connection } from './connection.js';
+import { logHealth } from './health-log.js';
 
-/** Says in the application's log, once at boot, where the jobs are and what the last end of the application left. */
+/** Says in the application's log, at boot, where the jobs are and what the last end of the application left; then how the store is. */
 export class StoreAnnouncer implements OnApplicationBootstrap {
   readonly #connection: Connection;
 
@@ -17,6 +18,7 @@ export class StoreAnnouncer implements OnApplicationBootstrap {
   async onApplicationBootstrap(): Promise<void> {
     const { store, logger } = this.#connection;
     logger.log(describeOpening(await store.storage()));
+    logHealth(store, logger);
   }
 }
 
