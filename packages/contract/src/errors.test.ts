@@ -6,10 +6,16 @@ import {
   LogCorruptError,
   PayloadNotJsonError,
   StoreFailedError,
+  StoreFullError,
   StoreLockedError,
 } from './errors.js';
 
 describe('errors', () => {
+  it('name every way out of a full disk that has room left to take it', () => {
+    expect(new StoreFullError('/data', 4711).detail).toContain('let workers catch up, or remove jobs');
+    expect(new StoreFullError('db.example', undefined).detail).not.toContain('remove jobs');
+  });
+
   it('are named after their class and are all HoldfastErrors', () => {
     const error = new InvalidJobError(3, 'priority', 'is -1, but must be 0 or more');
     expect(error).toBeInstanceOf(HoldfastError);

@@ -8,6 +8,7 @@ import type {
   Clock,
   JobStore,
 } from '@holdfast/contract';
+import { StoreFullError } from '@holdfast/contract';
 import { Get, Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { actingPerson } from './acting-person.js';
@@ -89,7 +90,8 @@ export class BulkController {
     const missing = await missingIds(this.#store, plan.target);
     await this.#refuseForbidden(plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
-    const operation = await this.#operations.create(plan, by, { ratePerSecond, waitMs, requestId, missing });
+    const start = { ratePerSecond, waitMs, requestId, missing };
+    const operation = await this.#operations.create(plan, by, start).catch(explainNoRoom);
     this.#runner.wake();
     this.#reply.json<BulkOperationAnswer>(response, { operation }, 202);
   }
@@ -146,4 +148,11 @@ export class BulkController {
     if (needed !== 'admin' || role === 'admin') return;
     throw new Refusal(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${role}.`);
   }
+}
+
+/** The store's own advice is to remove jobs, which may be just what was refused. */
+function explainNoRoom(error: unknown): never {
+  if (!(error instanceof StoreFullError)) throw error;
+  const problem = `The disk of ${error.location} has too little room even to keep this operation, so it has not begun.`;
+  throw new Refusal(507, 'STORE_FULL', `${problem} Enlarge the disk, or free some space on it, and try again.`);
 }

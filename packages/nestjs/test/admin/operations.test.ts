@@ -81,6 +81,15 @@ it('works off an operation on a store that refuses whatever it merges with jobs 
   expect((await get('activity')).entries).toMatchObject([{ act: 'bulk cancel' }]);
 });
 
+it('says what is left to do where a store has no room even for the operation that would remove its jobs', async () => {
+  const { store, post, plan } = await rigOf();
+  const planId = await plan('remove');
+  vi.spyOn(store, 'enqueue').mockRejectedValue(new StoreFullError('data/queue', 4711));
+  const refused = await post('bulk/operations', { planId, reason: 'full' });
+  expect(refused).toMatchObject({ status: 507, code: 'STORE_FULL' });
+  expect(refused.detail).toMatch(/^The disk of data\/queue has too little room.*Enlarge the disk/);
+});
+
 it('redrives nothing of what Holdfast keeps for itself', async () => {
   const { post, plan, begin } = await rigOf();
   const refused = { status: 403, code: 'OWN_QUEUE' };
