@@ -69,6 +69,22 @@ for (const { name, operatedOptions, wireOptions } of MOUNTS) {
   });
 }
 
+test.describe('behind a proxy that takes a prefix away and does not say so', () => {
+  test.use({ provoked: [/ 404 /] });
+
+  test('7: the page whose files are not found says what the proxy has to send', async ({ page, operated }) => {
+    await page.route('**/assets/*', (route) => route.fulfill({ status: 404 }));
+    await page.goto(operated.url);
+    await expect(page.getByText('X-Forwarded-Prefix')).toBeVisible();
+  });
+
+  test('7: one that only waits for its script does not', async ({ page, operated }) => {
+    await page.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+    await page.goto(operated.url);
+    await expect(page.getByText('X-Forwarded-Prefix')).toBeHidden();
+  });
+});
+
 test.describe("under helmet's policy and one of trusted types, beside its own", () => {
   test.use({ wireOptions: { headers: { 'content-security-policy': `${HELMET};${TRUSTED_TYPES}` } } });
 

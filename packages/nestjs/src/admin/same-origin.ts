@@ -23,9 +23,10 @@ export function refuseOtherOrigin(headers: IncomingHttpHeaders): void {
 
 function requireOwnPage(headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
-  if (site === undefined ? !originMatchesHost(headers) : site !== 'same-origin') {
-    throw crossSite('it does not come from a page of this origin');
+  if (site === undefined && !originMatchesHost(headers)) {
+    throw crossSite('its Origin is not its Host. Over plain http a proxy in front must pass Host on unchanged');
   }
+  if (site !== undefined && site !== 'same-origin') throw crossSite('it does not come from a page of this origin');
 }
 
 function crossSite(reason: string): Refusal {

@@ -29,6 +29,13 @@ describe.each(PLATFORMS)('an application that allows every origin, on %s', (plat
     }
   });
 
+  it('names the header that a proxy has to pass on, where only that could tell the origin', async () => {
+    const app = await start();
+    const asked = () => app.http.get(`${MOUNT}/api/v1/jobs`).set('Origin', 'http://shop.example');
+    expect((await asked()).body.detail).toContain('must pass Host on unchanged');
+    expect((await asked().set('Sec-Fetch-Site', 'cross-site')).body.detail).not.toContain('Host');
+  });
+
   it('still answers scripts, links from elsewhere, and its own page behind a proxy', async () => {
     const app = await start();
     const jobs = `${MOUNT}/api/v1/jobs`;
