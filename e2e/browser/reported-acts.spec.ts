@@ -82,7 +82,7 @@ test('3: of 20,001 jobs the number that is shown is the number that is done: no 
   );
   await page.goto(`${operated.url}jobs?state=scheduled`);
   await page.getByRole('button', { name: 'Select all 20,001 that match' }).click();
-  await page.getByRole('button', { name: 'Run now 20,001 jobs' }).click();
+  await page.getByRole('button', { name: 'Run 20,001 jobs now' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /^Jobs a second/ }).fill('10000');
   await dialog.getByRole('button', { name: 'Run 20,001 jobs now' }).click();

@@ -5,6 +5,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { Router } from 'wouter';
 import { TooltipProvider } from '../../components/tooltip.js';
 import { answerRequests } from '../../testing/answering.js';
+import { renderInPage } from '../../testing/in-page.js';
 import { DeadGroups } from './dead-groups.js';
 
 afterEach(() => {
@@ -43,4 +44,14 @@ it('tells of errors that have come, and of one that is gone, while another one i
   await userEvent.click(await screen.findByRole('button', { name: '1 newer: show' }));
   await screen.findByText('new');
   expect(screen.queryByText('refused')).toBeNull();
+});
+
+it('leads to the messages of the jobs themselves where no error has the text', async () => {
+  answerRequests({
+    'GET meta': () => ({ body: { role: 'viewer', features: { search: true } } }),
+    'GET dead/groups': () => ({ body: { groups: [], total: { value: 0, relation: 'exact' } } }),
+  });
+  renderInPage(<DeadGroups queue="mail" />, '/dead?q=SMTP+421');
+  const link = await screen.findByRole('link', { name: 'Search the messages of the dead jobs' });
+  expect(link.getAttribute('href')).toBe('/jobs?state=dead&queue=mail&q=error%3A%22SMTP+421%22');
 });

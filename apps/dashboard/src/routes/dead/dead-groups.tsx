@@ -23,6 +23,7 @@ import { DeadGroupRow, useRedriveGroup } from './dead-group-row.js';
 import styles from './dead-groups.module.css';
 import { deadText } from './dead-text.js';
 import { NoneDead } from './none-dead.js';
+import { NoneFound } from './none-found.js';
 
 const TYPING_MS = 350;
 const { columns } = deadText;
@@ -44,7 +45,7 @@ export function DeadGroups({ queue }: { readonly queue: string | undefined }) {
       >
         {(answer) => (
           <>
-            <GroupTable answer={answer} pages={pages} queue={queue} searched={text !== undefined} />
+            <GroupTable answer={answer} pages={pages} queue={queue} text={text} />
             {(answer.next !== undefined || pages.cursor !== undefined) && (
               <Pager
                 pages={pages}
@@ -93,15 +94,15 @@ interface GroupTableProps {
   readonly answer: DeadGroupsAnswer;
   readonly pages: CursorPages;
   readonly queue: string | undefined;
-  readonly searched: boolean;
+  readonly text: string | undefined;
 }
 
-function GroupTable({ answer, pages, queue, searched }: GroupTableProps) {
+function GroupTable({ answer, pages, queue, text }: GroupTableProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [pointed, setPointed] = useState(false);
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
   const fresh = answer.groups.map((group) => ({ id: group.fingerprint, group }));
-  const family = JSON.stringify([queue, searched, pages.cursor, pages.isWaiting]);
+  const family = JSON.stringify([queue, text !== undefined, pages.cursor, pages.isWaiting]);
   const { rows, newer, gone, release } = useSteadyRows(family, fresh, pointed || open.size > 0);
   // An unfolded error that is shown no more could never be folded, and would hold the others for good.
   const unfolded = rows.filter(({ id }) => open.has(id));
@@ -116,8 +117,8 @@ function GroupTable({ answer, pages, queue, searched }: GroupTableProps) {
       <div className={table.frame}>
         {pages.cursor !== undefined ? (
           <EmptyState title={pagerText.emptyPage} />
-        ) : searched ? (
-          <EmptyState title={deadText.noneFound} />
+        ) : text !== undefined ? (
+          <NoneFound queue={queue} text={text} />
         ) : (
           <NoneDead queue={queue} />
         )}

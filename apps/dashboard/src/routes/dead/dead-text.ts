@@ -17,6 +17,8 @@ export const deadText = {
   searchLabel: 'Error, message or line',
   searchPlaceholder: 'Find an error, message or line',
   noneFound: 'No error matches',
+  noneFoundNote: 'Errors are listed here without their numbers, addresses and quoted words.',
+  searchJobs: 'Search the messages of the dead jobs',
   clear: 'Show all errors',
   expand: (error: string) => `Details of ${error}`,
   redriveAll: 'Redrive all',

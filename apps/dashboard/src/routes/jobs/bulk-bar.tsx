@@ -95,7 +95,7 @@ function Acts({ selection, state, count, matching }: ActsProps) {
       unavailable={unavailable ?? (act === 'redrive' || planned ? undefined : jobsText.notPlanned)}
       onAct={() => run(act)}
     >
-      {index === 0 && state !== undefined ? jobsText.actOn(actWords[act].verb, count) : actWords[act].verb}
+      {index === 0 && state !== undefined ? jobsText.actOn(act, count) : actWords[act].verb}
     </ActButton>
   ));
 }

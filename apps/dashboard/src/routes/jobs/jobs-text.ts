@@ -1,4 +1,6 @@
+import type { JobActKind } from '../../api/acts.js';
 import { formatCount, formatNoun } from '../../format/number.js';
+import { actWords } from '../acts/act-text.js';
 
 export const jobsText = {
   title: 'Jobs',
@@ -27,7 +29,12 @@ export const jobsText = {
   selectFirst: 'Select jobs first.',
   tooMany: 'At most 1,000 jobs can be named one by one: select fewer, or all that match.',
   notPlanned: 'This server cannot do this to many jobs at once.',
-  actOn: (verb: string, count: number) => `${verb} ${formatNoun(count, 'job')}`,
+  actOn: (act: JobActKind, count: number) => {
+    const jobs = formatNoun(count, 'job');
+    if (act === 'runNow') return `Run ${jobs} now`;
+    const { verb } = actWords[act];
+    return act === 'reprioritise' || act === 'transfer' ? `${verb} of ${jobs}` : `${verb} ${jobs}`;
+  },
   clear: 'Clear',
   columns: {
     state: 'State',
