@@ -110,7 +110,7 @@ export class Enqueues {
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;
     const bytes = this.#measure(jobs, nowMs) + (request === undefined ? 0 : requestBytesMax(countOf(jobs)));
-    if (commits.hasUndurableJobs && !room.isCopyable(bytes)) return false;
+    if (commits.hasUndurableJobs && room.crowdsOut(bytes)) return false;
     if (!room.admits(jobs, bytes)) {
       commits.answerWritten(new RefusedEnqueue(room.refusal(), done));
       return true;

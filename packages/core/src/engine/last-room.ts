@@ -67,9 +67,10 @@ export class LastRoom {
     return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
-  /** Whether an open after a crash could still copy the last segment with so many more bytes in it. Cheap. */
-  isCopyable(bytes: number): boolean {
-    return this.#log.pendingBytes + bytes <= this.#log.space.copyableBytes;
+  /** Whether so many bytes had better wait for the next sync: they would leave too little before it for results and acts, which cannot wait. Cheap. */
+  crowdsOut(bytes: number): boolean {
+    const { space, pendingBytes } = this.#log;
+    return space.isTightAfter(pendingBytes + bytes + bytesForLeases(this.#table) / 2);
   }
 
   /** What a caller is told for whose call there is too little. */

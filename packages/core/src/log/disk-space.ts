@@ -129,7 +129,12 @@ export class DiskSpace {
 
   /** So little more may be written before the next sync that it should not be put off. */
   get wantsSync(): boolean {
-    return this.#burstBytes > 0 && this.copyableBytes < this.#options.reserveBytes * COPY_SPARE_PART;
+    return this.#burstBytes > 0 && this.isTightAfter(0);
+  }
+
+  /** Whether little more could be written before the next sync, after so many bytes. */
+  isTightAfter(bytes: number): boolean {
+    return this.copyableBytes - bytes < this.#options.reserveBytes * COPY_SPARE_PART;
   }
 
   /** A sync begins, and the last segment goes on with so many bytes. */

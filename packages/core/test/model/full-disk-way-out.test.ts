@@ -210,6 +210,18 @@ describe('a kill before the next sync', () => {
     expect(answers).toMatchObject(answers.map(() => ({ called: 1, error: undefined })));
   });
 
+  it('is no reason to drop a result or refuse a pause that comes behind a burst of enqueues', () => {
+    const rig = small();
+    rig.enqueue({});
+    const [job] = rig.claim();
+    for (let call = 0; call < 600; call++) rig.startEnqueue({ payload: 'p'.repeat(2 * KIB) });
+    const result = 'r'.repeat(4 * KIB);
+    rig.engine.ack([{ ...job!, result }], () => {});
+    expect(() => rig.pause('mail')).not.toThrow();
+    expect(rig.engine.full).toBeUndefined();
+    expect(rig.job(job!.id)!.result?.length).toBe(result.length);
+  });
+
   it('leaves room to copy a burst of errors', () => {
     const rig = small();
     rig.enqueue(...Array.from({ length: 200 }, () => ({})));
