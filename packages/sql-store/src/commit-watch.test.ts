@@ -22,6 +22,17 @@ it('asks little of the database however many calls are not committed, and tells 
   expect(told).toContain(1000);
 });
 
+it('tells of commits all along where many calls begin before the first is committed', async () => {
+  const commits = new CommitWatch();
+  const told = vi.fn();
+  for (let call = 0; call < 1000; call++) {
+    const commitMs = Date.now() + 200;
+    commits.watch(async () => (Date.now() < commitMs ? 'open' : 'committed'), told);
+    await vi.advanceTimersByTimeAsync(2);
+  }
+  expect(told.mock.calls.length).toBeGreaterThan(50);
+});
+
 it('asks no more once it is stopped, also where a look was under way', async () => {
   const commits = new CommitWatch();
   const look = vi.fn(async () => {

@@ -2,7 +2,10 @@ const LOOK_MS_MIN = 10;
 const LOOK_MS_MAX = 500;
 /** Then whoever waits has found the jobs by polling. */
 const WATCH_MS_MAX = 60_000;
-/** Older ones are left to polling too: the looks for thousands of calls in one transaction would use up the pool. */
+/**
+ * Others are left to polling too: the looks for thousands of calls in one transaction would use up the pool. The one in the middle makes way,
+ * since the latest may be the last of all, and under a steady load only the oldest are watched for long enough to see their commit.
+ */
 const WATCHES_MAX = 32;
 
 /** What became of a transaction, as far as the database can tell; `ended` where it never will be committed. */
@@ -21,8 +24,8 @@ export class CommitWatch {
   readonly #watches = new Set<Watch>();
 
   watch(look: CommitLook, committed: () => void): void {
-    const [oldest] = this.#watches;
-    if (oldest !== undefined && this.#watches.size >= WATCHES_MAX) this.#end(oldest);
+    const middle = this.#watches.size < WATCHES_MAX ? undefined : [...this.#watches][WATCHES_MAX / 2];
+    if (middle !== undefined) this.#end(middle);
     const watch = { look, committed, untilMs: performance.now() + WATCH_MS_MAX };
     this.#watches.add(watch);
     this.#lookIn(LOOK_MS_MIN, watch);
