@@ -39,9 +39,11 @@ it('says so of a store that is full at boot, and again when it gets worse', asyn
   ]);
 });
 
-it('tells of a failure once, however often the store tries to open itself', async () => {
-  expect(await linesFor(OPEN, FAILED, { ...OPEN, status: 'opening' }, FAILED)).toEqual([
+it('tells of each cause of a failure once, however often the store tries to open itself', async () => {
+  const tries = [200, 400, 800].map((ms) => ({ ...FAILED, detail: `No disk. This is tried again in ${ms} ms.` }));
+  expect(await linesFor(OPEN, FAILED, ...tries)).toEqual([
     'error: The store has failed. A sync failed.',
+    'error: The store has failed. No disk. This is tried again in 200 ms.',
   ]);
 });
 

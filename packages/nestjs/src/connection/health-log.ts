@@ -7,8 +7,10 @@ export function logHealth(store: JobStore & Partial<Pick<LogStore, 'onHealthChan
   if (store.onHealthChange === undefined) return;
   let told: string | undefined;
   const tell = ({ status, detail }: StoreHealth) => {
-    if (status === 'opening' || status === 'closed' || detail === told) return;
-    told = detail;
+    // The free bytes and the time until the next try change all along, and are no news.
+    const news = detail?.replace(/\d+/g, '');
+    if (status === 'opening' || status === 'closed' || news === told) return;
+    told = news;
     if (status === 'open') logger.log('The store takes jobs again.');
     else logger.error(`The store ${status === 'full' ? 'is full, and takes no new jobs' : 'has failed'}. ${detail}`);
   };
