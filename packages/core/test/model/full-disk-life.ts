@@ -12,7 +12,7 @@ const WORKED = ['mail', 'other', 'holdfast.operations'];
 /** Nobody touches its jobs before the end, so each that was confirmed has to be there. */
 const UNTOUCHED = 'untouched';
 /** With less the docs do not promise that all can be removed without more room. */
-const RESERVE_BYTES_A_JOB = 100;
+const RESERVE_BYTES_A_JOB = 200;
 const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled', 'leased'];
 const ACTS: JobAct[] = [
   { kind: 'cancel' },
