@@ -60,6 +60,10 @@ export class Replay implements LogReplay {
     this.#table.ranks.raise(rankFloor);
   }
 
+  memoryAhead(): readonly ArrayBufferView[] | undefined {
+    return this.#table.columns.rowsAhead();
+  }
+
   rankFloor(): number {
     return this.#table.ranks.floorMs;
   }

@@ -4,7 +4,7 @@ import type { FileSystem, LogFile } from './file-system.js';
 import { FRAME_HEADER_BYTES, FRAME_TYPE, type FrameHeader } from './frame-codec.js';
 import { FrameReader, findEvidence } from './frame-reader.js';
 import type { FrameRecords, LogRecord, LogReplay } from './log-record.js';
-import type { StartPrefetch } from './prefetch.js';
+import type { Prefetch, StartPrefetch } from './prefetch.js';
 import { ReadWindow, readUpTo } from './read-window.js';
 import { RecordCursor } from './record-codec.js';
 import { checkNeighbours, checkPrevious, type FoundSegment, type ReadSegment } from './segment-chain.js';
@@ -18,6 +18,7 @@ export interface LogVisitor {
   /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
   frameRecords?(frame: FrameRecords): void;
   record?(record: LogRecord): void;
+  memoryAhead?: LogReplay['memoryAhead'];
 }
 
 export function replayVisitor(replay: LogReplay): LogVisitor {
@@ -25,6 +26,7 @@ export function replayVisitor(replay: LogReplay): LogVisitor {
     segment: (_, header) => replay.segment?.(header),
     frameRecords: (frame) => replay.frameRecords?.(frame),
     record: (record) => replay.record(record),
+    memoryAhead: () => replay.memoryAhead?.(),
   };
 }
 
@@ -62,6 +64,7 @@ class Examiner {
   readonly #fileSystem: FileSystem;
   readonly #directory: string;
   readonly #visitor: LogVisitor;
+  #prefetch: Prefetch | undefined;
   #window = new ReadWindow();
   readonly #cursor = new RecordCursor();
   #records = 0;
@@ -95,6 +98,7 @@ class Examiner {
 
   #readAll(used: readonly FoundSegment[], hasUnused: boolean, startPrefetch: StartPrefetch | undefined): ReadSegment[] {
     const prefetch = startPrefetch?.(used);
+    this.#prefetch = prefetch;
     if (prefetch !== undefined) this.#window = new ReadWindow(prefetch);
     try {
       const segments: ReadSegment[] = [];
@@ -175,6 +179,7 @@ class Examiner {
       const wrong = this.#cursor.wrong();
       if (wrong !== undefined) throw new LogCorruptError(found.file, header.offset + wrong.at - at, wrong.problem);
       this.#records += header.recordCount;
+      this.#prefetch?.prefault(this.#visitor.memoryAhead?.());
     }
   }
 

@@ -44,6 +44,8 @@ export interface LogReplay {
   record(record: LogRecord): void;
   /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
   frameRecords?(frame: FrameRecords): void;
+  /** Asked after each frame of a long log: memory that it will write soon, and has not named before. */
+  memoryAhead?(): readonly ArrayBufferView[] | undefined;
   /** Called before the records of each segment, with what its header says about all that was before it, also where that is gone. */
   segment?(floors: SegmentFloors): void;
   /** Asked once, after the last record: every id given out so far is below it. */

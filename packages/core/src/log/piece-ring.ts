@@ -59,6 +59,11 @@ export class PieceRing {
     return this.isStopped ? undefined : this.#pieces[filled % this.#pieces.length];
   }
 
+  /** More than half of the pieces wait for the thread that takes. */
+  get isWellFilled(): boolean {
+    return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#pieces.length / 2;
+  }
+
   publish(start: number, end: number): void {
     this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#pieces.length));
     this.#raise(CELL.filled);
@@ -75,8 +80,10 @@ export class PieceRing {
     return piece;
   }
 
+  /** To wake the other thread costs this one time, so it is done for several pieces at once. */
   free(): void {
-    this.#raise(CELL.freed);
+    Atomics.add(this.#cells, CELL.freed, 1);
+    if (!this.isWellFilled) Atomics.notify(this.#cells, CELL.freed);
   }
 
   get isStopped(): boolean {

@@ -5,6 +5,8 @@ export type StartPrefetch = (
   segments: readonly { readonly file: string; readonly size: number }[],
 ) => Prefetch | undefined;
 
+type SendMemory = (views: readonly ArrayBufferView[]) => void;
+
 /**
  * What another thread has read and summed ahead (docs/recovery.md, "A long log"). That thread judges nothing: whatever it leaves out, for
  * whatever reason, the caller reads and checks as it would without it.
@@ -12,13 +14,15 @@ export type StartPrefetch = (
 export class Prefetch {
   readonly #ring: PieceRing;
   readonly #patienceMs: number;
+  readonly #send: SendMemory | undefined;
   #segments = 0;
   #hasPieces = false;
 
   /** @param patienceMs how long a piece is waited for. After that the other thread counts as gone. */
-  constructor(ring: PieceRing, patienceMs: number) {
+  constructor(ring: PieceRing, patienceMs: number, send?: SendMemory) {
     this.#ring = ring;
     this.#patienceMs = patienceMs;
+    this.#send = send;
   }
 
   /** For each segment, in order. */
@@ -44,6 +48,13 @@ export class Prefetch {
       this.#ring.free();
     }
     return undefined;
+  }
+
+  /** Has the pages of this memory fetched from the system, as far as the other thread can see it and has the time. */
+  prefault(views: readonly ArrayBufferView[] | undefined): void {
+    if (views === undefined || this.#ring.isStopped) return;
+    // Any other would be copied.
+    this.#send?.(views.filter(({ buffer }) => buffer instanceof SharedArrayBuffer));
   }
 
   stop(): void {

@@ -8,7 +8,7 @@ import { SEGMENT_HEADER_BYTES } from './segment-header.js';
 const MIB = 1024 * 1024;
 /** A shorter log is read before another thread has made up for its start. */
 const LOG_BYTES_MIN = 192 * MIB;
-const RING = { pieces: 6, pieceBytes: MIB };
+const RING = { pieces: 8, pieceBytes: MIB };
 const PATIENCE_MS = 2000;
 
 /** The thread ends by itself. If it cannot start, or dies, the open only takes longer. */
@@ -20,15 +20,14 @@ export const startPrefetchThread: StartPrefetch = (segments) => {
   const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
   try {
     // By way of the parent folder: this code is also part of the bundle in host/.
-    new Worker(new URL('../log/prefetch-thread.js', import.meta.url), {
+    const thread = new Worker(new URL('../log/prefetch-thread.js', import.meta.url), {
       workerData,
       execArgv: [],
       name: 'holdfast-prefetch',
-    })
-      .on('error', () => {})
-      .unref();
+    });
+    thread.on('error', () => {}).unref();
+    return new Prefetch(new PieceRing(memory), PATIENCE_MS, (views) => thread.postMessage(views));
   } catch {
     return undefined;
   }
-  return new Prefetch(new PieceRing(memory), PATIENCE_MS);
 };

@@ -1,3 +1,4 @@
+import { BytePattern } from './byte-pattern.js';
 import { findKeptOptions, type KeptOptions, writtenKeyAt } from './enqueue-options.js';
 import { behindNames, OPTIONS_BYTES_AT, PRIORITY_AT, SHAPE_AT } from './enqueue-record.js';
 import type { RecordPlace } from './forgotten-record.js';
@@ -36,6 +37,7 @@ export class EnqueueRun implements NewRows {
   readonly recordBytes = new Uint32Array(RUN_JOBS);
   readonly payloadBytes = new Uint32Array(RUN_JOBS);
   readonly #table: JobTable;
+  readonly #model = new BytePattern();
   readonly #found: KeptOptions = { dedupeAt: 0, expiryAt: 0 };
   /** Of each job with a key or an expiry three numbers: its index, and where those are. */
   readonly #kept = new Int32Array(3 * RUN_JOBS);
@@ -129,18 +131,18 @@ export class EnqueueRun implements NewRows {
   /** Shapes and sizes of the records behind a leader without options, as long as they repeat its bytes from priority to names. @returns the last */
   #readAlike(view: DataView, from: number, leader: number, most: number, namesEnd: number): number {
     const { offsets, shape, recordBytes, payloadBytes } = this;
-    const model = offsets[from + leader]!;
-    const shapeIndex = shape[leader]!;
+    const model = this.#model;
+    if (!model.take(view, offsets[from + leader]! + SHAPE_AT, namesEnd - SHAPE_AT)) return leader;
     const besidePayload = recordBytes[leader]! - payloadBytes[leader]!;
     let index = leader + 1;
-    for (; index < most; index++) {
-      const offset = offsets[from + index]!;
+    for (let offset = offsets[from + index]!; index < most; index++) {
       const bytes = offsets[from + index + 1]! - offset;
-      if (bytes < besidePayload || !repeats(view, model + SHAPE_AT, offset + SHAPE_AT, namesEnd - SHAPE_AT)) break;
-      shape[index] = shapeIndex;
+      if (bytes < besidePayload || !model.isAt(view, offset + SHAPE_AT)) break;
       recordBytes[index] = bytes;
       payloadBytes[index] = bytes - besidePayload;
+      offset += bytes;
     }
+    shape.fill(shape[leader]!, leader + 1, index);
     return index - 1;
   }
 
@@ -175,10 +177,10 @@ export class EnqueueRun implements NewRows {
     const arrivesAs = isScheduled ? STATE.scheduled : STATE.ready;
     const readyRankMs = isScheduled ? 0 : this.#table.ranks.next(atMs);
     let end = from;
-    for (; end < count && enqueuedAtMs[end] === atMs && runAtMs[end]! > atMs === isScheduled; end++) {
-      state[end] = arrivesAs;
-      rankAtMs[end] = isScheduled ? runAtMs[end]! : readyRankMs;
-    }
+    while (end < count && enqueuedAtMs[end] === atMs && runAtMs[end]! > atMs === isScheduled) end++;
+    state.fill(arrivesAs, from, end);
+    if (isScheduled) rankAtMs.set(runAtMs.subarray(from, end), from);
+    else rankAtMs.fill(readyRankMs, from, end);
     this.#countByShape(this.#tally(from, end), arrivesAs, atMs);
     return end;
   }
@@ -209,18 +211,4 @@ export class EnqueueRun implements NewRows {
       shape.lane.queue.throughput.countEnqueued(atMs, jobs);
     }
   }
-}
-
-/**
- * True only if two ranges of at least eight bytes are the same. Doubles are the widest that V8 compares at once, and equal ones have equal bits, but for
- * the two zeros. Those and NaN count as different, which only costs time.
- */
-function repeats(view: DataView, model: number, other: number, length: number): boolean {
-  for (let at = length - 8; at > 0; at -= 8) if (!sameEight(view, model + at, other + at)) return false;
-  return sameEight(view, model, other);
-}
-
-function sameEight(view: DataView, one: number, other: number): boolean {
-  const value = view.getFloat64(one, true);
-  return value === view.getFloat64(other, true) && value !== 0;
 }

@@ -59,7 +59,7 @@ function nextStart(): number {
 }
 
 /**
- * No other thread sees the buffer. It is a shared one because that cannot shrink, so V8 treats a view of a fixed length like any other typed array. Of a
+ * No other thread changes the buffer. It is a shared one because that cannot shrink, so V8 treats a view of a fixed length like any other typed array. Of a
  * view of a resizable ArrayBuffer it works out the length again at each access.
  */
 function newBuffer(bytes: number, bytesMax: number): ArrayBufferLike {

@@ -65,8 +65,10 @@ export class IdIndex {
     const slots = this.#slots;
     const shared = state[from]!;
     let end = from;
-    for (; end < count && id[end]! < belowId && state[end] === shared; end++)
-      slots[placeOf(chunk, id[end]!)] = slot[end]!;
+    while (end < count && id[end]! < belowId && state[end] === shared) end++;
+    const hasGaps = id[end - 1]! - id[from]! >= end - from;
+    if (hasGaps) for (let index = from; index < end; index++) slots[placeOf(chunk, id[index]!)] = slot[index]!;
+    else slots.set(slot.subarray(from, end), placeOf(chunk, id[from]!));
     this.#live[chunk]! += end - from;
     this.#counts[chunk * STATE_STRIDE + shared]! += end - from;
     return end;

@@ -45,6 +45,23 @@ describe('JobColumns', () => {
     expect(columns.id.length).toBe(columns.capacity);
   });
 
+  it('names the memory of each new row once at most, before it is used and not far ahead', () => {
+    const columns = new JobColumns();
+    const named = new Uint8Array(2 * ROWS);
+    for (let row = 0; row < ROWS; row++) {
+      const [ids] = columns.rowsAhead() ?? [];
+      if (ids !== undefined) {
+        const from = (ids.byteOffset - columns.id.byteOffset) / Float64Array.BYTES_PER_ELEMENT;
+        const end = from + ids.byteLength / Float64Array.BYTES_PER_ELEMENT;
+        expect([from >= row, end <= row + 65_536, named.subarray(from, end).includes(1)]).toEqual([true, true, false]);
+        named.fill(1, from, end);
+      }
+      columns.allocate();
+    }
+    // All but those for which the columns had to grow.
+    expect(named.subarray(0, ROWS).filter((isNamed) => isNamed === 0).length).toBeLessThan(16);
+  });
+
   it('keeps an expiry where attempts and the last change would be, and these follow', () => {
     const columns = new JobColumns();
     const expiries = new ExpiryHeap(columns);

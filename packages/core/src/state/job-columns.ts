@@ -13,6 +13,8 @@ const SLOTS_MAX = 2 ** 29;
 const FIRST_CAPACITY = 1024;
 /** From so many rows on, a copy of each column takes less time than their fields one by one. */
 const COPIED_ROWS_MIN = 32;
+/** Some milliseconds of a replay, and two megabytes. */
+const AHEAD_ROWS = 32_768;
 
 /** The first `count` of each array: jobs as they were enqueued, by rising id, without their expiries. */
 export interface NewRows {
@@ -50,7 +52,7 @@ export class JobColumns {
   runAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** The second part of a ready job's rank: never changed by a retry or a release. */
   rankAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** With an expiry: that time, below zero. `updatedAtMsOf` answers for all jobs, the column for those that were started or are over. */
+  /** 0 until the first change. With an expiry: that time, below zero. `updatedAtMsOf` answers for all jobs, the column for those that were started or are over. */
   updatedAtMs: Float64Array = new Float64Array(FIRST_CAPACITY);
   /** Where the ENQUEUE record is, and how long. */
   enqueueLocation: Float64Array = new Float64Array(FIRST_CAPACITY);
@@ -72,6 +74,7 @@ export class JobColumns {
   #used = 0;
   #firstFree = NONE;
   #live = 0;
+  #aheadEnd = 0;
 
   /** Rows in use. */
   get live(): number {
@@ -98,6 +101,19 @@ export class JobColumns {
     return columns.reduce((sum, { byteLength }) => sum + byteLength, 0);
   }
 
+  /** What `addRows` will write of the next rows that were never used. Each is named once, and only some at a time. */
+  rowsAhead(): ArrayBufferView[] | undefined {
+    const from = Math.max(this.#aheadEnd, this.#used);
+    if (from >= Math.min(this.#used + AHEAD_ROWS, this.#capacity)) return undefined;
+    const end = Math.min(from + AHEAD_ROWS, this.#capacity);
+    this.#aheadEnd = end;
+    const columns = [
+      ...[this.id, this.shape, this.priority, this.enqueuedAtMs, this.runAtMs, this.rankAtMs],
+      ...[this.enqueueLocation, this.position, this.enqueueBytes, this.payloadBytes],
+    ];
+    return columns.map((column) => column.subarray(from, end));
+  }
+
   attemptsOf(slot: number): number {
     return this.updatedAtMs[slot]! < 0 ? 0 : this.#attempts[slot]!;
   }
@@ -109,8 +125,8 @@ export class JobColumns {
 
   updatedAtMsOf(slot: number): number {
     const atMs = this.updatedAtMs[slot]!;
-    if (atMs >= 0) return atMs;
-    return this.state[slot] === STATE.ready ? this.runAtMs[slot]! : this.enqueuedAtMs[slot]!;
+    if (atMs > 0) return atMs;
+    return atMs < 0 && this.state[slot] === STATE.ready ? this.runAtMs[slot]! : this.enqueuedAtMs[slot]!;
   }
 
   /** Of a job with an expiry it follows from its state. */
@@ -172,7 +188,7 @@ export class JobColumns {
     this.#attempts[slot] = 0;
     this.enqueuedAtMs[slot] = fields.enqueuedAtMs;
     this.runAtMs[slot] = fields.runAtMs;
-    this.updatedAtMs[slot] = fields.enqueuedAtMs;
+    this.updatedAtMs[slot] = 0;
     this.enqueueLocation[slot] = location;
     this.enqueueBytes.set(slot, recordBytes);
     this.payloadBytes.set(slot, fields.payloadBytes);
@@ -202,14 +218,14 @@ export class JobColumns {
     this.enqueuedAtMs[slot] = rows.enqueuedAtMs[index]!;
     this.runAtMs[slot] = rows.runAtMs[index]!;
     this.rankAtMs[slot] = rows.rankAtMs[index]!;
-    this.updatedAtMs[slot] = rows.enqueuedAtMs[index]!;
+    this.updatedAtMs[slot] = 0;
     this.enqueueLocation[slot] = rows.location[index]!;
     this.position[slot] = NONE;
     this.#attempts[slot] = 0;
     this.history[slot] = 0;
   }
 
-  /** Into rows that were never used: their attempts and history are zero, and take no memory until they are written. */
+  /** Into rows that were never used: their attempts, last change and history are zero, and take no memory until they are written. */
   #appendRows(rows: NewRows, from: number): void {
     const { count, slot } = rows;
     const first = this.#used;
@@ -224,7 +240,6 @@ export class JobColumns {
     this.enqueuedAtMs.set(rows.enqueuedAtMs.subarray(from, count), first);
     this.runAtMs.set(rows.runAtMs.subarray(from, count), first);
     this.rankAtMs.set(rows.rankAtMs.subarray(from, count), first);
-    this.updatedAtMs.set(rows.enqueuedAtMs.subarray(from, count), first);
     this.enqueueLocation.set(rows.location.subarray(from, count), first);
     this.position.fill(NONE, first, this.#used);
   }

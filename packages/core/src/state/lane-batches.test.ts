@@ -28,3 +28,18 @@ it.each([1, 12, 150])('hands over each job once, in the order of its lane, with 
 it('gives each of a few lanes batches of its own', () => {
   for (const slots of batchesOf(12)) expect(new Set(slots.map((slot) => slot % 12)).size).toBe(1);
 });
+
+it('lets jobs of one shape pass no earlier job of their lane', () => {
+  const queue = new JobTable(keeping(0)).shapes.queueFor('q');
+  const taken: number[][] = [];
+  const shapes = Uint32Array.of(0, 1, 0, 0, 0);
+  const batches = new LaneBatches(
+    shapes,
+    (slot) => queue.laneFor(`name ${shapes[slot]}`),
+    (slots) => taken.push([...slots]),
+  );
+  batches.add(Uint32Array.of(0, 1));
+  batches.add(Uint32Array.of(2, 3, 4));
+  batches.end();
+  expect(taken).toEqual([[0], [2, 3, 4], [1]]);
+});

@@ -23,6 +23,27 @@ export class LaneBatches {
 
   /** NONE may stand between them. */
   add(slots: Uint32Array): void {
+    if (!this.#areOfOneShape(slots)) {
+      this.#sort(slots);
+      return;
+    }
+    const batch = this.#batchFor(slots[0]!);
+    if (this.#counts[batch]! > 0) this.#handOver(batch);
+    this.#take(slots);
+  }
+
+  #areOfOneShape(slots: Uint32Array): boolean {
+    if (slots.length === 0 || slots[0] === NONE) return false;
+    const shapeOf = this.#shapeOf;
+    const shape = shapeOf[slots[0]!];
+    for (let index = 1; index < slots.length; index++) {
+      const slot = slots[index]!;
+      if (slot === NONE || shapeOf[slot] !== shape) return false;
+    }
+    return true;
+  }
+
+  #sort(slots: Uint32Array): void {
     const shapeOf = this.#shapeOf;
     const batchOfShape = this.#batchOfShape;
     const counts = this.#counts;

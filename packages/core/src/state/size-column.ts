@@ -21,6 +21,10 @@ export class SizeColumn {
     return this.#wide.size;
   }
 
+  subarray(from: number, end: number): Uint16Array {
+    return this.#sizes.subarray(from, end);
+  }
+
   at(row: number): number {
     const size = this.#sizes[row]!;
     return size === WIDE ? this.#wide.get(row)! : size;

@@ -153,6 +153,31 @@ describe('the thread that reads ahead', () => {
     expect(await exit).toEqual([0]);
   });
 
+  it('fetches the memory that it is sent, while the frames are handed over as they are', async () => {
+    const { directory, files } = writeSample();
+    const memory = ringMemory({ pieces: 4, pieceBytes: PIECE_BYTES });
+    const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
+    const worker = new Worker(new URL('../../dist/log/prefetch-thread.js', import.meta.url), { workerData });
+    const exit = once(worker, 'exit');
+    const ring = new PieceRing(memory);
+    const prefetch = new Prefetch(ring, 30_000, (views) => worker.postMessage(views));
+    const column = new Uint8Array(new SharedArrayBuffer(2 ** 28, { maxByteLength: 2 ** 29 }), 0, 2 ** 28);
+    const residentBytes = process.memoryUsage.rss() + column.length / 2;
+    prefetch.prefault([column]);
+    await expect.poll(() => process.memoryUsage.rss(), { timeout: 30_000 }).toBeGreaterThan(residentBytes);
+    const ahead = examine(new NodeFileSystem(), () => prefetch, directory);
+    expect(ahead.verdict).toBe(examine(new NodeFileSystem(), undefined, directory).verdict);
+    expect(await exit).toEqual([0]);
+  });
+
+  it('is sent no memory that would have to be copied for it', () => {
+    const sent: unknown[] = [];
+    const ring = new PieceRing(ringMemory({ pieces: 2, pieceBytes: PIECE_BYTES }));
+    const shared = new Uint8Array(new SharedArrayBuffer(8));
+    new Prefetch(ring, 0, (views) => sent.push(...views)).prefault([new Uint8Array(16), shared]);
+    expect(sent).toEqual([shared]);
+  });
+
   it('is started for a long log, and for no short one', async ({ skip }) => {
     skip(availableParallelism() < 2, 'nothing is read ahead with one processor');
     const built = new URL('../../dist/log/start-prefetch-thread.js', import.meta.url).href;

@@ -1,0 +1,21 @@
+import { describe, expect, it } from 'vitest';
+import { prefault } from './prefault.js';
+
+describe('prefault', () => {
+  it('changes no byte', () => {
+    const bytes = new Uint8Array(new SharedArrayBuffer(50_000));
+    for (let at = 0; at < bytes.length; at++) bytes[at] = at % 3;
+    const before = bytes.slice();
+    prefault(new Float64Array(bytes.buffer, 192, 6000));
+    expect(bytes).toEqual(before);
+  });
+
+  it('makes memory resident that was only reserved', () => {
+    const bytes = 128 * 2 ** 20;
+    const memory = new SharedArrayBuffer(bytes, { maxByteLength: 2 * bytes });
+    const before = process.memoryUsage.rss();
+    prefault(new Uint8Array(memory));
+    expect(process.memoryUsage.rss() - before).toBeGreaterThan(bytes / 2);
+    expect(memory.byteLength).toBe(bytes);
+  });
+});
