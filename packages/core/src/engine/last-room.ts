@@ -13,8 +13,9 @@ const LEFT_PART = {
   change: 1,
   /** Jobs of Holdfast's own queues, which are how operators remove others. More than it takes to start them. */
   own: 1 / 2,
-  /** Errors, results and reasons in full: as long as jobs are started. */
+  /** Errors and reasons in full, and results: as long as jobs are started. */
   text: 1 / 3,
+  result: 1 / 3,
   /** The ends of jobs that were started, cancels, pauses, the seal before a snapshot. */
   upkeep: 1 / 4,
   /** More than the smallest segment, of which an open makes a copy. */
@@ -57,6 +58,8 @@ export class LastRoom {
     // Removals are short, and the way out.
     if (use === 'removal') return bytes - pendingBytes;
     const forLeases = bytesForLeases(this.#table);
+    // A result that is left out is lost; an open that has no room for its copy loses nothing.
+    if (use === 'result') return bytes - forLeases - pendingBytes;
     return Math.min(bytes - Math.max(forEnds, forLeases), space.copyableBytes - forLeases / 2) - pendingBytes;
   }
 
@@ -67,7 +70,7 @@ export class LastRoom {
     return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
-  /** Whether so many bytes had better wait for the next sync: they would leave too little before it for results and acts, which cannot wait. Cheap. */
+  /** Whether so many bytes had better wait for the next sync: they would leave too little before it for errors and acts, which cannot wait. Cheap. */
   crowdsOut(bytes: number): boolean {
     const { space, pendingBytes } = this.#log;
     return space.isTightAfter(pendingBytes + bytes + bytesForLeases(this.#table) / 2);
@@ -80,14 +83,17 @@ export class LastRoom {
 
   /** How many more jobs could be ended, beside those that are leased. Cheap: asked for each claim. */
   get startableJobs(): number {
-    const { space } = this.#log;
+    const { space, pendingBytes } = this.#log;
     if (space.isExhausted) return 0;
-    return Math.max(1, Math.floor(space.beyond(LEFT_PART.upkeep) / LEASE_END_BYTES)) - this.#table.leases.size;
+    // The ends of the leases before them may be pending.
+    const roomBytes = space.beyond(LEFT_PART.upkeep) - pendingBytes;
+    return Math.max(1, Math.floor(roomBytes / LEASE_END_BYTES)) - this.#table.leases.size;
   }
 
   /** The work is done, so a result without room is left out: to refuse the ack would run the job again, and others of the call. */
   fittingAcks(items: readonly EngineAck[]): readonly EngineAck[] {
     return this.#fitting(
+      'result',
       items,
       ({ result }) => resultBytes(result),
       ({ id, token }) => ({ id, token }),
@@ -96,15 +102,16 @@ export class LastRoom {
 
   fittingFails(items: readonly EngineFail[]): readonly EngineFail[] {
     return this.#fitting(
+      'text',
       items,
       ({ error }) => textBytes(error),
       (item) => ({ ...item, error: { class: briefText(item.error.class), message: briefText(item.error.message) } }),
     );
   }
 
-  #fitting<Item>(items: readonly Item[], bytesOf: (item: Item) => number, brief: (item: Item) => Item) {
+  #fitting<Item>(use: RoomUse, items: readonly Item[], bytesOf: (item: Item) => number, brief: (item: Item) => Item) {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
-    let roomBytes = this.bytesFor('text');
+    let roomBytes = this.bytesFor(use);
     return items.map((item) => {
       const bytes = bytesOf(item);
       if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);

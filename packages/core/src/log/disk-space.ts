@@ -161,10 +161,10 @@ export class DiskSpace {
     return this.#leftBytes - 2 * this.#floorBytes;
   }
 
-  /** What is left beyond so much of the reserve, as of the last look; Infinity without a reserve. */
+  /** What is left beyond so much of the reserve, unless others have written since the last look; Infinity without a reserve. */
   beyond(part: number): number {
     const { reserveBytes } = this.#options;
-    return reserveBytes === 0 ? Number.POSITIVE_INFINITY : this.#leftBytes - reserveBytes * part;
+    return reserveBytes === 0 ? Number.POSITIVE_INFINITY : this.#leftBytes - this.#unseenBytes - reserveBytes * part;
   }
 
   /** Asks the system now, and tells if the disk has become full or exhausted. */

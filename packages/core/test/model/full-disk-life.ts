@@ -269,7 +269,7 @@ export class FullDiskLife {
   }
 
   #makeRoom(): void {
-    this.#capacityBytes += 2 * this.#reserveBytes;
+    this.#capacityBytes *= 2;
     this.#rig.disk.capacityBytes = this.#capacityBytes;
   }
 

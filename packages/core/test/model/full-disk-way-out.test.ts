@@ -222,6 +222,14 @@ describe('a kill before the next sync', () => {
     expect(rig.job(job!.id)!.result?.length).toBe(result.length);
   });
 
+  it('is no reason to drop results for which the disk has room', () => {
+    const rig = small();
+    rig.enqueue(...Array.from({ length: 12 }, () => ({})));
+    const jobs = rig.claim({ limit: 12 });
+    rig.ack(...jobs.map((job) => ({ ...job, result: 'r'.repeat(100 * KIB) })));
+    expect(jobs.map(({ id }) => rig.job(id)?.result?.length)).toEqual(jobs.map(() => 100 * KIB));
+  });
+
   it('leaves room to copy a burst of errors', () => {
     const rig = small();
     rig.enqueue(...Array.from({ length: 200 }, () => ({})));
