@@ -185,7 +185,7 @@ export class DiskSpace {
     if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
       this.#look();
       if (!this.#fits(bytes, frameBytes)) {
-        // Nothing is admitted beyond the room, so it does not run out: what is left may be too little for any job.
+        // Nothing is admitted beyond the room, so it does not run out: what is left may be too little for any record.
         if (this.#roomBytes < this.#floorBytes) this.#setFull();
         this.#refusedBytes = bytes;
         return false;

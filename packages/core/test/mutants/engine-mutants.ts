@@ -63,8 +63,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'bound-ignored',
     mistake: 'Enqueues are taken in without end while the disk is slow.',
     file: `${ENGINE}/enqueues.ts`,
-    text: 'if (this.#waiting.length > 0 || this.#parts.commits.crowded)',
-    replacement: 'if (this.#waiting.length > 0)',
+    text: 'this.#waiting.length > 0 || this.#parts.commits.crowded ||',
+    replacement: 'this.#waiting.length > 0 ||',
     caughtBy: enqueues('makes enqueues wait in order when too much is before the disk'),
   },
   {

@@ -231,7 +231,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'request-done-again',
     mistake: 'An enqueue that is repeated under its request id makes its jobs again.',
     file: `${ENGINE}/enqueues.ts`,
-    text: 'if (request !== undefined && this.#isRepeated(request, nowMs, done)) return;',
+    text: 'if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;',
     replacement: '',
     caughtBy: requests('is answered when the first one is durable, and not before'),
   },
