@@ -50,7 +50,8 @@ it('reads records that follow each other in pieces, with gaps between them', () 
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
     expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
   }
-  expect(asked.length).toBeLessThan(12);
+  expect(asked.length).toBeLessThan(24);
+  expect(Math.max(...asked)).toBe(64 * 1024);
 });
 
 it('reads no more than a record where the next one lies elsewhere', () => {

@@ -1,8 +1,8 @@
 import type { LogFile } from './file-system.js';
 import { readUpTo } from './read-window.js';
 
-/** A run that goes on reads four times as much each time, up to this. */
-const PIECE_BYTES_MAX = 256 * 1024;
+/** A run that goes on reads four times as much each time, up to this. To read more at once takes longer than a whole step of compaction may. */
+const PIECE_BYTES_MAX = 64 * 1024;
 const GROWTH = 4;
 /** A record so far behind a piece still follows it: to read what lies between costs about as much as a call. */
 const GAP_BYTES_MAX = 8 * 1024;
