@@ -2,8 +2,10 @@ import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
 import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
+import { NONE } from '../state/job-columns.js';
+import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
-import type { EngineAck, EngineFail, EngineJobs } from './engine-calls.js';
+import type { EngineAck, EngineFail, EngineJobs, EngineLeaseRef } from './engine-calls.js';
 import { countOf } from './engine-jobs.js';
 import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
 
@@ -109,15 +111,28 @@ export class LastRoom {
     );
   }
 
-  #fitting<Item>(use: RoomUse, items: readonly Item[], bytesOf: (item: Item) => number, brief: (item: Item) => Item) {
+  #fitting<Item extends EngineLeaseRef>(
+    use: RoomUse,
+    items: readonly Item[],
+    bytesOf: (item: Item) => number,
+    brief: (item: Item) => Item,
+  ): readonly Item[] {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
     let roomBytes = this.bytesFor(use);
     return items.map((item) => {
+      // Nothing of it will be written, so it must not take the room of those behind it.
+      if (!this.#isLive(item)) return item;
       const bytes = bytesOf(item);
       if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);
       roomBytes -= bytes;
       return item;
     });
+  }
+
+  #isLive({ id, token }: EngineLeaseRef): boolean {
+    const table = this.#table;
+    const slot = table.ids.find(id);
+    return slot !== NONE && table.columns.state[slot] === STATE.leased && table.tokenOf(slot) === token;
   }
 }
 

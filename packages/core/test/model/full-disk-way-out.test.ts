@@ -129,6 +129,17 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expectWayOut(rig);
   });
 
+  it('gives no room to the results and errors of leases that are over', () => {
+    const { rig } = filled(segmentBytes);
+    const [acked, failed, ...over] = rig.claim({ limit: 200 });
+    rig.release(...over);
+    const result = 'r'.repeat(30 * KIB);
+    rig.ack(...[...over, acked!].map((job) => ({ ...job, result })));
+    expect(rig.job(acked!.id)!.result?.length).toBe(result.length);
+    rig.fail([...over, failed!], 'dead', LONG_ERROR);
+    expect(rig.job(failed!.id)!.attemptLog[0]!.error?.stack?.length).toBe(LONG_ERROR.stack.length);
+  });
+
   it("takes jobs of Holdfast's own queues, and no others with them, as long as it can start them", () => {
     const { rig } = filled(segmentBytes);
     const own = { shape: { ...SHAPE, queue: 'holdfast.operations' }, payload: 'p'.repeat(KIB) };
