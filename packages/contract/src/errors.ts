@@ -31,6 +31,7 @@ export type HoldfastErrorCode =
   | 'CANCEL_JOB'
   | 'JOB_TIMEOUT'
   | 'JOB_NOT_COMPLETED'
+  | 'RESULT_LOST'
   | 'HANDLER_ENDED'
   | 'NO_HANDLER'
   | 'DUPLICATE_HANDLER'
@@ -373,6 +374,17 @@ export class JobNotCompletedError extends HoldfastError {
     this.jobId = jobId;
     this.state = state;
     this.lastError = lastError;
+  }
+}
+
+/** The job is completed, but the disk had no room for what its handler returned. */
+export class ResultLostError extends HoldfastError {
+  readonly jobId: string;
+
+  constructor(jobId: string) {
+    const next = 'It will not run again. Make room on the disk, so that later results are kept.';
+    super('RESULT_LOST', 'rejected', `Job ${jobId} is completed, but the disk was too full for its result. ${next}`);
+    this.jobId = jobId;
   }
 }
 

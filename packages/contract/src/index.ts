@@ -21,6 +21,7 @@ export {
   PayloadNotJsonError,
   PayloadUnsupportedError,
   RequestMismatchError,
+  ResultLostError,
   RetryAfter,
   SnapshotFailedError,
   Snooze,

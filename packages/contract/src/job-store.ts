@@ -295,9 +295,9 @@ export interface NoteItem extends LeaseRef {
 /**
  * `ok`: done. `stale`: the job is not leased under this token (any more); nothing changed. An ack of a job that this very
  * token completed is `ok` again. `cancelled`: nothing changed either, and the reason is that the job was cancelled. `missing`: the
- * store does not know the job.
+ * store does not know the job. `okWithoutResult`, only to an ack: the job is completed, but the disk had no room for its result.
  */
-export type SettleAnswer = 'ok' | 'stale' | 'cancelled' | 'missing';
+export type SettleAnswer = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
 
 export interface QueueSummary {
   readonly name: string;

@@ -240,6 +240,8 @@ export interface JobDetail extends JobRow {
   /** The key that it was enqueued with, whether it still takes it or not. */
   readonly dedupeKey?: string;
   readonly result?: Payload;
+  /** Present on a completed job for whose result a log store had no room (docs/recovery.md, "The last room"). */
+  readonly resultLost?: true;
   /** How many ready jobs of its queue are handed out before it: present on ready jobs, where a store can tell. */
   readonly ahead?: Total;
   /** That of the latest attempt, as JSON, if it told any. */

@@ -15,6 +15,7 @@ export {
   PayloadNotJsonError,
   PayloadUnsupportedError,
   RequestMismatchError,
+  ResultLostError,
   RetryAfter,
   Snooze,
   StoreClosedError,

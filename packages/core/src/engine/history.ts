@@ -9,6 +9,7 @@ import {
   decodeAckItem,
   decodeAttemptHead,
   decodeAttemptItem,
+  isResultLost,
 } from '../state/lease-records.js';
 import { decodeMove, HISTORY_ENTRIES_MAX, moveHistory } from '../state/move-record.js';
 import { decodeNote } from '../state/note-record.js';
@@ -22,6 +23,7 @@ export interface JobHistory {
   readonly attempts: Attempt[];
   readonly acts: OperatorAct[];
   readonly result: Payload | undefined;
+  readonly resultLost: boolean;
   /** Why the job is cancelled, if it is. */
   readonly cancelCause: 'operator' | 'expired' | 'handler';
 }
@@ -83,6 +85,7 @@ export class HistoryWalk {
   readonly #attempts: Attempt[] = [];
   readonly #acts: OperatorAct[] = [];
   #result: Payload | undefined;
+  #resultLost = false;
   #cancelCause: JobHistory['cancelCause'] = 'operator';
   #end: End | undefined;
   #notes: Notes | undefined;
@@ -98,7 +101,8 @@ export class HistoryWalk {
 
   history(): JobHistory {
     const attempts = this.#attempts.reverse();
-    return { attempts, acts: this.#acts.reverse(), result: this.#result, cancelCause: this.#cancelCause };
+    const acts = this.#acts.reverse();
+    return { attempts, acts, result: this.#result, resultLost: this.#resultLost, cancelCause: this.#cancelCause };
   }
 
   /** Takes in one record. @returns the location of the one before it, or 0 */
@@ -194,6 +198,7 @@ export class HistoryWalk {
       decodeAckItem(reader, item, this.#withTexts);
       if (item.id !== this.#id) continue;
       this.#result = item.result;
+      this.#resultLost = this.#withTexts && isResultLost(item);
       this.#end = { endedAtMs, outcome: 'completed' };
       return item.previous;
     }

@@ -1,10 +1,11 @@
-import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
+import type { JobError, StoreFullError } from '@holdfast/contract';
 import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
 import { NONE } from '../state/job-columns.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
+import { type AckedResult, LOST_RESULT } from '../state/lease-records.js';
 import type { EngineAck, EngineFail, EngineJobs, EngineLeaseRef } from './engine-calls.js';
 import { countOf } from './engine-jobs.js';
 import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
@@ -25,6 +26,11 @@ const LEFT_PART = {
 } as const;
 
 export type RoomUse = keyof typeof LEFT_PART;
+
+/** An ack as it is written. */
+export interface FittingAck extends EngineLeaseRef {
+  readonly result?: AckedResult;
+}
 
 const BRIEF_TEXT_BYTES = 80;
 const CUT_MARK = ' [cut: disk full]';
@@ -93,12 +99,12 @@ export class LastRoom {
   }
 
   /** The work is done, so a result without room is left out: to refuse the ack would run the job again, and others of the call. */
-  fittingAcks(items: readonly EngineAck[]): readonly EngineAck[] {
-    return this.#fitting(
+  fittingAcks(items: readonly EngineAck[]): readonly FittingAck[] {
+    return this.#fitting<FittingAck>(
       'result',
       items,
       ({ result }) => resultBytes(result),
-      ({ id, token }) => ({ id, token }),
+      ({ id, token }) => ({ id, token, result: LOST_RESULT }),
     );
   }
 
@@ -136,8 +142,8 @@ export class LastRoom {
   }
 }
 
-function resultBytes(result: Payload | undefined): number {
-  return result === undefined ? 0 : payloadLength(result);
+function resultBytes(result: AckedResult): number {
+  return result === undefined || result === LOST_RESULT ? 0 : payloadLength(result);
 }
 
 function textBytes(error: JobError): number {

@@ -79,7 +79,7 @@ export class Reads {
     const slot = id === undefined ? NONE : table.ids.find(id);
     if (id === undefined || slot === NONE) return undefined;
     const { columns } = table;
-    const { attempts, acts, result, cancelCause } = readHistory(log, id, columns.history[slot]!);
+    const { attempts, acts, result, resultLost, cancelCause } = readHistory(log, id, columns.history[slot]!);
     const progress = attempts.at(-1)?.progress;
     const location = columns.enqueueLocation[slot]!;
     const origin = payloads.originOf(slot);
@@ -92,6 +92,7 @@ export class Reads {
       ...extrasIn(kept),
       ...(dedupeKey === undefined ? {} : { dedupeKey }),
       ...(result === undefined ? {} : { result }),
+      ...(resultLost ? { resultLost } : {}),
       ...(columns.state[slot] === STATE.ready ? { ahead: this.#ahead(slot) } : {}),
       ...(progress === undefined ? {} : { progress }),
       attemptLog: attempts,

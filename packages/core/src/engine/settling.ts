@@ -4,7 +4,14 @@ import { LIMITS } from '../limits.js';
 import { NONE } from '../state/job-columns.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
-import { ACK_HEAD_BYTES, ACK_ITEM_BYTES, ackItemBytes, encodeAckHead, encodeAckItem } from '../state/lease-records.js';
+import {
+  ACK_HEAD_BYTES,
+  ACK_ITEM_BYTES,
+  ackItemBytes,
+  encodeAckHead,
+  encodeAckItem,
+  LOST_RESULT,
+} from '../state/lease-records.js';
 import { CAUSE, type Cause, RECORD } from '../state/record-kinds.js';
 import {
   deadBodyBytes,
@@ -18,7 +25,7 @@ import {
 import type { Call, Commits } from './commits.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleDone } from './engine-calls.js';
 import type { Events } from './events.js';
-import type { LastRoom } from './last-room.js';
+import type { FittingAck, LastRoom } from './last-room.js';
 import type { Metrics } from './metrics.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
@@ -195,7 +202,7 @@ export class Settling {
   }
 
   /** Answers items from `answers.length` on: as many as fit into one record. */
-  #ackSome(items: readonly EngineAck[], answers: SettleAnswer[]): void {
+  #ackSome(items: readonly FittingAck[], answers: SettleAnswer[]): void {
     const { table } = this.#parts;
     let count = 0;
     let bodyBytes = ACK_HEAD_BYTES;
@@ -207,6 +214,7 @@ export class Settling {
       if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
         this.#acked[count++] = index;
         bodyBytes += ackItemBytes(result);
+        if (result === LOST_RESULT) answer = 'okWithoutResult';
       } else if (answer === 'stale' && this.#isRepeated(id, token)) {
         answer = 'ok';
       }
@@ -215,7 +223,7 @@ export class Settling {
     if (count > 0) this.#writeAcks(items, count, bodyBytes);
   }
 
-  #writeAcks(items: readonly EngineAck[], count: number, bodyBytes: number): void {
+  #writeAcks(items: readonly FittingAck[], count: number, bodyBytes: number): void {
     const { table, commits, events, metrics, clock } = this.#parts;
     const atMs = clock.now();
     commits.room(bodyBytes);

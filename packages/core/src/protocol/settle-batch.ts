@@ -196,7 +196,7 @@ function eachLease<Item>(batch: LeaseColumns, read: (id: number, token: number, 
 }
 
 /** By code. */
-const SETTLE_ANSWERS: readonly SettleAnswer[] = ['ok', 'stale', 'missing', 'cancelled'];
+const SETTLE_ANSWERS: readonly SettleAnswer[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
 
 export function writeSettled(answers: readonly SettleAnswer[]): SettledBatch {
   if (answers.every((answer) => answer === 'ok')) return {};

@@ -13,6 +13,7 @@ import {
   type NewJob,
   type PauseOptions,
   type QueuePause,
+  ResultLostError,
   type Selection,
 } from '@holdfast/contract';
 import { checkKeys, checkText } from '@holdfast/contract/rules';
@@ -161,8 +162,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * over retries and restarts of the store, for as long as it takes; `signal` ends the wait (`AbortSignal.timeout(5000)`), also while the store
    * does not answer. A result can be read only while the store keeps the job (see retention): wait soon, not days later.
    * @throws JobNotCompletedError if the job is dead or cancelled, or the store does not know it; the reason of the signal;
-   * StoreFailedError if the store is away for so long that it refuses all calls; StoreClosedError; InvalidArgumentError if the store cannot tell
-   * when jobs end; what the codec throws for a result that it cannot read.
+   * ResultLostError if it is completed, but the disk had no room for its result; StoreFailedError if the store is away for so long that it refuses
+   * all calls; StoreClosedError; InvalidArgumentError if the store cannot tell when jobs end; what the codec throws for a result that it cannot read.
    */
   async waitFor(id: JobId, options: { readonly signal?: AbortSignal } = {}): Promise<unknown> {
     if (this.store.events === undefined) {
@@ -176,6 +177,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
         // A store that is away may take longer to answer than the caller wants to wait.
         const job = await orAborted(jobDespiteLosses(this.store, id), options.signal);
         if (job === undefined || job.queue !== this.name) throw new JobNotCompletedError(id, 'missing');
+        if (job.resultLost) throw new ResultLostError(id);
         if (job.state === 'completed') return job.result === undefined ? undefined : this.codec.decode(job.result);
         if (job.state === 'dead' || job.state === 'cancelled') throw notCompleted(job);
         await waiter.next(options.signal);

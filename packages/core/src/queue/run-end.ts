@@ -1,4 +1,4 @@
-import type { Clock, LeasedJob, SettleAnswer } from '@holdfast/contract';
+import { type Clock, type LeasedJob, ResultLostError, type SettleAnswer } from '@holdfast/contract';
 import type { CancelledRuns } from './cancelled-runs.js';
 import type { Emitter } from './emitter.js';
 import type { Outcome } from './outcome.js';
@@ -31,9 +31,11 @@ export class RunEnd implements SettleListener {
   answered(answer: SettleAnswer): void {
     const run = this.#run;
     const outcome = this.#outcome;
-    const { cancelledRuns, clock, events, onEnded } = this.#parts;
+    const { cancelledRuns, clock, events, onEnded, tellError } = this.#parts;
     if (answer === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.endedUnheard(run, outcome, clock);
-    report(run.leased, outcome, answer, clock.monotonicMs() - run.startedAtMs, events);
+    const isResultLost = answer === 'okWithoutResult';
+    if (isResultLost) tellError(new ResultLostError(run.leased.id), 'result', run.leased);
+    report(run.leased, outcome, isResultLost ? 'ok' : answer, clock.monotonicMs() - run.startedAtMs, events);
     onEnded(run);
   }
 

@@ -4,7 +4,7 @@ import type { PayloadCodec } from './payload-codec.js';
 /** What the store tells of a job, with payload and result as values. */
 export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'result' | 'progress'> {
   readonly payload: T;
-  /** Absent until the job completes, and when its handler returned nothing. */
+  /** Absent until the job completes, when its handler returned nothing, and when it was not kept (see `resultLost`). */
   readonly result?: unknown;
   /** What the handler of the latest attempt last told, if it told anything. */
   readonly progress?: unknown;

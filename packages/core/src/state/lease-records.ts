@@ -5,6 +5,8 @@ import { asBuffer, type BodyReader, itemOf, type RecordBody, RecordError, readU6
 /*
  * ATTEMPT  atMs u64 · leaseMs u32 · worker str8 · count u32 · count × (id u64 · token u64 · attempt u32 · previous u64)
  * ACK      atMs u64 · count u32 · count × (id u64 · token u64 · previous u64 · resultEncoding u8 · resultBytes u32 · result)
+ *
+ * A result that had no room is no result of one byte: a reader that knows nothing of it passes over that byte.
  */
 const ATTEMPT_HEAD_BYTES = 8 + 4 + 1 + 4;
 export const ATTEMPT_ITEM_BYTES = 28;
@@ -14,6 +16,11 @@ export const ACK_ITEM_BYTES = 29;
 const RESULT_NONE = 0;
 const RESULT_TEXT = 1;
 const RESULT_BYTES = 2;
+const LOST_MARK = 1;
+
+/** In the place of a result that had no room. */
+export const LOST_RESULT = Symbol('lost result');
+export type AckedResult = Payload | typeof LOST_RESULT | undefined;
 
 export function attemptBodyBytes(worker: Uint8Array, count: number): number {
   return ATTEMPT_HEAD_BYTES + worker.length + count * ATTEMPT_ITEM_BYTES;
@@ -95,8 +102,9 @@ export function decodeAttemptItem(view: DataView, at: number, item: AttemptItem)
   item.previous = readU64(view, at + 20);
 }
 
-export function ackItemBytes(result: Payload | undefined): number {
-  return ACK_ITEM_BYTES + (result === undefined ? 0 : payloadLength(result));
+export function ackItemBytes(result: AckedResult): number {
+  if (result === undefined) return ACK_ITEM_BYTES;
+  return ACK_ITEM_BYTES + (result === LOST_RESULT ? 1 : payloadLength(result));
 }
 
 export function encodeAckHead(body: RecordBody, atMs: number, count: number): number {
@@ -112,7 +120,7 @@ export function encodeAckItem(
   id: number,
   token: number,
   previous: number,
-  result: Payload | undefined,
+  result: AckedResult,
 ): number {
   const { view } = body;
   writeU64(view, at, id);
@@ -123,6 +131,12 @@ export function encodeAckItem(
     view.setUint8(at + 24, RESULT_NONE);
     view.setUint32(at + 25, 0, true);
     return resultAt;
+  }
+  if (result === LOST_RESULT) {
+    view.setUint8(at + 24, RESULT_NONE);
+    view.setUint32(at + 25, 1, true);
+    view.setUint8(resultAt, LOST_MARK);
+    return resultAt + 1;
   }
   const bytes = payloadLength(result);
   view.setUint8(at + 24, typeof result === 'string' ? RESULT_TEXT : RESULT_BYTES);
@@ -154,6 +168,11 @@ export function decodeAckItem(reader: BodyReader, item: AckItem, withResult: boo
   if (encoding > RESULT_BYTES) throw new RecordError(`has an unknown result encoding ${encoding}`);
   if (!withResult || encoding === RESULT_NONE) reader.skip(bytes);
   else item.result = encoding === RESULT_TEXT ? reader.text(bytes) : reader.bytes(bytes);
+}
+
+/** Of an item that was read with its result. */
+export function isResultLost({ result, resultBytes }: AckItem): boolean {
+  return result === undefined && resultBytes > 0;
 }
 
 const RECENT_WORKERS = 64;

@@ -10,6 +10,7 @@ export interface LogStoreRigOptions {
   readonly random?: Random;
   readonly retention?: RetentionOptions;
   readonly segmentBytes?: number;
+  readonly diskReserveBytes?: number;
 }
 
 /** The whole log store in this thread, on a simulated disk and a virtual clock, opened again and again. */
@@ -28,7 +29,7 @@ export class LogStoreRig {
   }
 
   async open(): Promise<JobStore> {
-    const { retention, segmentBytes } = this.#options;
+    const { retention, segmentBytes, diskReserveBytes } = this.#options;
     this.#store = await openInThreadStore({
       directory: '/data',
       fileSystem: new PromptFileSystem(this.#disk, this.#diskRandom),
@@ -37,6 +38,7 @@ export class LogStoreRig {
       afterOverdueWork: queueMicrotask,
       ...(retention === undefined ? {} : { retention }),
       ...(segmentBytes === undefined ? {} : { segmentBytes }),
+      ...(diskReserveBytes === undefined ? {} : { diskReserveBytes }),
     });
     return this.#store;
   }
@@ -47,6 +49,11 @@ export class LogStoreRig {
     this.clock.dropTimers();
     this.#disk.kill();
     return this.open();
+  }
+
+  /** As if others had taken all that was free. */
+  fillDisk(): void {
+    this.#disk.capacityBytes = this.#disk.usedBytes;
   }
 
   async close(): Promise<void> {

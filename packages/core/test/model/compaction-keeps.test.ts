@@ -42,6 +42,23 @@ it('brings back no ended job that made room for one whose records are gone', () 
   expect(known()).toEqual([undefined, 'completed']);
 });
 
+it('keeps that a result was lost when the job is written again', () => {
+  const rig = start({ reserveBytes: 64 * 1024 });
+  const [id] = rig.enqueue({});
+  const first = firstSegment(rig);
+  const [job] = rig.claim();
+  rig.advance(100);
+  const { capacityBytes } = rig.disk;
+  rig.disk.capacityBytes = rig.disk.usedBytes;
+  expect(rig.ack({ ...job!, result: 'r'.repeat(100_000) })).toEqual(['okWithoutResult']);
+  rig.disk.capacityBytes = capacityBytes;
+  rig.advance(5000);
+  churn(rig);
+  expect(firstSegment(rig)).toBeGreaterThan(first);
+  rig.reopen('killed');
+  expect(rig.job(id!)).toMatchObject({ state: 'completed', resultLost: true });
+});
+
 it('keeps which ended job is the oldest when they are written again', () => {
   const rig = start({ completedKept: 3 });
   const ids = rig.enqueue({}, {}, {});

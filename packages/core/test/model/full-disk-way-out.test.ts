@@ -121,10 +121,12 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     const { rig } = filled(segmentBytes);
     const jobs = rig.claim({ limit: 100 });
     const result = 'r'.repeat(30 * KIB);
-    rig.ack(...jobs.map((job, place) => ({ ...job, result: place === 99 ? 'true' : result })));
+    const answers = rig.ack(...jobs.map((job, place) => ({ ...job, result: place === 99 ? 'true' : result })));
+    expect([answers[0], answers[98], answers[99]]).toEqual(['ok', 'okWithoutResult', 'ok']);
     const ended = [0, 98, 99].map((place) => rig.job(jobs[place]!.id)!);
     expect(ended.map(({ state }) => state)).toEqual(['completed', 'completed', 'completed']);
     expect(ended.map((job) => job.result)).toEqual([result, undefined, 'true']);
+    expect(ended.map((job) => job.resultLost)).toEqual([undefined, true, undefined]);
     expect(rig.engine.full).toBeDefined();
     expectWayOut(rig);
   });

@@ -74,6 +74,7 @@ function EndFacts({ job }: { readonly job: JobAnswer['job'] }) {
         </Fact>
       )}
       {job.cancelCause !== undefined && <Fact label={facts.cancelled}>{jobText.cancelCauses[job.cancelCause]}</Fact>}
+      {job.resultLost && <Fact label={jobText.result}>{jobText.resultLost}</Fact>}
       {job.keptUntilMs !== undefined && (
         <Fact label={facts.kept} note={jobText.keptNote}>
           <Moment atMs={job.keptUntilMs} />

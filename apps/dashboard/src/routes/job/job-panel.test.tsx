@@ -53,3 +53,10 @@ it('offers no act on a job that was forgotten while it is open, and does not tel
   expect(screen.getByLabelText('freshness').textContent).toBe('waiting');
   expect(screen.queryByText('stack 1')).not.toBeNull();
 });
+
+it('says that a result was not kept', async () => {
+  const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
+  answerRequests({ 'GET jobs/a': () => ({ body: { job } }) });
+  renderInPage(<Page />);
+  expect(await screen.findByText('not kept, because the disk was full')).not.toBeNull();
+});
