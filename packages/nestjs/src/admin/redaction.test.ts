@@ -20,6 +20,14 @@ it.each([
   ['a name that goes on after the word', 'SECRET_KEY=abc-secret is wrong'],
   ['a list', "{ 'set-cookie': [ 'theme=dark', 'sid=abc-secret' ], note: 'kept' }"],
   ['an object', JSON.stringify({ credentials: { user: 'ada', key: 'abc-secret' }, note: 'kept' })],
+  ['an object behind one within it', JSON.stringify({ secret: { user: { id: 7 }, key: 'abc-secret' }, note: 'kept' })],
+  ['an object with a bracket in a text', JSON.stringify({ secret: { key: 'a} abc-secret' }, note: 'kept' })],
+  ['a list of lists', JSON.stringify({ cookies: [['theme'], ['sid', 'abc-secret']], note: 'kept' })],
+  ['an object that is cut off', "credentials: {\n  user: { id: 7 },\n  key: 'abc-secret"],
+  ['an object that is cut off behind a stack', "secret: { cause: Error\n    at f (/a.js:1:2)\n  key: 'abc-secret"],
+  ['a URL whose password begins like a port', 'https://token:8080/abc-secret@example.org is wrong'],
+  ['the query of a host with a port', 'http://auth:8080/login?token=abc-secret is wrong'],
+  ['a URL whose host has a port', 'http://ada:abc-secret@auth:8080 is wrong'],
   ['a value that begins with brackets', 'password={noop}abc-secret is wrong'],
   ['a key behind another', "Invalid credentials: db.password='abc-secret' is wrong"],
   ['a Map', "Map(2) { 'x-api-key' => 'abc-secret', 'note' => 'kept' }"],
@@ -38,6 +46,26 @@ it.each(['TokenExpiredError: jwt expired', 'at sign (/app/token-service.js:12:3)
   'leaves "%s" as it is',
   (text) => expect(redaction.text(text)).toBe(text),
 );
+
+it.each([
+  'POST http://auth:8080/login answered 503',
+  'No answer from "https://token-service:443".',
+  'connect ECONNREFUSED auth:8080',
+  'getaddrinfo ENOTFOUND shop-auth:8080, twice',
+])('leaves the port in "%s"', (text) => expect(redaction.text(text)).toBe(text));
+
+it.each(['pin:8080', 'refused auth:8080', '//pin:8080', 'http://auth:808080', 'http://auth:8080x'])(
+  'hides what need not be a port in "%s"',
+  (text) => expect(redaction.text(text)).not.toContain('8080'),
+);
+
+it('leaves the frames of a stack behind a bracket that is never closed', () => {
+  const frames =
+    '\n    at JSON.parse (<anonymous>)\n    at Reader.read [as next] (/app/read.js:12:3)\n    at /app/main.js:1:1';
+  expect(redaction.text(`SyntaxError: Unexpected token: { in line 3${frames}`)).toBe(
+    `SyntaxError: Unexpected token: [redacted]${frames}`,
+  );
+});
 
 function messageOfGroup(message: string): string {
   const counts = { count: 1, queues: [], names: [], firstDeadAtMs: 0, lastDeadAtMs: 0, samples: [] };
@@ -60,6 +88,7 @@ it('leaves the placeholders of a group alone', () => {
 
 it('takes no long time over a text that almost holds secrets', () => {
   const texts = [`token${'\\'.repeat(100_000)}`, 'token:"'.repeat(20_000), `token\\"${' '.repeat(100_000)}`];
-  texts.push('token'.repeat(20_000), 'token:['.repeat(20_000));
+  texts.push('token'.repeat(20_000), 'token:['.repeat(20_000), '://auth:1/'.repeat(20_000));
+  texts.push(`token:{${'\n    at f (/token:{.js:1:1)'.repeat(10_000)}`);
   for (const text of texts) expect(typeof redaction.text(text)).toBe('string');
 }, 2000);

@@ -1,6 +1,7 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, JobRow, LeaseRow, Payload } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from './admin-options.js';
+import { endOfBracketed } from './bracketed-value.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
 import { Refusal } from './refusal.js';
@@ -13,11 +14,15 @@ const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
 const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
 /** `TokenExpiredError: …` is how a stack begins, and names no secret. */
 const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
-/** In quotes, in the escaped quotes of JSON within JSON, in brackets, behind a scheme, or bare. Its end may be cut off. */
+/** In quotes, in the escaped quotes of JSON within JSON, behind a scheme, or bare. Its end may be cut off. Of one in brackets only the first. */
 const VALUE_IN_TEXT =
-  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?:\[[^\]]*|\{[^}]*)[^\s,;&"']*|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
+  /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?<bracket>[[{])|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
+/** What stands before the name of a host. Without it `auth:8080` cannot be told from `pin:8080`. */
+const BEFORE_HOST = String.raw`:\/\/(?:[^\s/@]{1,300}@)?|\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|TIMEDOUT|HOSTUNREACH|AI_AGAIN) `;
+/** Where an `@` follows, the two are user and password. */
+const PORT = String.raw`:(?<=(?:${BEFORE_HOST})[\w.-]{1,100}:)\d{1,5}(?:[/?,;.)"'][^\s@]{0,200})?(?!\S)`;
 /** `password=`, `"token": `, `'token' => ` */
-const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
+const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})(?!${PORT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
 /** In `credentials: password='…'` the second key must not be taken for the whole value of the first. */
 const SECRET_IN_TEXT = new RegExp(
   String.raw`(${BEFORE_VALUE})(?:["']?[\w.-]{0,40}?${BEFORE_VALUE})*(?:${VALUE_IN_TEXT.source})`,
@@ -110,8 +115,7 @@ export class Redaction {
 
   text(text: string): string {
     if (this.#options.redactByDefault === false) return text;
-    return text
-      .replace(SECRET_IN_TEXT, `$1${REDACTED}`)
+    return withoutKeyedValues(text)
       .replace(COOKIES, `$1${REDACTED}`)
       .replace(BEARER, `$1 ${REDACTED}`)
       .replace(URL_PASSWORD, `$1${REDACTED}`);
@@ -173,6 +177,19 @@ export class Redaction {
     if (name.length <= NAME_LENGTH_MAX) this.#names.set(name, isSecret);
     return isSecret;
   }
+}
+
+function withoutKeyedValues(text: string): string {
+  let shown = '';
+  let from = 0;
+  SECRET_IN_TEXT.lastIndex = 0;
+  for (let found = SECRET_IN_TEXT.exec(text); found !== null; found = SECRET_IN_TEXT.exec(text)) {
+    shown += `${text.slice(from, found.index)}${found[1]}${REDACTED}`;
+    from = SECRET_IN_TEXT.lastIndex;
+    if (found.groups?.bracket !== undefined) from = endOfBracketed(text, from - 1);
+    SECRET_IN_TEXT.lastIndex = from;
+  }
+  return shown + text.slice(from);
 }
 
 /** A search would tell what is not shown. @throws Refusal */
