@@ -1,4 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
+import { RESERVE_NAME } from '../../src/log/disk-reserve.js';
 import { InvariantViolation } from './invariants.js';
 import type { Ledger } from './ledger.js';
 import { endsInOpen, openAndLook } from './opened-store.js';
@@ -126,7 +127,8 @@ export class CrashStates {
     );
     checks.that(17, !view.isTorn, () => 'a second open finds a torn tail');
     const after = disk.contents();
-    const touchable = segmentsOf(disk).slice(-3);
+    // The reserve is never synced: it is the end in between that changes it.
+    const touchable = [...segmentsOf(disk).slice(-3), RESERVE_NAME];
     const changed = [...before.keys()].filter((path) => before.get(path) !== after.get(path));
     const old = changed.filter((path) => !touchable.some((name) => path.endsWith(name)));
     checks.that(17, old.length === 0, () => `a second open has changed ${old.join(', ')}`);

@@ -5,8 +5,10 @@ export class LifeTally {
   lives = 0;
   withKeys = 0;
   withLargePayloads = 0;
+  withReserve = 0;
   processes = 0;
   calls = 0;
+  refusedAsFull = 0;
   expired = 0;
   movedJobs = 0;
   freedBytes = 0;
@@ -16,8 +18,9 @@ export class LifeTally {
     this.faults.set(fault, (this.faults.get(fault) ?? 0) + 1);
   }
 
-  noteEnd({ calls, fatal, files, engine }: SimProcess): void {
+  noteEnd({ calls, refusedAsFull, fatal, files, engine }: SimProcess): void {
     this.calls += calls;
+    this.refusedAsFull += refusedAsFull;
     if (fatal !== undefined || files.ended) return;
     const { compaction } = engine.storage();
     this.movedJobs += compaction?.movedJobs ?? 0;

@@ -41,7 +41,7 @@ export class SimFileSystem implements FileSystem {
   /** Called after each write, but not for room that is made ahead. */
   wrote: ((bytes: number) => void) | undefined;
   /** Called when a step or a read fails on purpose, or for want of room. */
-  failed: ((kind: StepKind | 'read', code: string) => void) | undefined;
+  failed: ((kind: StepKind | 'read', code: string, path: string) => void) | undefined;
   readonly disk: SimDisk;
   readonly random: SeededRandom;
   #ended = false;
@@ -175,7 +175,7 @@ export class SimFileSystem implements FileSystem {
   }
 
   failure(kind: StepKind | 'read', code: string, path: string): Error {
-    this.failed?.(kind, code);
+    this.failed?.(kind, code, path);
     return systemError(code, path);
   }
 

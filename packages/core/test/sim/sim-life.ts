@@ -1,4 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
+import { RESERVE_NAME } from '../../src/log/disk-reserve.js';
 import { CrashStates, type Depth, type StateTally } from './crash-states.js';
 import { checkLeases, drain } from './drain.js';
 import { type Checks, InvariantViolation } from './invariants.js';
@@ -57,7 +58,8 @@ export class SimLife {
 
   run(): void {
     this.#tally.lives++;
-    const { hasKeys, largeBytes } = this.world.settings;
+    const { hasKeys, largeBytes, reserveBytes } = this.world.settings;
+    if (reserveBytes > 0) this.#tally.withReserve++;
     if (hasKeys) this.#tally.withKeys++;
     if (largeBytes !== undefined) this.#tally.withLargePayloads++;
     const processes = largeBytes === undefined ? PROCESSES : LARGE_PROCESSES;
@@ -143,7 +145,7 @@ export class SimLife {
       if (random.chance(0.15)) disk.capacityBytes = disk.usedBytes + random.below(6000);
     }
     files.watch = (kind, torn) => this.#watch(kind, torn);
-    files.failed = (kind, code) => this.#failed(kind, code);
+    files.failed = (kind, code, path) => this.#failed(kind, code, path);
     return files;
   }
 
@@ -158,13 +160,13 @@ export class SimLife {
     }
   }
 
-  #failed(kind: StepKind | 'read', code: string): void {
+  #failed(kind: StepKind | 'read', code: string, path: string): void {
     this.#faults++;
     this.#tally.count(`${code} on ${kind}`);
     if (kind === 'sync') this.#hasLostPages = true;
-    // A file that cannot be removed, or not be read, costs nothing that was promised.
-    if (kind !== 'read' && kind !== 'remove' && code === 'EIO' && this.#process !== undefined)
-      this.#process.diskFailed = true;
+    // A file that cannot be removed, or not be read, costs nothing that was promised; nor does a reserve that cannot be filled.
+    const isHarmless = kind === 'read' || kind === 'remove' || (kind !== 'truncate' && path.endsWith(RESERVE_NAME));
+    if (!isHarmless && code === 'EIO' && this.#process !== undefined) this.#process.diskFailed = true;
   }
 
   /** Large jobs in frames of their own, each a little longer: one just fits, or just does not, where the one before has been. */
@@ -180,6 +182,7 @@ export class SimLife {
   #turn(process: SimProcess): void {
     const { random } = this.world;
     const clients = this.#clients;
+    if (this.world.settings.reserveBytes > 0 && random.chance(0.08)) this.#changeRoom();
     for (let calls = 1 + random.below(4); calls > 0; calls--) clients.call(process);
     process.endTurn();
     if (random.chance(0.6)) process.finishSyncs();
@@ -190,6 +193,14 @@ export class SimLife {
     noteSilentEnds(process);
     if (random.chance(0.1)) checkLeases(process);
     if (random.chance(0.1)) compareWithReplay(process);
+  }
+
+  /** Others on the same disk take all or most of what is free, or make room. */
+  #changeRoom(): void {
+    const { random, disk, settings } = this.world;
+    const freeBytes = random.pick([0, random.below(settings.reserveBytes), Number.POSITIVE_INFINITY]);
+    this.#tally.count(Number.isFinite(freeBytes) ? 'disk filled by others' : 'room made');
+    disk.capacityBytes = disk.usedBytes + freeBytes;
   }
 
   #letTimePass(process: SimProcess): void {
@@ -290,6 +301,7 @@ function settingsOf(random: SeededRandom): WorldSettings {
     compactionStepJobs: random.pick([1, 3]),
     completedKept: random.pick([2, 5, 50]),
     hasKeys: random.chance(0.5),
+    reserveBytes: random.pick([0, 0, 8, 32]) * 1024,
     largeBytes: undefined,
   };
   if (!random.chance(0.12)) return small;

@@ -22,6 +22,7 @@ export class SimProcess {
   /** Changed by every answer: the same seed gives the same number. */
   transcript = 0;
   calls = 0;
+  refusedAsFull = 0;
   #unanswered = 0;
   #writtenSeq = 0;
   #closing = false;
@@ -78,6 +79,7 @@ export class SimProcess {
       checks.that(23, ++answers === 1, () => `a call is answered ${answers} times`);
       this.note(error?.code ?? JSON.stringify(answer));
       if (error !== undefined) {
+        if (error.code === 'STORE_FULL') this.refusedAsFull++;
         failed(error);
         return;
       }

@@ -14,6 +14,8 @@ export type Loss = 'kept' | 'unsynced';
 /** What stays the same over a life, and differs from life to life. */
 export interface WorldSettings {
   readonly segmentBytes: number;
+  /** 0: a full disk is an error as any other. */
+  readonly reserveBytes: number;
   readonly compactionStepJobs: number;
   readonly completedKept: number;
   /** A part of the calls is about jobs with dedupe keys. */
@@ -68,9 +70,9 @@ export class SimWorld {
 
   /** @throws what an open throws */
   open(files: SimFileSystem, heard: Pick<EngineOptions, 'onFatal' | 'onLeasesDue'>): LogEngine {
-    const { segmentBytes, compactionStepJobs, completedKept } = this.settings;
+    const { segmentBytes, reserveBytes, compactionStepJobs, completedKept } = this.settings;
     return LogEngine.open({
-      log: { directory: DIRECTORY, segmentBytes },
+      log: { directory: DIRECTORY, segmentBytes, reserveBytes },
       fileSystem: files,
       clock: this.clock,
       random: this.random,

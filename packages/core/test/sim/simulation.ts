@@ -62,7 +62,7 @@ export class Simulation {
     const { states, lives } = this;
     return [
       `seed ${this.seed}: ${states.states} crash states in ${lives.lives} lives, ${lives.processes} processes, ${lives.calls} calls`,
-      `lives with dedupe keys: ${lives.withKeys}; with large payloads: ${lives.withLargePayloads}`,
+      `lives with dedupe keys: ${lives.withKeys}; with large payloads: ${lives.withLargePayloads}; with a reserve: ${lives.withReserve} (calls refused as full: ${lives.refusedAsFull})`,
       `crashes: ${states.killed} processes killed, ${states.powerCut} power cuts, ${states.duringOpen} ends of an open at one of its steps`,
       `opened twice: ${states.openedTwice}; a bit changed: ${states.damaged} (refused: ${states.refused}); went on: ${states.livedOn}`,
       `compaction: ${lives.movedJobs} jobs written again, ${lives.freedBytes} bytes freed; leases expired: ${lives.expired}`,
