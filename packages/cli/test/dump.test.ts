@@ -53,7 +53,8 @@ describe('a choice of lines', () => {
     const text = JSON.stringify(lines);
     expect(text).not.toContain('"payload":');
     expect(text).not.toContain('payloadBase64');
-    expect(text).not.toContain('result');
+    expect(text).not.toContain('"result":');
+    expect(text).toContain('"resultBytes":13');
     expect(lines.find(({ id }) => id === 2)?.payloadBytes).toBe(29);
   });
 });

@@ -184,11 +184,9 @@ class Body {
   result(): Line {
     const encoding = this.u8();
     const bytes = this.take(this.u32());
-    return encoding === 0
-      ? {}
-      : encoding === 1
-        ? { result: bytes.toString('utf8') }
-        : { resultBase64: bytes.toString('base64') };
+    if (encoding === 0) return bytes.length === 0 ? {} : { resultLost: true };
+    const result = encoding === 1 ? { result: bytes.toString('utf8') } : { resultBase64: bytes.toString('base64') };
+    return { resultBytes: bytes.length, ...result };
   }
 
   error(): Line {

@@ -64,6 +64,7 @@ export {
   encodeAckItem,
   encodeAttemptHead,
   encodeAttemptItem,
+  isResultLost,
 } from './state/lease-records.js';
 export type { LeaseStart } from './state/lease-table.js';
 export {

@@ -30,6 +30,7 @@ import {
   decodeTemplate,
   formatId,
   formatToken,
+  isResultLost,
   namesEnd,
   RECORD,
   RecordError,
@@ -236,10 +237,20 @@ function describeAck(view: RecordView, record: LogRecord): Body {
   const count = reader.u32();
   const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
   const items = Array.from({ length: count }, () => {
-    decodeAckItem(reader, item, view.payload);
-    const { id, token, previous, result } = item;
-    const lease = { id, job: formatId(view.tag, id), token: formatToken(token), previous };
-    return { ...lease, result: textOf(result), resultBase64: base64Of(result) };
+    // Also where results are not shown: one that was passed over looks like one that is lost.
+    decodeAckItem(reader, item, true);
+    const { id, token, previous, result, resultBytes } = item;
+    const shown = view.payload ? result : undefined;
+    return {
+      id,
+      job: formatId(view.tag, id),
+      token: formatToken(token),
+      previous,
+      resultLost: isResultLost(item) ? true : undefined,
+      resultBytes: result === undefined ? undefined : resultBytes,
+      result: textOf(shown),
+      resultBase64: base64Of(shown),
+    };
   });
   reader.end();
   return { atMs, items };
