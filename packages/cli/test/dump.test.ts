@@ -42,6 +42,12 @@ describe('a choice of lines', () => {
     expect(lines[1]?.items).toEqual([expect.objectContaining({ id: 6, job: '1hevq-6', attempt: 1 })]);
   });
 
+  it('of a job without records says so, beside an output that stays empty', async () => {
+    const { code, out, err } = await holdfast(['dump', GOLDEN, '--job', '1hevq-zz']);
+    expect({ code, out }).toEqual({ code: 0, out: '' });
+    expect(err).toContain('No record of job 1hevq-zz was found');
+  });
+
   it('of a job of another store is refused', async () => {
     const { code, err } = await holdfast(['dump', GOLDEN, '--job', 'other-6']);
     expect(code).toBe(2);

@@ -1,6 +1,6 @@
 import type { FrameHeader, LogRecord, ReadWindow } from '@holdfast/core/log';
 import { FRAME_HEADER_BYTES, FRAME_TYPE, makeLocation, RecordCursor, walkRecords } from '@holdfast/core/log';
-import { parseId, storeTag } from '@holdfast/core/records';
+import { formatId, parseId, storeTag } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import type { DumpCommand } from '../command-line.js';
@@ -45,6 +45,7 @@ class Dump {
   readonly #job: number | undefined;
   readonly #cursor = new RecordCursor();
   #damaged = false;
+  #recordsShown = 0;
   #segmentsBegun = 0;
 
   constructor(command: DumpCommand, context: CommandContext, survey: LogSurvey) {
@@ -71,6 +72,12 @@ class Dump {
     }
     this.#context.progress.clear();
     await out.flush();
+    if (this.#job !== undefined && this.#recordsShown === 0) {
+      const job = formatId(this.#view.tag, this.#job);
+      this.#context.err.line(
+        `No record of job ${job} was found in what was read. Compaction removes those of forgotten jobs.`,
+      );
+    }
     return this.#damaged ? EXIT.damaged : EXIT.sound;
   }
 
@@ -98,6 +105,7 @@ class Dump {
     const lines = this.#recordLines(segment, header, at);
     for (const line of lines) {
       out.json(line);
+      this.#recordsShown++;
       await this.#settle();
       if (out.gone) return;
     }
