@@ -236,6 +236,13 @@ describe('waitFor', () => {
     await expect(mail.waitFor(later.id)).rejects.toThrow(/application is shutting down/);
   });
 
+  it('refuses an option that it does not know, as every queue does', async () => {
+    const { app } = await startApp(metadata);
+    const mail: Queue = app.get(getQueueToken('mail'));
+    // @ts-expect-error: as JavaScript may call it
+    await expect(mail.waitFor('any', { timeoutMs: 100 })).rejects.toThrow('"timeoutMs", but must be one of signal');
+  });
+
   it('still tells how a job ended, and heeds the signal of its caller', async () => {
     const { app } = await startApp(metadata);
     const mail: Queue = app.get(getQueueToken('mail'));

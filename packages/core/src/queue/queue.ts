@@ -169,6 +169,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     if (this.store.events === undefined) {
       throw new InvalidArgumentError('store', 'one that tells no events', 'one with `events`, for waitFor');
     }
+    checkKeys('the options of waitFor', options, ['signal']);
     options.signal?.throwIfAborted();
     // Listening begins before the first look, so that no end falls in between.
     const waiter = this.#ends.listen(id);

@@ -40,6 +40,14 @@ function watch(promise: Promise<unknown>): { value?: unknown; error?: unknown } 
 }
 
 describe('waitFor', () => {
+  it('refuses an option that it does not know, rather than wait without the limit that was meant', async () => {
+    const { id } = await queue.enqueue('send', {});
+    // @ts-expect-error: as JavaScript may call it
+    const end = watch(queue.waitFor(id, { timeoutMs: 100 }));
+    await settled();
+    expect(String(end.error)).toContain('"timeoutMs", but must be one of signal');
+  });
+
   it.each([
     { losses: 3, end: { value: 'sent' } },
     { losses: 4, end: { error: expect.any(StoreFailedError) } },

@@ -15,7 +15,7 @@ export class ApplicationQueue extends Queue {
 
   override async waitFor(id: JobId, options: { readonly signal?: AbortSignal } = {}): Promise<unknown> {
     try {
-      return await this.#waits.during(options.signal, (signal) => super.waitFor(id, { signal }));
+      return await this.#waits.during(options.signal, (signal) => super.waitFor(id, { ...options, signal }));
     } catch (error) {
       if (error !== WAITS_OVER) throw error;
     }
