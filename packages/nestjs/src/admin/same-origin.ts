@@ -23,6 +23,9 @@ export function refuseOtherOrigin(headers: IncomingHttpHeaders): void {
 
 function requireOwnPage(headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
+  if (site === undefined && headers.origin === undefined) {
+    throw crossSite('it does not say where it comes from. A script must send Sec-Fetch-Site: same-origin');
+  }
   if (site === undefined && !originMatchesHost(headers)) {
     throw crossSite('its Origin is not its Host. Over plain http a proxy in front must pass Host on unchanged');
   }

@@ -81,6 +81,13 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     expect(store.redriven).toEqual([]);
   });
 
+  it('tells a script which header it lacks, and does not blame a proxy', async () => {
+    app = await startAdminApp(platform, { settings: operator, store });
+    const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
+    const answer = await app.http.post(ROUTE).set(headers).send(BODY).expect(403);
+    expect(answer.body.detail).toContain('Sec-Fetch-Site: same-origin');
+  });
+
   it('accepts the own Origin where the browser sends no Sec-Fetch-Site', async () => {
     app = await startAdminApp(platform, { settings: operator, store });
     const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
