@@ -1,7 +1,8 @@
+import { ResultLostError } from '@holdfast/contract';
 import { type JobFacts } from '@holdfast/core';
 import { BadRequestException } from '@nestjs/common';
 import { expect, it } from 'vitest';
-import { retryLine } from './job-log.js';
+import { errorEntry, retryLine } from './job-log.js';
 
 const job: JobFacts = {
   id: 'a-1',
@@ -47,4 +48,20 @@ it('says what a ValidationPipe refused, also where that is the cause of another 
   for (const error of [refusal, new Error('no letter', { cause: refusal })]) {
     expect(retryLine({ job, durationMs: 2, error })).toContain('(caused by to must be an email)');
   }
+});
+
+it('says of a result that is not kept that the work is done, without a stack that shows only Holdfast', () => {
+  const error = new ResultLostError(job.id);
+  expect(errorEntry('tester', { error, during: 'result', job })).toEqual([
+    `Job a-1 (mail/send), attempt 2 of 8, has done its work, but its result is not kept: ${error}`,
+  ]);
+});
+
+it("keeps the stack of what the application's codec threw, and of errors that are not about a result", () => {
+  const error = new RangeError('too deep');
+  expect(errorEntry('tester', { error, during: 'result', job })[1]).toBe(error.stack);
+  expect(errorEntry('tester', { error, during: 'claim' })).toEqual([
+    'Worker tester met an error during claim: RangeError: too deep',
+    error.stack,
+  ]);
 });

@@ -1,3 +1,4 @@
+import { HoldfastError } from '@holdfast/contract';
 import { innermostCause, type JobFacts, type Worker, type WorkerEvents } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { type UnhandledName } from './processor-metadata.js';
@@ -42,10 +43,19 @@ export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('stale', ({ job, outcome }) => {
     logger.warn(`${nameOf(job)} ended (${outcome}) too late: its lease was over. The job runs again, or has already.`);
   });
-  worker.on('error', ({ error, during, job }) => {
-    const who = job === undefined ? `Worker ${worker.name}` : nameOf(job);
-    logger.error(`${who} met an error during ${during}: ${whatOf(error)}`, stackOf(error));
-  });
+  worker.on('error', (event) => logger.error(...errorEntry(worker.name, event)));
+}
+
+/** What is said of an error that fails no attempt. */
+export function errorEntry(
+  worker: string,
+  { error, during, job }: WorkerEvents['error'],
+): [line: string, stack?: string | undefined] {
+  const who = job === undefined ? `Worker ${worker}` : nameOf(job);
+  if (during !== 'result') return [`${who} met an error during ${during}: ${whatOf(error)}`, stackOf(error)];
+  const line = `${who} has done its work, but its result is not kept: ${whatOf(error)}`;
+  // A full disk brings one for each job, and the stacks of our own errors show nothing of the application.
+  return error instanceof HoldfastError ? [line] : [line, stackOf(error)];
 }
 
 /** Once a name: whoever reads it looks for a misspelled name, or for the application that knows it. */
