@@ -80,7 +80,8 @@ export const storageText = {
   segmentCount: (count: number) => formatNoun(count, 'segment'),
   durable: (seq: string) => `durable up to commit ${seq}`,
   segmentColumns: { file: 'File', state: 'State', commits: 'Commits', live: 'Live', bytes: 'Size' },
-  segmentsNote: 'Filled: the kept jobs, and what is remembered beside them. The rest is history that compaction frees.',
+  segmentsNote:
+    'Filled: the kept jobs, and what is remembered beside them. The rest is history. Compaction frees it, but for the results and errors of kept jobs.',
   liveShare: (share: number) => `${Math.round(share * 100)} %`,
   liveTotal: (live: number, bytes: number) =>
     bytes === 0 ? undefined : `${formatBytes(live)} of it live (${Math.round((live / bytes) * 100)} %)`,
@@ -146,8 +147,9 @@ function recoverySentence(report: RecoveryReport): string {
 }
 
 /** What compaction is doing and has done, as one would tell it. */
-function compactionSentence({ running, freedBytes, movedJobs }: CompactionReport): string {
-  const now = running ? 'Running.' : 'Resting: there is little to free.';
+function compactionSentence({ running, stoppedBy, freedBytes, movedJobs }: CompactionReport): string {
+  const idle = stoppedBy === undefined ? 'Resting: there is little to free.' : 'Stopped.';
+  const now = running ? 'Running.' : idle;
   if (freedBytes === 0 && movedJobs === 0) return `${now} Nothing was freed since the start.`;
   return `${now} Since the start it freed ${formatBytes(freedBytes)} by writing ${formatNoun(movedJobs, 'job')} again.`;
 }
