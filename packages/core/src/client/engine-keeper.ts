@@ -94,7 +94,7 @@ export class EngineKeeper<Calls extends CallTable> {
     this.#taking = true;
     run.hold(this.#options.calls.busy);
     this.#tellOpen(reopened);
-    void run.gone.then((why) => this.#lost(run, why));
+    void run.lost.then((why) => this.#lost(run, why));
   }
 
   /** May come before the greeting has been taken up. */
@@ -115,13 +115,13 @@ export class EngineKeeper<Calls extends CallTable> {
     // No engine follows this one, and the call to close may be among those that wait for it.
     if (this.#closing !== undefined) this.#options.calls.rejectWaiting(new StoreFailedError('rejected', why));
     if (run !== this.#run || this.#closing !== undefined) return;
-    this.#run = undefined;
     const { clock } = this.#options;
     if (clock.monotonicMs() - this.#openedAtMs >= STEADY_MS) this.#reopenDelayMs = REOPEN_DELAY_MS_MIN;
     this.#waitTimer = clock.setTimer(WAIT_FOR_REOPEN_MS, () => this.#stopTaking(), true);
     this.#holdWhileWaiting(this.#options.calls.busy);
     this.#fail(`${why} It is opened again from the log; until then calls wait up to ${WAIT_FOR_REOPEN_MS} ms.`);
-    this.#reopenLater();
+    // Until then it may hold the lock.
+    void run.gone.then(() => this.#reopenLater());
   }
 
   /** Calls that wait for a reopen keep the process alive: a timer that does nothing else. */

@@ -22,14 +22,20 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   readonly ready: Promise<unknown>;
   /** Resolves, never rejects, once it is gone and its last words were heard: in plain words why. */
   readonly gone: Promise<string>;
+  /** As `gone`, or as soon as it says that it has failed: on a disk that hangs its thread may stay for long. */
+  readonly lost: Promise<string>;
   readonly #options: EngineRunOptions<Calls>;
   readonly #process: EngineProcess;
   #greet: (greeting: unknown) => void = () => {};
+  #lose: (why: string) => void = () => {};
   #lastError: HoldfastError | undefined;
 
   constructor(options: EngineRunOptions<Calls>) {
     this.#options = options;
     this.#process = options.startEngine();
+    this.lost = new Promise((resolve) => {
+      this.#lose = resolve;
+    });
     this.gone = this.#process.gone.then((how) => this.#hearLastWords(how));
     this.ready = this.#handshake();
     options.calls.attach(this.#process.port, this);
@@ -65,6 +71,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
 
   fatal(error: HoldfastError): void {
     this.#lastError = error;
+    this.#lose(plainWords(error));
     this.#options.calls.detach(plainWords(error));
     void this.#vanish();
   }
@@ -92,7 +99,9 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   /** The end of a thread may be noticed before its last messages are. */
   #hearLastWords(how: string): string {
     this.#options.calls.drain(this.#process.port, this);
-    return this.#lastError === undefined ? how : plainWords(this.#lastError);
+    const why = this.#lastError === undefined ? how : plainWords(this.#lastError);
+    this.#lose(why);
+    return why;
   }
 
   /** Waits for an engine that has said its last word. */

@@ -20,6 +20,8 @@ export class ClientRig {
   readonly formerStoreTags: (string | undefined)[] = [];
   /** Coming starts never say a word. */
   mute = false;
+  /** Engines that are started from now on are not gone before this, whoever ends them. */
+  lingerUntil: Promise<void> | undefined;
   /** Why engines that are started from now on take no jobs. */
   fullWhenOpened: string | undefined;
   #hooks: EngineHooks | undefined;
@@ -37,7 +39,9 @@ export class ClientRig {
           ? muteEngine()
           : startEngineInThread(this.clock, (hooks) => this.#openEngine(hooks));
         this.#kill = () => engineProcess.kill();
-        return engineProcess;
+        const { lingerUntil } = this;
+        if (lingerUntil === undefined) return engineProcess;
+        return { ...engineProcess, gone: lingerUntil.then(() => engineProcess.gone) };
       },
     });
   }

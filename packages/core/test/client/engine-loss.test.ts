@@ -146,6 +146,44 @@ describe('an engine that is lost', () => {
     expect(await store.enqueue([JOB])).toHaveLength(1);
   });
 
+  it('counts as failed while its thread hangs on the disk, and is opened again only once that is gone', async () => {
+    const rig = new ClientRig();
+    let vanish = () => {};
+    rig.lingerUntil = new Promise((resolve) => {
+      vanish = resolve;
+    });
+    const store = await rig.open();
+    rig.hooks.onFatal(new StoreFailedError('unknown', 'write failed with EIO.'));
+    await settled();
+    expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('EIO') });
+    const waiting = endOf(store.enqueue([JOB]));
+    await rig.clock.advance(10_000);
+    expect(waiting.error).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+    expect(rig.engines).toHaveLength(1);
+    vanish();
+    await settled();
+    await rig.clock.advance(100);
+    expect(store.health()).toEqual({ status: 'open', reopened: 1 });
+  });
+
+  it('is waited for by a close, after it has failed, so that the lock is free then', async () => {
+    const rig = new ClientRig();
+    let vanish = () => {};
+    rig.lingerUntil = new Promise((resolve) => {
+      vanish = resolve;
+    });
+    const store = await rig.open();
+    rig.hooks.onFatal(new StoreFailedError('unknown', 'write failed with EIO.'));
+    await settled();
+    const closing = store.close();
+    await settled();
+    expect(store.health().status).toBe('failed');
+    vanish();
+    await closing;
+    await rig.clock.advance(60_000);
+    expect(rig.engines).toHaveLength(1);
+  });
+
   it('breaks off when a handler meets an error of its own, because its state cannot be trusted', async () => {
     const rig = new ClientRig();
     const store = await rig.open();
