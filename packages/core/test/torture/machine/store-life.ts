@@ -32,8 +32,8 @@ const END_MS_MAX = 90_000;
 export class StoreLife {
   /** What is wrong beside the checker's violations: processes that ended by themselves. */
   readonly problems: string[] = [];
-  /** When the store last said that it had failed. */
-  failedAtMs = 0;
+  /** When the store of the latest process last said that it had failed; Infinity if that process ended before it heard so. */
+  failedAtMs = Number.POSITIVE_INFINITY;
   readonly #options: StoreLifeOptions;
   readonly #reader: JournalReader;
   readonly #checker: HistoryChecker;
@@ -119,7 +119,10 @@ export class StoreLife {
     this.#options.onEvent?.(event);
     if ('call' in event) this.#lastCall = Math.max(this.#lastCall, event.call);
     if (event.event === 'health' && event.status === 'failed') this.failedAtMs = event.atMs;
-    if (event.event === 'started') this.#oldLeases = [];
+    if (event.event === 'started') {
+      this.failedAtMs = Number.POSITIVE_INFINITY;
+      this.#oldLeases = [];
+    }
     if (event.event !== 'claimed') return;
     this.#oldLeases.push(...event.jobs.map(({ id, token }) => ({ id, token })));
     this.#oldLeases = this.#oldLeases.slice(-OLD_LEASES_TRIED);
