@@ -96,10 +96,11 @@ async function waiting(store: JobStore): Promise<void> {
 }
 
 async function ended(store: JobStore): Promise<void> {
-  await store.enqueue(Array.from({ length: 9 }, (_, index) => job('ended', { payload: `${index}` })));
+  await store.enqueue(Array.from({ length: 10 }, (_, index) => job('ended', { payload: `${index}` })));
   await store.ack([{ ...(await one(store, 'ended')), result: NASTY }]);
   await store.ack([{ ...(await one(store, 'ended')), result: BYTES }]);
   await store.ack([await one(store, 'ended')]);
+  await store.ack([{ ...(await one(store, 'ended')), resultLost: true }]);
   const error = {
     class: NASTY.slice(0, 40),
     message: `no such order 17 ${NASTY}`,

@@ -377,13 +377,17 @@ export class JobNotCompletedError extends HoldfastError {
   }
 }
 
-/** The job is completed, but the disk had no room for what its handler returned. */
+/** The job is completed, but what its handler returned was not kept. */
 export class ResultLostError extends HoldfastError {
   readonly jobId: string;
 
-  constructor(jobId: string) {
-    const next = 'It will not run again. Make room on the disk, so that later results are kept.';
-    super('RESULT_LOST', 'rejected', `Job ${jobId} is completed, but the disk was too full for its result. ${next}`);
+  /** @param why only the worker knows: a job keeps the loss, not its cause */
+  constructor(jobId: string, why: 'diskFull' | 'unknown' = 'unknown') {
+    const what =
+      why === 'diskFull'
+        ? 'the disk was too full for its result. Make room, so that later results are kept.'
+        : 'its result was not kept: the codec refused it, it was too large, or the disk was full. Its worker has reported which.';
+    super('RESULT_LOST', 'rejected', `Job ${jobId} is completed and will not run again, but ${what}`);
     this.jobId = jobId;
   }
 }

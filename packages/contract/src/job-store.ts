@@ -263,6 +263,8 @@ export interface LeaseRef {
 
 export interface AckItem extends LeaseRef {
   readonly result?: Payload;
+  /** In the place of `result`: there was one, but none that a store can keep. The job says so for as long as it is kept. */
+  readonly resultLost?: true;
 }
 
 export interface FailItem extends LeaseRef {
@@ -295,7 +297,7 @@ export interface NoteItem extends LeaseRef {
 /**
  * `ok`: done. `stale`: the job is not leased under this token (any more); nothing changed. An ack of a job that this very
  * token completed is `ok` again. `cancelled`: nothing changed either, and the reason is that the job was cancelled. `missing`: the
- * store does not know the job. `okWithoutResult`, only to an ack: the job is completed, but the disk had no room for its result.
+ * store does not know the job. `okWithoutResult`, only to an ack: the job is completed, but the disk had no room for the result that was given.
  */
 export type SettleAnswer = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
 

@@ -240,7 +240,7 @@ export interface JobDetail extends JobRow {
   /** The key that it was enqueued with, whether it still takes it or not. */
   readonly dedupeKey?: string;
   readonly result?: Payload;
-  /** Present on a completed job for whose result a log store had no room (docs/recovery.md, "The last room"). */
+  /** Present on a completed job whose result was not kept: no store could hold it, or the disk had no room (docs/recovery.md, "The last room"). */
   readonly resultLost?: true;
   /** How many ready jobs of its queue are handed out before it: present on ready jobs, where a store can tell. */
   readonly ahead?: Total;

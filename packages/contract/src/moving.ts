@@ -70,6 +70,7 @@ export interface WholeEnd {
   /** That completed it. */
   readonly token?: number;
   readonly result?: Payload;
+  readonly resultLost?: true;
   /** Why it is cancelled. */
   readonly cancelCause?: 'operator' | 'expired' | 'handler';
 }

@@ -55,6 +55,7 @@ export {
   ATTEMPT_ITEM_BYTES,
   type AttemptHead,
   type AttemptItem,
+  ackedResult,
   ackItemBytes,
   attemptBodyBytes,
   decodeAckItem,

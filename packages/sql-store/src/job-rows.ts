@@ -13,6 +13,7 @@ import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { type JobNames, NOBODY, tokenText } from './job-names.js';
 import { toldOf } from './noting.js';
 import { payloadOf } from './payload-columns.js';
+import { resultIn } from './result-columns.js';
 import type { RowOfNote } from './statements.js';
 
 /** A job as the database answers it. */
@@ -70,6 +71,7 @@ export interface RowOfDetail extends RowOfJob {
   readonly cloned_from: number | null;
   readonly result_text: string | null;
   readonly result_bytes: Uint8Array | null;
+  readonly result_size: number | null;
   readonly cancel_cause: JobDetail['cancelCause'] | null;
   readonly acked_worker: string | null;
   readonly acked_leased_at_ms: number | null;
@@ -165,7 +167,7 @@ export class RowReader {
       ...given('timeoutMs', row.timeout_ms, same),
       ...given('headers', row.headers, headersOf),
       ...given('dedupeKey', row.dedupe_key, same),
-      ...given('result', row.result_text ?? row.result_bytes, () => payloadOf(row.result_text, row.result_bytes)),
+      ...resultIn(row),
       ...progress,
       attemptLog,
       acts: (row.acts ?? []).map(actOf),

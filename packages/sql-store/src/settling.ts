@@ -1,13 +1,4 @@
-import type {
-  AckItem,
-  ExtendItem,
-  FailItem,
-  JobError,
-  LeaseRef,
-  Payload,
-  ReleaseItem,
-  SettleAnswer,
-} from '@holdfast/contract';
+import type { AckItem, ExtendItem, FailItem, JobError, LeaseRef, ReleaseItem, SettleAnswer } from '@holdfast/contract';
 import {
   checkAck,
   checkedMs,
@@ -17,13 +8,12 @@ import {
   checkResult,
   errorKind,
   STORE_LIMITS as LIMITS,
-  payloadBytes,
   shortened,
 } from '@holdfast/contract/rules';
 import { type JobNames, NOBODY, tokenNumber } from './job-names.js';
 import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow } from './lease-rows.js';
 import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
-import { payloadColumns } from './payload-columns.js';
+import { resultColumns } from './result-columns.js';
 import type { LocatedRow, Queries } from './statements.js';
 
 /** What was settled, beside the answers. */
@@ -60,11 +50,11 @@ export class SettleChecks {
     // One object an item: what is copied for each job of a drain is garbage that the application's thread collects.
     const leases = items.map((item, index): CompletedLease => {
       checkLease('ack', index, item);
-      checkResult(index, item.result);
+      checkResult(index, item);
       const [number, token] = [this.#names.number(item.id), tokenNumber(item.token)];
-      return item.result === undefined
+      return item.result === undefined && !item.resultLost
         ? { number, token, result_text: null, result_bytes: null, result_size: 0 }
-        : { number, token, ...resultColumns(item.result) };
+        : { number, token, ...resultColumns(item) };
     });
     return {
       leases,
@@ -150,11 +140,6 @@ function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
   // When it is due, at the latest: a worker makes none while this one is under way.
   const waitMs = Math.min(Math.max(Math.floor(leaseMs / 3), WAIT_MS_MIN), WAIT_MS_MAX);
   return pastLocks(queries, leases, { patienceMs, waitMs }, (left) => queries.run('extend', [left]));
-}
-
-function resultColumns(result: Payload) {
-  const [result_text, result_bytes] = payloadColumns(result);
-  return { result_text, result_bytes, result_size: payloadBytes([result]) };
 }
 
 type ErrorColumns = Pick<

@@ -110,8 +110,8 @@ export class Calls {
   }
 }
 
-function hasResult({ result_text, result_bytes }: Values<'ack'>[0][number]): boolean {
-  return result_text !== null || result_bytes !== null;
+function hasResult({ result_text, result_bytes, result_size }: Values<'ack'>[0][number]): boolean {
+  return result_text !== null || result_bytes !== null || result_size > 0;
 }
 
 function isBeyond(name: StatementName): boolean {

@@ -157,7 +157,8 @@ export class TwinLife {
   #ack(): Promise<void> {
     const picks = this.#picks();
     const result = this.#random.pick([undefined, '', 'done']);
-    const more = result === undefined ? {} : { result };
+    const without = picks.length % 2 === 0 ? {} : ({ resultLost: true } as const);
+    const more = result === undefined ? without : { result };
     return this.#both(`ack ${picks} ${result}`, (twin) =>
       twin.store.ack(picks.map((pick) => ({ ...twin.ref(pick), ...more }))),
     );

@@ -3,6 +3,7 @@ import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
 import {
   ACK_HEAD_BYTES,
   ACT_PARTS,
+  ackedResult,
   ackItemBytes,
   actBodyBytes,
   actBytes,
@@ -115,8 +116,9 @@ function endEntries(job: WholeJob, attempt: WholeAttempt, isLast: boolean): Hist
 }
 
 function ackEntry({ end }: WholeJob, ended: { atMs: number; id: number; token: number }): HistoryEntry {
-  return entry(RECORD.ack, ACK_HEAD_BYTES + ackItemBytes(end?.result), (body) => {
-    encodeAckItem(body, encodeAckHead(body, ended.atMs, 1), ended.id, ended.token, 0, end?.result);
+  const result = ackedResult(end ?? {});
+  return entry(RECORD.ack, ACK_HEAD_BYTES + ackItemBytes(result), (body) => {
+    encodeAckItem(body, encodeAckHead(body, ended.atMs, 1), ended.id, ended.token, 0, result);
   });
 }
 

@@ -32,7 +32,7 @@ export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: b
     if (kind === RECORD.attempt) tokens.unshift(tokenOf(entry));
     walk.step(entry);
   }
-  const { attempts, acts, result, cancelCause } = walk.history();
+  const { attempts, acts, ...ending } = walk.history();
   const cloned = origin && {
     act: 'clone' as const,
     atMs: enqueued.enqueuedAtMs,
@@ -55,7 +55,7 @@ export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: b
     ...(fields.mayExpire ? { expiresAtMs: enqueued.expiresAtMs } : {}),
     ...keyOf(enqueued, takesKey),
     ...(state === STATE.leased ? { lease: leaseOf(fields) } : {}),
-    ...(state > STATE.leased ? { end: endOf(fields, result, cancelCause) } : {}),
+    ...(state > STATE.leased ? { end: endOf(fields, ending) } : {}),
     ...(origin === undefined ? {} : { clonedFrom: origin.id }),
     attemptLog: attempts.map((attempt, index): WholeAttempt => ({ ...attempt, token: tokens[index] ?? 0 })),
     acts: cloned === undefined ? acts : [cloned, ...acts],
@@ -94,13 +94,13 @@ function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullabl
 
 function endOf(
   { state, endedOrder, token }: MoveFields,
-  result: WholeEnd['result'],
-  cancelCause: NonNullable<WholeEnd['cancelCause']>,
+  { result, resultLost, cancelCause }: Omit<ReturnType<HistoryWalk['history']>, 'attempts' | 'acts'>,
 ): WholeEnd {
   return {
     order: endedOrder,
     ...(state === STATE.completed ? { token } : {}),
     ...(result === undefined ? {} : { result }),
+    ...(resultLost ? { resultLost } : {}),
     ...(state === STATE.cancelled ? { cancelCause } : {}),
   };
 }

@@ -8,10 +8,10 @@ const LEASE = { id: 'a-1', token: 't' };
 const TEXT = 'a text of at most \\d+ bytes in UTF-8 without lone surrogates';
 
 it.each([
-  ['ack\\[2\\].result', () => checkResult(2, 'half \ud83d')],
-  ['ack\\[2\\].result', () => checkResult(2, 'x'.repeat(STORE_LIMITS.resultBytesMax + 1))],
-  ['ack\\[2\\].result', () => checkResult(2, new Uint8Array(STORE_LIMITS.resultBytesMax + 1))],
-  ['ack\\[2\\].result', () => checkResult(2, 7 as never)],
+  ['ack\\[2\\].result', () => checkResult(2, { result: 'half \ud83d' })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: 'x'.repeat(STORE_LIMITS.resultBytesMax + 1) })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: new Uint8Array(STORE_LIMITS.resultBytesMax + 1) })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: 7 as never })],
   ['note\\[1\\].progress', () => checkedNote(1, { ...LEASE, progress: JSON.stringify('x'.repeat(2000)) })],
   ['clone.payload', () => checkedClone('a-1', { actor: 'olga' }, 'x'.repeat(STORE_LIMITS.payloadBytesMax + 1))],
 ])('what cannot be stored is refused with a sentence: %s', (argument, check) => {
@@ -21,6 +21,6 @@ it.each([
 it('takes results up to the limit', () => {
   const { resultBytesMax } = STORE_LIMITS;
   for (const result of [undefined, '', '€', 'x'.repeat(resultBytesMax), new Uint8Array(resultBytesMax)]) {
-    expect(() => checkResult(0, result)).not.toThrow();
+    expect(() => checkResult(0, result === undefined ? {} : { result })).not.toThrow();
   }
 });

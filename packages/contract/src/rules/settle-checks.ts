@@ -1,6 +1,6 @@
 import { describedValue } from '../described-value.js';
 import { InvalidArgumentError } from '../errors.js';
-import type { JobError, Payload } from '../job.js';
+import type { JobError } from '../job.js';
 import type { AckItem, FailItem, LeaseRef } from '../job-store.js';
 import { checkedMs, checkItems } from './call-checks.js';
 import { cutText } from './cut-text.js';
@@ -24,7 +24,10 @@ export function checkLease(argument: string, index: number, item: LeaseRef): voi
   }
 }
 
-export function checkResult(index: number, result: Payload | undefined): void {
+export function checkResult(index: number, { result, resultLost }: Omit<AckItem, keyof LeaseRef>): void {
+  if (resultLost !== undefined && (resultLost !== true || result !== undefined)) {
+    throw new InvalidArgumentError(`ack[${index}].resultLost`, resultLost, 'true, and only without a result');
+  }
   if (result === undefined) return;
   if (typeof result === 'string' && textProblem(result, LIMITS.resultBytesMax) === undefined) return;
   if (result instanceof Uint8Array && result.length <= LIMITS.resultBytesMax && !isDetached(result)) return;

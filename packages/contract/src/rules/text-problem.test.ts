@@ -20,7 +20,7 @@ it('tells bytes that were given away from empty ones', () => {
   const gone = Uint8Array.of(1);
   structuredClone(gone, { transfer: [gone.buffer] });
   expect(() => checkPayload(gone, 0)).toThrow(InvalidJobError);
-  expect(() => checkResult(0, gone)).toThrow(InvalidArgumentError);
+  expect(() => checkResult(0, { result: gone })).toThrow(InvalidArgumentError);
   expect(() => checkPayload(new Uint8Array(0), 0)).not.toThrow();
-  expect(() => checkResult(0, new Uint8Array(0))).not.toThrow();
+  expect(() => checkResult(0, { result: new Uint8Array(0) })).not.toThrow();
 });

@@ -89,9 +89,9 @@ export class AckBatching extends SettleBatching<AckItem, AckBatchWriter, AckBatc
   }
 
   protected write(id: number, token: number, item: AckItem, index: number): void {
-    const { result } = item;
-    checkResult(index, result);
-    this.writer.add(id, token, result);
+    checkResult(index, item);
+    if (item.resultLost) this.writer.addLost(id, token);
+    else this.writer.add(id, token, item.result);
   }
 }
 

@@ -112,6 +112,7 @@ export interface EngineLeaseRef {
 
 export interface EngineAck extends EngineLeaseRef {
   readonly result?: Payload | undefined;
+  readonly resultLost?: true;
 }
 
 export interface EngineFail extends EngineLeaseRef {

@@ -1,11 +1,10 @@
-import type { JobError, StoreFullError } from '@holdfast/contract';
+import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
 import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { payloadLength } from '../state/enqueue-record.js';
 import { NONE } from '../state/job-columns.js';
 import { STATE } from '../state/job-state.js';
 import type { JobTable } from '../state/job-table.js';
-import { type AckedResult, LOST_RESULT } from '../state/lease-records.js';
 import type { EngineAck, EngineFail, EngineJobs, EngineLeaseRef } from './engine-calls.js';
 import { countOf } from './engine-jobs.js';
 import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
@@ -28,8 +27,9 @@ const LEFT_PART = {
 export type RoomUse = keyof typeof LEFT_PART;
 
 /** An ack as it is written. */
-export interface FittingAck extends EngineLeaseRef {
-  readonly result?: AckedResult;
+export interface FittingAck extends EngineAck {
+  /** It was given with a result. */
+  readonly hadNoRoom?: true;
 }
 
 const BRIEF_TEXT_BYTES = 80;
@@ -104,7 +104,7 @@ export class LastRoom {
       'result',
       items,
       ({ result }) => resultBytes(result),
-      ({ id, token }) => ({ id, token, result: LOST_RESULT }),
+      ({ id, token }) => ({ id, token, resultLost: true, hadNoRoom: true }),
     );
   }
 
@@ -142,8 +142,8 @@ export class LastRoom {
   }
 }
 
-function resultBytes(result: AckedResult): number {
-  return result === undefined || result === LOST_RESULT ? 0 : payloadLength(result);
+function resultBytes(result: Payload | undefined): number {
+  return result === undefined ? 0 : payloadLength(result);
 }
 
 function textBytes(error: JobError): number {

@@ -7,10 +7,10 @@ import type { JobTable } from '../state/job-table.js';
 import {
   ACK_HEAD_BYTES,
   ACK_ITEM_BYTES,
+  ackedResult,
   ackItemBytes,
   encodeAckHead,
   encodeAckItem,
-  LOST_RESULT,
 } from '../state/lease-records.js';
 import { CAUSE, type Cause, RECORD } from '../state/record-kinds.js';
 import {
@@ -208,13 +208,14 @@ export class Settling {
     let bodyBytes = ACK_HEAD_BYTES;
     const fits = () => bodyBytes < ACK_RECORD_BYTES && count < this.#acked.length;
     for (let index = answers.length; index < items.length && fits(); index++) {
-      const { id, token, result } = items[index]!;
+      const item = items[index]!;
+      const { id, token } = item;
       let answer = this.check(id, token);
       // The same ack twice in one record: the second finds the lease marked by the first.
       if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
         this.#acked[count++] = index;
-        bodyBytes += ackItemBytes(result);
-        if (result === LOST_RESULT) answer = 'okWithoutResult';
+        bodyBytes += ackItemBytes(ackedResult(item));
+        if (item.hadNoRoom) answer = 'okWithoutResult';
       } else if (answer === 'stale' && this.#isRepeated(id, token)) {
         answer = 'ok';
       }
@@ -231,9 +232,10 @@ export class Settling {
     const { location } = record;
     let at = encodeAckHead(record, atMs, count);
     for (let index = 0; index < count; index++) {
-      const { id, token, result } = items[this.#acked[index]!]!;
+      const item = items[this.#acked[index]!]!;
+      const { id, token } = item;
       const slot = table.ids.find(id);
-      const end = encodeAckItem(record, at, id, token, table.columns.history[slot]!, result);
+      const end = encodeAckItem(record, at, id, token, table.columns.history[slot]!, ackedResult(item));
       metrics.took('run', atMs, atMs - table.leases.leasedAtMs[table.columns.position[slot]!]!);
       if (events.isOn) events.job('completed', slot);
       table.ack(slot, token, atMs, location, end - at - ACK_ITEM_BYTES);

@@ -123,6 +123,8 @@ export interface LeaseColumns {
 export interface AckBatch extends LeaseColumns {
   /** Absent when no ack has a result. */
   readonly results?: PayloadColumn;
+  /** Indexes of the acks that say `resultLost`; absent without any. */
+  readonly lost?: readonly number[];
 }
 
 export interface FailBatch extends LeaseColumns {

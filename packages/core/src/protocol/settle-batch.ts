@@ -53,6 +53,7 @@ abstract class LeaseBatchWriter {
 export class AckBatchWriter extends LeaseBatchWriter {
   readonly #results = new PayloadColumnWriter();
   #someResults = false;
+  #lost: number[] = [];
 
   add(id: number, token: number, result: Payload | undefined): void {
     this.addLease(id, token, result?.length);
@@ -60,9 +61,15 @@ export class AckBatchWriter extends LeaseBatchWriter {
     if (result !== undefined) this.#someResults = true;
   }
 
+  addLost(id: number, token: number): void {
+    this.#lost.push(this.count);
+    this.add(id, token, undefined);
+  }
+
   override cutTo(count: number, weight: number): void {
     super.cutTo(count, weight);
     this.#results.cutTo(count);
+    this.#lost = this.#lost.filter((index) => index < count);
   }
 
   take(): AckBatch {
@@ -70,7 +77,7 @@ export class AckBatchWriter extends LeaseBatchWriter {
     const batch = this.#someResults ? { ids, tokens, results: this.#results.take() } : { ids, tokens };
     this.#results.cutTo(0);
     this.#someResults = false;
-    return batch;
+    return this.#lost.length === 0 ? batch : { ...batch, lost: this.#lost.splice(0) };
   }
 }
 
@@ -162,7 +169,9 @@ export class NoteBatchWriter extends LeaseBatchWriter {
 
 export function readAckBatch(batch: AckBatch): EngineAck[] {
   const results = batch.results === undefined ? undefined : new PayloadColumnReader(batch.results);
-  return eachLease(batch, (id, token) => ({ id, token, result: results?.next() }));
+  const acks = eachLease<EngineAck>(batch, (id, token) => ({ id, token, result: results?.next() }));
+  for (const index of batch.lost ?? []) acks[index] = { ...acks[index]!, resultLost: true };
+  return acks;
 }
 
 export function readFailBatch(batch: FailBatch): EngineFail[] {

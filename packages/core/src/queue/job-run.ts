@@ -110,7 +110,7 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
     parts.tellError(error, 'result', leased);
-    return { kind: 'completed' };
+    return { kind: 'completed', resultLost: true };
   }
 }
 

@@ -16,7 +16,7 @@ import { causesOf, innermostCause, isError, readOr } from './error-cause.js';
 
 /** How an attempt ends, before the store is told. */
 export type Outcome =
-  | { readonly kind: 'completed'; readonly result?: Payload }
+  | { readonly kind: 'completed'; readonly result?: Payload; readonly resultLost?: true }
   | { readonly kind: 'failed'; readonly thrown: unknown; readonly next: Exclude<FailItem['then'], 'cancel'> }
   | { readonly kind: 'cancelled'; readonly thrown: unknown }
   | { readonly kind: 'released'; readonly delayMs?: number };

@@ -34,7 +34,7 @@ export class RunEnd implements SettleListener {
     const { cancelledRuns, clock, events, onEnded, tellError } = this.#parts;
     if (answer === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.endedUnheard(run, outcome, clock);
     const isResultLost = answer === 'okWithoutResult';
-    if (isResultLost) tellError(new ResultLostError(run.leased.id), 'result', run.leased);
+    if (isResultLost) tellError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
     report(run.leased, outcome, isResultLost ? 'ok' : answer, clock.monotonicMs() - run.startedAtMs, events);
     onEnded(run);
   }

@@ -26,8 +26,9 @@ export class Settlement {
 
   settle({ id, token }: LeasedJob, outcome: Outcome, listener: SettleListener): void {
     if (outcome.kind === 'completed') {
-      const { result } = outcome;
-      this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
+      const { result, resultLost } = outcome;
+      if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);
+      else this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
     } else if (outcome.kind === 'released') {
       const { delayMs } = outcome;
       this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);

@@ -6,7 +6,7 @@ import { asBuffer, type BodyReader, itemOf, type RecordBody, RecordError, readU6
  * ATTEMPT  atMs u64 · leaseMs u32 · worker str8 · count u32 · count × (id u64 · token u64 · attempt u32 · previous u64)
  * ACK      atMs u64 · count u32 · count × (id u64 · token u64 · previous u64 · resultEncoding u8 · resultBytes u32 · result)
  *
- * A result that had no room is no result of one byte: a reader that knows nothing of it passes over that byte.
+ * A result that was not kept is no result of one byte: a reader that knows nothing of it passes over that byte.
  */
 const ATTEMPT_HEAD_BYTES = 8 + 4 + 1 + 4;
 export const ATTEMPT_ITEM_BYTES = 28;
@@ -18,9 +18,13 @@ const RESULT_TEXT = 1;
 const RESULT_BYTES = 2;
 const LOST_MARK = 1;
 
-/** In the place of a result that had no room. */
-export const LOST_RESULT = Symbol('lost result');
-export type AckedResult = Payload | typeof LOST_RESULT | undefined;
+const LOST_RESULT = Symbol('lost result');
+type AckedResult = Payload | typeof LOST_RESULT | undefined;
+
+/** What an item of an ACK says in the place of its result. */
+export function ackedResult(end: { readonly result?: Payload | undefined; readonly resultLost?: true }): AckedResult {
+  return end.resultLost ? LOST_RESULT : end.result;
+}
 
 export function attemptBodyBytes(worker: Uint8Array, count: number): number {
   return ATTEMPT_HEAD_BYTES + worker.length + count * ATTEMPT_ITEM_BYTES;

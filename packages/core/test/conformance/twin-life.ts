@@ -235,7 +235,10 @@ async function act(twin: Twin, operation: Operation): Promise<unknown> {
       return twin.waits[operation.pick % Math.max(1, twin.waits.length)]?.abort.abort();
     case 'ack': {
       const { picks, result } = operation;
-      return store.ack(picks.map((pick) => ({ ...twin.ref(pick), ...(result === undefined ? {} : { result }) })));
+      const without = (pick: number) => (pick % 2 === 0 ? {} : ({ resultLost: true } as const));
+      return store.ack(
+        picks.map((pick) => ({ ...twin.ref(pick), ...(result === undefined ? without(pick) : { result }) })),
+      );
     }
     case 'fail': {
       const then = typeof operation.ending === 'number' ? { retryInMs: operation.ending } : operation.ending;

@@ -3,6 +3,7 @@ import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns } from '../backoff-columns.js';
 import { payloadColumns } from '../payload-columns.js';
+import { resultColumns } from '../result-columns.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
 /** Rows of the tables of one job, or of many. */
@@ -92,7 +93,6 @@ function leaseRow({ lease }: WholeJob, atMs: number): TableRow {
 
 function endedRow(job: WholeJob, queue_id: number): TableRow {
   const { end, state } = job;
-  const [result_text, result_bytes] = end?.result === undefined ? [null, null] : payloadColumns(end.result);
   const last = state === 'completed' ? job.attemptLog.at(-1) : undefined;
   return {
     number: job.number,
@@ -104,9 +104,7 @@ function endedRow(job: WholeJob, queue_id: number): TableRow {
     state,
     ended_at_ms: job.updatedAtMs,
     end_number: end?.order ?? 0,
-    result_text,
-    result_bytes,
-    result_size: end?.result === undefined ? 0 : payloadBytes([end.result]),
+    ...resultColumns(end ?? {}),
     token: end?.token ?? null,
     worker: last?.worker ?? null,
     leased_at_ms: last?.startedAtMs ?? null,

@@ -3,6 +3,7 @@ import type { WholeAttempt, WholeEnd, WholeJob, WholeKey } from '@holdfast/contr
 import { type ActRow, type AttemptRow, actOf, attemptOf, headersOf } from '../job-rows.js';
 import { toldOf } from '../noting.js';
 import { payloadOf } from '../payload-columns.js';
+import { resultIn } from '../result-columns.js';
 import type { RowOfNote } from '../statements.js';
 import type { RowOfWhole } from './movable-rows.js';
 
@@ -62,11 +63,10 @@ function leaseOf({ token, worker, leased_at_ms, lease_ms }: RowOfWhole): NonNull
 }
 
 function endOf(row: RowOfWhole): WholeEnd {
-  const { result_text, result_bytes } = row;
   return {
     order: row.end_number ?? 0,
     ...(row.state === 'completed' ? { token: row.acked_token ?? 0 } : {}),
-    ...(result_text === null && result_bytes === null ? {} : { result: payloadOf(result_text, result_bytes) }),
+    ...resultIn(row),
     ...(row.cancel_cause === null || row.cancel_cause === undefined ? {} : { cancelCause: row.cancel_cause }),
   };
 }

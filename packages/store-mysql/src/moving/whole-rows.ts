@@ -29,7 +29,7 @@ select straight_join j.number, q.name as queue, j.name,
   j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
-  e.end_number, e.result_text, e.result_bytes, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+  e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms, k.until_ms as held_until_ms, w.until_ms as window_until_ms
 from hf.job j force index (primary) join hf.queue q force index (primary) on q.id = j.queue_id
 left join hf.ready r force index (ready_number) on r.number = j.number

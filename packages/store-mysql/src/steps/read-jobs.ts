@@ -162,7 +162,7 @@ export const detail: Step<'detail'> = {
   async run(work, [number]) {
     const [row] = await work.rows<DetailRow>(sql`
       select ${rowColumns(work, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
-        e.result_text, e.result_bytes, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+        e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
         e.leased_at_ms as acked_leased_at_ms
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];

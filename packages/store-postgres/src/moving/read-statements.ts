@@ -73,7 +73,7 @@ select j.number, q.name as queue, j.name, ${STATE} as state,
   j.payload_size, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
   j.backoff_base_ms, j.backoff_max_ms, j.backoff_doubles, j.backoff_jitter, j.backoff_name,
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
-  e.end_number, e.result_text, e.result_bytes, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+  e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms, k.until_ms as held_until_ms, w.until_ms as window_until_ms
 from ${PLACED} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS} join hf.queue q on q.id = j.queue_id
 left join hf.key_holder k on k.number = p.number

@@ -60,7 +60,7 @@ const ROW = `
 export const DETAIL = `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
-  e.result_text, e.result_bytes, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
+  e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms,
   (select json_agg(a order by a.token) from hf.attempt a where a.number = j.number) as attempt_log,
   (select json_agg(n order by n.token) from hf.note n where n.number = j.number) as notes,

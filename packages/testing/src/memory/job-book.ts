@@ -100,7 +100,7 @@ export class JobBook {
   /** Every item is answered by what was before the call, so that an ack that stands twice in it is `ok` twice. */
   ack(items: readonly AckItem[], { wallMs }: Moment): SettleAnswer[] {
     const answers = items.map((item) => (this.#isRepeated(item) ? 'ok' : this.#settle(item, () => {})));
-    for (const item of items) this.#settle(item, (job) => this.#complete(job, item.result, wallMs));
+    for (const item of items) this.#settle(item, (job) => this.#complete(job, item, wallMs));
     return answers;
   }
 
@@ -343,10 +343,11 @@ export class JobBook {
     return this.find(id)?.completedBy === token;
   }
 
-  #complete(job: LiveJob, result: Payload | undefined, atMs: number): void {
+  #complete(job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {
     this.tell({ kind: 'completed', ...factsOf(job) });
     job.completedBy = job.lease.token;
     if (result !== undefined) job.result = copyOf(result);
+    if (resultLost) job.resultLost = true;
     job.state = 'completed';
     this.keys.completed(job, atMs);
     this.#endLease(job, 'completed', atMs);

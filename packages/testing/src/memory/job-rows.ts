@@ -42,6 +42,7 @@ export function toDetail(
     ...structuredClone(job.extras),
     ...(job.dedupe === undefined ? {} : { dedupeKey: job.dedupe.key }),
     ...(job.result === undefined ? {} : { result: copyOf(job.result) }),
+    ...(job.resultLost ? { resultLost: true } : {}),
     ...(ahead === undefined ? {} : { ahead: { value: ahead, relation: 'exact' } }),
     ...progressOf(job),
     attemptLog: structuredClone(job.attemptLog),

@@ -62,6 +62,7 @@ function endOf({ endedNumber = 0 }: MemoryJob): number {
   return endedNumber;
 }
 
-function bytesOf({ payload, result }: MemoryJob): number {
-  return payloadBytes(result === undefined ? [payload] : [payload, result]);
+/** A result that was lost counts as one byte, as in the other stores. */
+function bytesOf({ payload, result, resultLost }: MemoryJob): number {
+  return payloadBytes(result === undefined ? [payload] : [payload, result]) + (resultLost ? 1 : 0);
 }

@@ -50,6 +50,7 @@ export interface MemoryJob {
   /** Of the ack that completed it. */
   completedBy?: LeaseToken;
   result?: Payload;
+  resultLost?: true;
   readonly clonedFrom?: JobId;
   cancelCause?: 'operator' | 'expired' | 'handler';
   /** Its place among all ends; absent on a job that has not come to one. */

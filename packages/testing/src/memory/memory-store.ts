@@ -152,7 +152,7 @@ export class MemoryStore implements JobStore {
     checkAck(items);
     for (const [index, item] of items.entries()) {
       checkLease('ack', index, item);
-      checkResult(index, item.result);
+      checkResult(index, item);
     }
     return this.#run.change((moment) => this.#book.ack(items, moment));
   }

@@ -58,5 +58,5 @@ it('says that a result was not kept', async () => {
   const job = { ...jobAfter().body.job, state: 'completed', resultLost: true };
   answerRequests({ 'GET jobs/a': () => ({ body: { job } }) });
   renderInPage(<Page />);
-  expect(await screen.findByText('not kept, because the disk was full')).not.toBeNull();
+  expect(await screen.findByText('not kept: it could not be stored, or the disk was full')).not.toBeNull();
 });

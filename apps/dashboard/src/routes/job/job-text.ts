@@ -92,7 +92,7 @@ export const jobText = {
   earlier: (count: number) => `Show ${formatCount(count)} earlier`,
   payload: 'Payload',
   result: 'Result',
-  resultLost: 'not kept, because the disk was full',
+  resultLost: 'not kept: it could not be stored, or the disk was full',
   bytes: (bytes: number) => formatBytes(bytes),
   record: 'Log record',
   recordAt: (offset: number, bytes: number) => `@ ${formatCount(offset)}, ${formatNoun(bytes, 'byte')}`,

@@ -140,6 +140,22 @@ export const settlingRules: Rules = {
     expect(await bench.job(present(three).id)).not.toHaveProperty('result');
   },
 
+  async 'keeps that a result was lost, apart from one that is empty and from none'(bench) {
+    await bench.enqueue({}, {}, {}, {});
+    const refs = (await bench.claim()).map(refOf);
+    const [empty, lost, none, alone] = refs;
+    const items = [{ ...present(empty), result: '' }, { ...present(lost), resultLost: true } as const, present(none)];
+    expect(await bench.store.ack(items)).toEqual(['ok', 'ok', 'ok']);
+    expect(await bench.store.ack([{ ...present(alone), resultLost: true }])).toEqual(['ok']);
+    const jobs = await Promise.all(refs.map(({ id }) => bench.job(id)));
+    expect(jobs.map(({ state, result, resultLost }) => [state, result, resultLost])).toEqual([
+      ['completed', '', undefined],
+      ['completed', undefined, true],
+      ['completed', undefined, undefined],
+      ['completed', undefined, true],
+    ]);
+  },
+
   async 'notes when and by whom an attempt was completed'(bench) {
     const job = await bench.leased({}, { worker: 'worker-7' });
     await bench.time.advance(100);

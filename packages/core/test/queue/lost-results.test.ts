@@ -27,7 +27,7 @@ it('tells the worker and those who ask of a result that had no room, also after 
 
   const lost = new ResultLostError(long.id);
   expect(told).toEqual([
-    ['result', long.id, lost],
+    ['result', long.id, new ResultLostError(long.id, 'diskFull')],
     ['completed', long.id],
     ['completed', none.id],
   ]);
@@ -39,5 +39,28 @@ it('tells the worker and those who ask of a result that had no room, also after 
   await expect(reopened.waitFor(long.id)).rejects.toEqual(lost);
   expect(await reopened.job(none.id)).not.toHaveProperty('resultLost');
   expect(await reopened.waitFor(none.id)).toBeUndefined();
+  await rig.close();
+});
+
+it.each([
+  ['the codec refuses', () => ({ at: new Date(0) })],
+  ['is too large', () => 'r'.repeat(300 * 1024)],
+])('tells those who ask of a result that %s', async (_, handler) => {
+  const rig = new LogStoreRig();
+  const store = await rig.open();
+  const queue = new Queue('mail', { store });
+  const { id } = await queue.enqueue('send', null);
+  const waited = queue.waitFor(id).catch((error: unknown) => error);
+  const told: string[] = [];
+  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock: rig.clock, handler });
+  worker.on('error', ({ during }) => told.push(during));
+  worker.on('completed', () => told.push('completed'));
+  worker.start();
+  await settled();
+  await rig.clock.advance(100);
+
+  expect(told).toEqual(['result', 'completed']);
+  expect(await waited).toEqual(new ResultLostError(id));
+  await worker.close();
   await rig.close();
 });
