@@ -30,7 +30,7 @@ import { BodyReader, type RecordBody, readU64 } from '../state/record-body.js';
 import { RECORD } from '../state/record-kinds.js';
 import { decodeRelease } from '../state/settle-records.js';
 import { decodingAt } from './corrupt-record.js';
-import { type HistoryRecord, HistoryWalk } from './history.js';
+import { checkedLink, type HistoryRecord, HistoryWalk } from './history.js';
 
 /** Records that speak of many jobs alike. */
 const ACT_PARTS_OF: Readonly<Record<number, ActParts>> = {
@@ -77,7 +77,7 @@ export function collectHistory(
     location = decodingAt(location, () => {
       recorded ??= recordedBy(record);
       if (record.kind === RECORD.move) return bundle.addAll(record);
-      return bundle.add(record.kind, bodyFor(record, id)) ? walk.step(record) : 0;
+      return bundle.add(record.kind, bodyFor(record, id)) ? checkedLink(location, walk.step(record)) : 0;
     });
   }
   return { entries: bundle.entries, cut: bundle.cut, recorded };

@@ -33,6 +33,8 @@ export type HistoryRecord = RecordBody & { readonly kind: number };
 
 /** Records read for one job: the latest ones of a job that was tried without end. */
 const RECORDS_READ_MAX = 1000;
+/** Segments are numbered from 1. */
+const FIRST_LOCATION = 2 ** 32;
 
 /** Acts whose records speak of many jobs. */
 type OneOfMany = 'cancel' | 'runNow' | 'reprioritise' | 'transfer';
@@ -75,7 +77,16 @@ export function readLastError(log: RecordSource, lastLocation: number, id: numbe
 
 function stepAt(log: RecordSource, walk: HistoryWalk, location: number): number {
   const record = log.readRecord(location);
-  return decodingAt(location, () => walk.step(record));
+  return decodingAt(location, () => checkedLink(location, walk.step(record)));
+}
+
+/**
+ * A checksum does not show who wrote a record, and a chain that leads in a circle would hold up the engine for ever.
+ * @returns `previous`, which the record at this location names as the one before it. @throws RecordError if it cannot be that
+ */
+export function checkedLink(location: number, previous: number): number {
+  if (previous === 0 || (previous >= FIRST_LOCATION && previous < location)) return previous;
+  throw new RecordError('names a place for the record before it where that cannot be');
 }
 
 /** Takes in the history records of one job, newest first. */
