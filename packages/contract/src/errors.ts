@@ -366,10 +366,11 @@ export class JobNotCompletedError extends HoldfastError {
     lastError?: { readonly class: string; readonly message: string },
   ) {
     const why = lastError === undefined ? '' : ` Its last error: ${lastError.class}: ${lastError.message}`;
+    const remedy = state === 'cancelled' ? '. A clone of it would run.' : ' unless somebody redrives it.';
     const what =
       state === 'missing'
-        ? 'is not known to this queue: it was never there, was removed, or ended so long ago that it is forgotten.'
-        : `is ${state} and will not complete unless somebody redrives it.`;
+        ? 'is not known to this queue: it was never there, was transferred or removed, or ended so long ago that it is forgotten.'
+        : `is ${state} and will not complete${remedy}`;
     super('JOB_NOT_COMPLETED', 'rejected', `Job ${jobId} ${what}${why}`);
     this.jobId = jobId;
     this.state = state;

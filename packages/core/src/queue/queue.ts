@@ -160,7 +160,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   /**
    * Resolves with the result of a job once it is completed, also when it has been already: what its handler returned, or `undefined`. Waits
    * over retries and restarts of the store, for as long as it takes; `signal` ends the wait (`AbortSignal.timeout(5000)`), also while the store
-   * does not answer. A result can be read only while the store keeps the job (see retention): wait soon, not days later.
+   * does not answer. A result can be read only while the store keeps the job (see retention): wait soon, not days later. A job that is
+   * transferred is not followed: wait for it on its new queue.
    * @throws JobNotCompletedError if the job is dead or cancelled, or the store does not know it; the reason of the signal;
    * ResultLostError if it is completed, but its result could not be kept; StoreFailedError if the store is away for so long that it refuses
    * all calls; StoreClosedError; InvalidArgumentError if the store cannot tell when jobs end; what the codec throws for a result that it cannot read.

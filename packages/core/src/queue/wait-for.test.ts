@@ -68,6 +68,21 @@ describe('waitFor', () => {
     },
   );
 
+  it('advises no redrive of a cancelled job, which would be skipped', async () => {
+    const { id } = await queue.enqueue('send', 1);
+    await queue.cancel([id], BY);
+    expect(await queue.redrive([id], BY)).toMatchObject({ done: 0 });
+    await expect(queue.waitFor(id)).rejects.toThrow(
+      `Job ${id} is cancelled and will not complete. A clone of it would run.`,
+    );
+  });
+
+  it('names a transfer among the reasons why the queue does not know a job', async () => {
+    const { id } = await queue.enqueue('send', 1);
+    await queue.transfer([id], 'post', BY);
+    await expect(queue.waitFor(id)).rejects.toThrow('was transferred or removed');
+  });
+
   it('answers the result once the job is completed, and at once when it is', async () => {
     work();
     const { id } = await queue.enqueue('send', 1);
