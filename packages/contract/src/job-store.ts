@@ -308,7 +308,10 @@ export interface QueueSummary {
   readonly retrying: number;
   /** Since when the longest-waiting ready job could have started; absent when none is ready. */
   readonly oldestReadyAtMs?: number;
-  /** Jobs an interval, oldest first, from `throughput.fromMs` in steps of `throughput.stepMs`. */
+  /**
+   * Jobs an interval, oldest first, from `throughput.fromMs` in steps of `throughput.stepMs`. Of the time before its open a log store
+   * counts only what compaction has left.
+   */
   readonly throughput: QueueThroughput;
   /** Present while no job of the queue is claimed. */
   readonly paused?: QueuePause;

@@ -1,5 +1,6 @@
 import type { JobStore, Random, RetentionOptions } from '@holdfast/contract';
 import { SeededRandom, VirtualClock } from '@holdfast/testing';
+import type { LogStore } from '../../src/client/log-store.js';
 import { openInThreadStore } from '../../src/open-in-thread-store.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem } from '../sim/sim-file-system.js';
@@ -20,7 +21,8 @@ export class LogStoreRig {
   readonly #random: Random;
   readonly #diskRandom = new SeededRandom(1);
   readonly #disk = new SimDisk();
-  #store: JobStore | undefined;
+  #directory = '/data';
+  #store: LogStore | undefined;
 
   constructor(options: LogStoreRigOptions = {}) {
     this.#options = options;
@@ -31,7 +33,7 @@ export class LogStoreRig {
   async open(): Promise<JobStore> {
     const { retention, segmentBytes, diskReserveBytes } = this.#options;
     this.#store = await openInThreadStore({
-      directory: '/data',
+      directory: this.#directory,
       fileSystem: new PromptFileSystem(this.#disk, this.#diskRandom),
       clock: this.clock,
       random: this.#random,
@@ -49,6 +51,20 @@ export class LogStoreRig {
     this.clock.dropTimers();
     this.#disk.kill();
     return this.open();
+  }
+
+  /** Goes on from a snapshot, which is as if the process had been killed at that moment. */
+  async restore(): Promise<JobStore> {
+    const directory = `${this.#directory}+`;
+    let isOver = false;
+    const snapshot = this.#store?.snapshot(directory).finally(() => {
+      isOver = true;
+    });
+    // Its steps are made by a timer.
+    while (snapshot !== undefined && !isOver) await this.clock.advance(0);
+    await snapshot;
+    this.#directory = directory;
+    return this.reopen('killed');
   }
 
   /** As if others had taken all that was free. */

@@ -5,6 +5,7 @@ import {
   type LeasedJob,
   type LeaseRef,
   type NewJob,
+  type QueueSummary,
   RequestMismatchError,
   type RetentionOptions,
 } from '@holdfast/contract';
@@ -126,19 +127,28 @@ export class TwinLife {
   readonly #clock = new VirtualClock();
   readonly #rig: LogStoreRig;
   readonly #memory: MemoryStore;
+  readonly #isCompacted: boolean;
   readonly #twins: readonly [Twin, Twin];
 
-  static async begin(): Promise<TwinLife> {
+  /** @param segmentBytes so few that compaction is at work */
+  static async begin(segmentBytes?: number): Promise<TwinLife> {
     const clock = new VirtualClock();
-    const rig = new LogStoreRig({ clock, retention: RETENTION, random: new EvenRandom(1) });
-    return new TwinLife(clock, rig, await rig.open());
+    const disk = segmentBytes === undefined ? {} : { segmentBytes };
+    const rig = new LogStoreRig({ ...disk, clock, retention: RETENTION, random: new EvenRandom(1) });
+    return new TwinLife(clock, rig, await rig.open(), segmentBytes !== undefined);
   }
 
-  private constructor(clock: VirtualClock, rig: LogStoreRig, log: JobStore) {
+  private constructor(clock: VirtualClock, rig: LogStoreRig, log: JobStore, isCompacted: boolean) {
+    this.#isCompacted = isCompacted;
     this.#clock = clock;
     this.#rig = rig;
     this.#memory = memoryStore({ clock, random: new EvenRandom(2), retention: RETENTION });
     this.#twins = [new Twin(log), new Twin(this.#memory)];
+  }
+
+  /** Bytes that compaction has freed since the last open. */
+  async freedBytes(): Promise<number> {
+    return (await this.#twins[0].store.storage()).compaction?.freedBytes ?? 0;
   }
 
   async end(): Promise<void> {
@@ -170,10 +180,10 @@ export class TwinLife {
     }
   }
 
-  async #reopen(how: 'closed' | 'killed'): Promise<void> {
+  async #reopen(how: 'closed' | 'killed' | 'restored'): Promise<void> {
     const [log] = this.#twins;
-    log.store = await this.#rig.reopen(how);
-    this.#memory.restart(how);
+    log.store = await (how === 'restored' ? this.#rig.restore() : this.#rig.reopen(how));
+    this.#memory.restart(how === 'closed' ? how : 'killed');
     // What became due meanwhile is ready as soon as the first timer is called.
     await this.#clock.advance(0);
     if (how === 'closed') await this.#both(async (twin) => twin.takeAnswers());
@@ -194,11 +204,12 @@ export class TwinLife {
 
   /** Everything that can be read, asked in one turn. */
   async #compare(): Promise<void> {
+    const shown = (queues: QueueSummary[]) => (this.#isCompacted ? outlivingCompaction(queues) : queues);
     await this.#both(({ store, jobs }) =>
       Promise.all([
         store.browse({}, { limit: 200 }),
-        store.queues(),
-        store.queues(['b', 'none', 'b']),
+        store.queues().then(shown),
+        store.queues(['b', 'none', 'b']).then(shown),
         store.leases(100).then(inAnyOrder),
         store.leaseExpiries().then(inAnyOrder),
         store.metrics().then(({ totals }) => ({ ...totals, commits: 0, bytesWritten: 0 })),
@@ -278,6 +289,13 @@ async function operate(twin: Twin, operation: Extract<Operation, { act: 'operate
 
 function namesOf(names: readonly string[] | undefined): { readonly names?: readonly string[] } {
   return names === undefined ? {} : { names };
+}
+
+/** An open counts throughput from the records that are left, and may have forgotten a queue without jobs or a pause. */
+function outlivingCompaction(queues: readonly QueueSummary[]): unknown[] {
+  return queues
+    .filter(({ counts, paused }) => paused !== undefined || Object.values(counts).some((count) => count > 0))
+    .map(({ throughput: _, ...lasting }) => lasting);
 }
 
 /** Leases that end at the same moment have no order. */

@@ -49,7 +49,7 @@ export type Operation =
     }
   | { readonly act: 'advance'; readonly ms: number }
   | { readonly act: 'setWall'; readonly byMs: number }
-  | { readonly act: 'reopen'; readonly how: 'closed' | 'killed' };
+  | { readonly act: 'reopen'; readonly how: 'closed' | 'killed' | 'restored' };
 
 export type Told = Omit<NoteItem, keyof LeaseRef>;
 
