@@ -1,0 +1,91 @@
+import { LogCorruptError } from '@holdfast/contract';
+import { expect, it } from 'vitest';
+import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameHeader } from '../../src/log/frame-codec.js';
+import { crc32c, examineLog } from '../../src/log/index.js';
+import { finishRecord, RECORD_HEADER_BYTES } from '../../src/log/record-codec.js';
+import { locationOffset, locationSegment, segmentName } from '../../src/log/segment-name.js';
+import type { EngineRig } from '../model/engine-rig.js';
+import { SeededRandom } from '../sim/seeded-random.js';
+import { filesOf, liveGolden, openFiles } from './golden-life.js';
+
+const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31));
+const TRIES_A_KIND = Number(process.env.HOLDFAST_RUNS ?? 20);
+/** Lengths, counts, ids and links stand at the head of a body; behind it come texts. */
+const HEAD_BYTES = 140;
+const VALUES = [0, 1, 127, 128, 255];
+const WIDTHS = [1, 1, 2, 4, 8];
+
+interface Place {
+  readonly name: string;
+  readonly frame: FrameHeader;
+  readonly offset: number;
+  readonly recordBytes: number;
+}
+
+it(`refuses or serves a log whose records were changed and summed again (seed ${seed})`, { timeout: 120_000 }, () => {
+  const random = new SeededRandom(seed);
+  const rig = liveGolden();
+  const files = filesOf(rig);
+  const answers = { refused: 0, served: 0 };
+  for (const places of placesByKind(rig).values()) {
+    for (let tries = 0; tries < TRIES_A_KIND; tries++) {
+      const place = oneOf(random, places);
+      const changed = new Map(files).set(place.name, forged(files.get(place.name)!, place, random));
+      const opened = unlessDamaged(() => openFiles(changed, rig.clock.now()));
+      if (opened !== undefined) readAndCompact(opened);
+      answers[opened === undefined ? 'refused' : 'served']++;
+    }
+  }
+  expect(Math.min(answers.refused, answers.served)).toBeGreaterThan(0);
+});
+
+function placesByKind(rig: EngineRig): Map<number, Place[]> {
+  const places = new Map<number, Place[]>();
+  const frames: FrameHeader[] = [];
+  examineLog(rig.files, '/store', {
+    frame: (_, header) => frames.push(header),
+    record: ({ kind, location, recordBytes }) => {
+      const name = segmentName(locationSegment(location));
+      const place = { name, frame: frames.at(-1)!, offset: locationOffset(location), recordBytes };
+      places.set(kind, [...(places.get(kind) ?? []), place]);
+    },
+  });
+  return places;
+}
+
+/** The file with some bytes of one record's body set, and all checksums right. */
+function forged(file: Uint8Array, { frame, offset, recordBytes }: Place, random: SeededRandom): Uint8Array {
+  const bytes = file.slice();
+  const view = new DataView(bytes.buffer);
+  const end = offset + recordBytes;
+  const reach = Math.min(recordBytes - RECORD_HEADER_BYTES, oneOf(random, [HEAD_BYTES, recordBytes]));
+  const from = offset + RECORD_HEADER_BYTES + Math.floor(random.fraction() * reach);
+  bytes.fill(oneOf(random, VALUES), from, Math.min(from + oneOf(random, WIDTHS), end));
+  finishRecord(bytes, view, offset, end);
+  const recordsAt = frame.offset + FRAME_HEADER_BYTES;
+  const recordsCrc = crc32c(bytes, recordsAt, recordsAt + frame.recordsBytes);
+  encodeFrameHeader(bytes, view, frame.offset, { ...frame, recordsCrc });
+  return bytes;
+}
+
+function readAndCompact(rig: EngineRig): void {
+  const page = unlessDamaged(() => rig.engine.browse({}, { limit: 200 }));
+  for (const { id } of page?.rows ?? []) unlessDamaged(() => rig.engine.job(id));
+  for (let turn = 0; turn < 30; turn++) rig.advance(3);
+  expect(rig.fatal).toEqual([]);
+}
+
+/** A link into a segment that is not there is told as the file system tells it. */
+function unlessDamaged<Value>(read: () => Value): Value | undefined {
+  try {
+    return read();
+  } catch (error) {
+    const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
+    if (error instanceof LogCorruptError || isMissing) return undefined;
+    throw error;
+  }
+}
+
+function oneOf<Value>(random: SeededRandom, values: readonly Value[]): Value {
+  return values[Math.floor(random.fraction() * values.length)]!;
+}

@@ -1,0 +1,57 @@
+// Enqueues until the system refuses what the store needs, then lets it have that again. Says the error, and how many answered jobs are missing.
+import { execFileSync } from 'node:child_process';
+import { chmodSync, closeSync, openSync } from 'node:fs';
+import { StoreFailedError } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
+
+const [directory = '', code = ''] = process.argv.slice(2);
+const JOB = { queue: 'mail', name: 'send', payload: 'x'.repeat(20_000) };
+const NOBODY = 65_534;
+
+const store = await openLogStore({ directory, segmentBytes: 65_536, diskReserveBytes: 0 });
+const answered = await store.enqueue([JOB]);
+const failed = new Promise((resolve) => store.onHealthChange(({ status }) => status === 'failed' && resolve(status)));
+const giveBack = code === 'EMFILE' ? takeDescriptors() : takeRights();
+const refusal = await enqueueUntilRefused();
+// Nothing else holds the process while the store has no engine and no call.
+const hold = setInterval(() => {}, 1000);
+await failed;
+clearInterval(hold);
+giveBack();
+answered.push(...(await store.enqueue([JOB])));
+const found = await Promise.all(answered.map(({ id }) => store.job(id)));
+const missing = found.filter((job) => job?.payload !== JOB.payload).length;
+console.log(JSON.stringify({ code: refusal.code, message: refusal.message, missing, health: store.health().status }));
+await store.close();
+
+async function enqueueUntilRefused() {
+  try {
+    for (;;) answered.push(...(await store.enqueue([JOB])));
+  } catch (error) {
+    if (error instanceof StoreFailedError) return error;
+    throw error;
+  }
+}
+
+function takeDescriptors() {
+  execFileSync('prlimit', [`--pid=${process.pid}`, '--nofile=256']);
+  /** @type {number[]} */
+  const held = [];
+  try {
+    for (;;) held.push(openSync('/dev/null', 'r'));
+  } catch {
+    return () => {
+      for (const descriptor of held) closeSync(descriptor);
+    };
+  }
+}
+
+function takeRights() {
+  // No mode keeps root out.
+  if (process.geteuid?.() === 0) {
+    process.seteuid?.(NOBODY);
+    return () => process.seteuid?.(0);
+  }
+  chmodSync(directory, 0o500);
+  return () => chmodSync(directory, 0o700);
+}

@@ -1,0 +1,14 @@
+// Opens a store and says how many jobs are ready, and the most memory that the process has held.
+import { readFileSync } from 'node:fs';
+import { openLogStore, Queue } from '@holdfast/core';
+
+const store = await openLogStore({ directory: process.argv[2] ?? '' });
+const { ready } = await new Queue('mail', { store }).counts();
+console.log(JSON.stringify({ ready, residentMiB: mostKiB() / 1024 }));
+await store.close();
+
+/** On Linux `maxRSS` begins with what the parent held. */
+function mostKiB() {
+  if (process.platform !== 'linux') return process.resourceUsage().maxRSS;
+  return Number(/VmHWM:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]);
+}
