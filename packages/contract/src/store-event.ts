@@ -23,6 +23,8 @@ export type StoreHappening =
   /** Stands before the `retried` or `dead` that follows from it. */
   | ({ readonly kind: 'leaseExpired'; readonly attempt: number; readonly worker: string } & EventOfJob)
   | { readonly kind: 'paused' | 'resumed'; readonly queue: string; readonly actor: string }
+  /** Only of a log store: the wall clock of its machine was set by a second or more, or the machine has slept. Below zero: backwards. */
+  | { readonly kind: 'clockJumped'; readonly byMs: number }
   /** Events before this one are not known (any more): look at the store itself, then go on. */
   | { readonly kind: 'gap' };
 

@@ -156,7 +156,7 @@ export class EventFeed {
 
   #happening(row: EventRow): StoreHappening {
     const { count, attempt } = row;
-    const kind = row.kind as Exclude<StoreHappening['kind'], 'gap'>;
+    const kind = row.kind as Exclude<StoreHappening['kind'], 'gap' | 'clockJumped'>;
     const queue = row.queue;
     if (kind === 'enqueued') return { kind, queue, count: count ?? 0 };
     if (kind === 'paused' || kind === 'resumed') return { kind, queue, actor: row.actor ?? '' };

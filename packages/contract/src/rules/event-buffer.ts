@@ -13,6 +13,7 @@ const KINDS: ReadonlySet<string> = new Set<Exclude<StoreEventKind, 'gap'>>([
   'leaseExpired',
   'paused',
   'resumed',
+  'clockJumped',
 ]);
 const RUN_DIGITS = 6;
 const NUMBER_DIGITS = 11;

@@ -46,6 +46,29 @@ describe('events of an engine', () => {
     expect(answered(later.answer).events).toEqual([]);
   });
 
+  it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('tell once that the wall clock was set by %i ms', (byMs) => {
+    const rig = new EngineRig();
+    const { answer } = pull(rig);
+    rig.clock.setWall(byMs);
+    rig.advance(10_000);
+    const { events, cursor: after } = answered(answer);
+    expect(events).toMatchObject([{ kind: 'clockJumped', byMs }]);
+    const later = pull(rig, { after });
+    rig.advance(10_000);
+    expect(answered(later.answer).events).toEqual([]);
+  });
+
+  it('tell nothing of a clock that was set while nobody listened', () => {
+    const rig = new EngineRig();
+    cursor(rig);
+    rig.advance(61_000);
+    rig.pause('mail');
+    rig.clock.setWall(3_600_000);
+    const { answer } = pull(rig);
+    rig.advance(10_000);
+    expect(answered(answer).events).toEqual([]);
+  });
+
   it('are remembered for a minute for who comes back, and not for ever', () => {
     const rig = new EngineRig();
     const after = cursor(rig);

@@ -3,6 +3,7 @@ import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/cont
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { JobTable } from '../state/job-table.js';
+import { ClockWatch } from './clock-watch.js';
 import type { Call, Commits } from './commits.js';
 import type { Done, EngineEvents, PendingClaim } from './engine-calls.js';
 
@@ -49,6 +50,7 @@ export class Events {
   isOn = false;
   readonly #parts: EventParts;
   readonly #buffer: EventBuffer;
+  readonly #clockWatch: ClockWatch;
   #waiting: EventsCall[] = [];
   #onUntilMs = 0;
   #answeredAtMs = Number.NEGATIVE_INFINITY;
@@ -58,6 +60,7 @@ export class Events {
   constructor(parts: EventParts) {
     this.#parts = parts;
     this.#buffer = new EventBuffer(parts.epoch, LIMITS.eventsKept);
+    this.#clockWatch = new ClockWatch(parts.clock);
   }
 
   pull({ waitMs, ...request }: EngineEvents, done: Done<EventsPage>): PendingClaim {
@@ -106,6 +109,8 @@ export class Events {
 
   /** Answers those for whom there is something, and those whose wait is over. */
   endTurn(): void {
+    const byMs = this.#clockWatch.look();
+    if (byMs !== 0) this.record({ kind: 'clockJumped', byMs });
     const nowMs = this.#parts.clock.monotonicMs();
     if (this.#waiting.length === 0) {
       this.#turnOffAt(nowMs);
@@ -168,6 +173,7 @@ export class Events {
       return;
     }
     this.isOn = false;
+    this.#clockWatch.forget();
     this.#enqueued.clear();
     this.#buffer.interrupt();
   }
