@@ -384,10 +384,9 @@ export class ResultLostError extends HoldfastError {
 
   /** @param why only the worker knows: a job keeps the loss, not its cause */
   constructor(jobId: string, why: 'diskFull' | 'unknown' = 'unknown') {
-    const what =
-      why === 'diskFull'
-        ? 'the disk was too full for its result. Make room, so that later results are kept.'
-        : 'its result was not kept: the codec refused it, it was too large, or the disk was full. Its worker has reported which.';
+    const full = 'the disk was too full for its result. Make room, so that later results are kept.';
+    const unknown = 'its result was refused by the codec, too large, or without room. Its worker has reported which.';
+    const what = why === 'diskFull' ? full : unknown;
     super('RESULT_LOST', 'rejected', `Job ${jobId} is completed and will not run again, but ${what}`);
     this.jobId = jobId;
   }

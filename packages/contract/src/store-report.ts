@@ -99,6 +99,11 @@ export interface RecoveryReport {
     readonly bytes: number;
     readonly keptAs: string;
   };
+  /**
+   * Present where `tornTail` is large enough to have held records. Nearly always that is a commit which a crash cut short, and nobody was told of. But
+   * the last one that was answered would look the same if the disk had damaged it since.
+   */
+  readonly ambiguousTail?: true;
   /** Jobs that were leased when the last owner ended: each counted as an attempt. */
   readonly leasesEnded: { readonly retried: number; readonly dead: number };
   readonly epoch: number;

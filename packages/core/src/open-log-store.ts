@@ -1,4 +1,4 @@
-import type { RetentionOptions } from '@holdfast/contract';
+import { InvalidArgumentError, type RetentionOptions } from '@holdfast/contract';
 import { checkedRetention, checkKeys, checkWhole } from '@holdfast/contract/rules';
 import { directoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';
@@ -26,6 +26,11 @@ export interface LogStoreOptions {
    * cancelled ones, for 24 hours at most, and the last 100,000 dead ones for 14 days.
    */
   readonly retention?: RetentionOptions;
+  /**
+   * A log that ends with a broken commit is refused (`LogCorruptError`) instead of being cut, for those who would rather look than take it for a torn one: see
+   * `ambiguousTail` of the recovery report. Then a power cut, a kill or a failed write may leave a store that waits for a person. Default false.
+   */
+  readonly strictTail?: boolean;
   /** Opening reads the whole log; one that takes longer is given up. Milliseconds; default 300,000 (5 minutes). */
   readonly openTimeoutMs?: number;
 }
@@ -36,6 +41,7 @@ const OPTIONS: Record<keyof LogStoreOptions, true> = {
   segmentBytes: true,
   diskReserveBytes: true,
   retention: true,
+  strictTail: true,
   openTimeoutMs: true,
 };
 
@@ -64,7 +70,7 @@ const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
  * count an attempt, and the next open reads the log with more care.
  *
  * @throws StoreLockedError (with the pid of the holder) when another process, or this one, has the directory open.
- * @throws LogCorruptError when the log is damaged in a way that no crash explains: no byte was changed.
+ * @throws LogCorruptError when the log is damaged in a way that no crash explains, or `strictTail` refuses it: no byte was changed.
  * @throws LogVersionError when the log was written by a newer Holdfast or is none.
  * @throws StoreOpenError when the directory cannot be used, or opening took longer than `openTimeoutMs`.
  */
@@ -74,7 +80,8 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   const { segmentBytes = LIMITS.segmentBytesDefault, diskReserveBytes: reserveBytes = LIMITS.diskReserveBytesDefault } =
     options;
   const retention = checkedRetention(options.retention);
-  const { openTimeoutMs = OPEN_TIMEOUT_MS } = options;
+  const { strictTail = false, openTimeoutMs = OPEN_TIMEOUT_MS } = options;
+  if (typeof strictTail !== 'boolean') throw new InvalidArgumentError('strictTail', strictTail, 'true or false');
   checkWhole('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
   if (reserveBytes !== 0) {
     checkWhole('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
@@ -82,7 +89,7 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   checkWhole('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
   return LogStoreClient.open({
     startEngine: (formerStoreTag) =>
-      startEngineThread({ directory, segmentBytes, reserveBytes, retention, formerStoreTag }),
+      startEngineThread({ directory, segmentBytes, reserveBytes, strictTail, retention, formerStoreTag }),
     clock: systemClock,
     afterOverdueWork,
     location: directory,

@@ -48,6 +48,7 @@ describe('before anything is opened or written the boot fails, naming option and
   it.each([
     ...each(['segmentBytes', 'diskReserveBytes', 'openTimeoutMs'], NONE_OF_THEM),
     ...each(['retention'], ['yes', 5, null, []]),
+    ...each(['strictTail'], ['yes', 1, null]),
     ...each(['segmentbytes'], [1_000_000]),
   ])('logStore with %s: %s', async (option, value) => {
     const { booting, directory } = start({ log: { [option]: value } });

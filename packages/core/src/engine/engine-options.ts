@@ -9,6 +9,7 @@ export interface EngineOptions {
     readonly segmentBytes: number;
     /** Kept back on the disk, so that jobs can be ended when it is full; none if absent. */
     readonly reserveBytes?: number;
+    readonly strictTail?: boolean;
     readonly startPrefetch?: StartPrefetch;
   };
   readonly fileSystem: FileSystem;

@@ -30,7 +30,7 @@ export function recoveryReport(
   atMs: number,
   leasesEnded: RecoveryReport['leasesEnded'],
 ): RecoveryReport {
-  const { kind, tookMs, segments, bytesRead, records, tornTail } = log.recovery;
+  const { kind, tookMs, segments, bytesRead, records, tornTail, ambiguousTail } = log.recovery;
   return {
     kind,
     atMs,
@@ -39,6 +39,7 @@ export function recoveryReport(
     bytesRead,
     recordsReplayed: records,
     ...(tornTail === undefined ? {} : { tornTail }),
+    ...(ambiguousTail ? { ambiguousTail } : {}),
     leasesEnded,
     epoch: log.epoch,
   };

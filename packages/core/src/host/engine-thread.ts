@@ -14,6 +14,7 @@ export interface EngineThreadData {
   readonly directory: string;
   readonly segmentBytes: number;
   readonly reserveBytes: number;
+  readonly strictTail: boolean;
   readonly retention: Retention;
   readonly formerStoreTag: string | undefined;
 }
@@ -30,6 +31,7 @@ new EngineHost({
         directory: data.directory,
         segmentBytes: data.segmentBytes,
         reserveBytes: data.reserveBytes,
+        strictTail: data.strictTail,
         startPrefetch: startPrefetchThread,
       },
       fileSystem: new NodeFileSystem(),

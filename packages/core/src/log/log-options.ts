@@ -17,6 +17,8 @@ export interface LogOptions {
   neededBytes?: (() => number) | undefined;
   /** Told when the disk becomes full or exhausted and when it has room again, perhaps in the middle of a call. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
+  /** Refuses a log whose tail is ambiguous, instead of cutting it. */
+  readonly strictTail?: boolean | undefined;
   /** Without it the opening thread reads everything by itself. */
   readonly startPrefetch?: StartPrefetch | undefined;
   /** To open again what was open before: any other store, or none, is refused, and nothing is made. */

@@ -72,6 +72,8 @@ export interface LogRecovery {
   readonly bytesRead: number;
   readonly records: number;
   readonly tornTail?: TornTail;
+  /** What was cut off may have held records. */
+  readonly ambiguousTail?: true;
 }
 
 /** The bytes after the last valid frame, cut off and kept. */

@@ -1,6 +1,7 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { InvariantError } from '../invariant.js';
 import { LIMITS } from '../limits.js';
+import { isAmbiguous, refuseAmbiguous } from './ambiguous-tail.js';
 import { lockDirectory } from './directory-lock.js';
 import { DiskSpace } from './disk-space.js';
 import type { FileLock } from './file-system.js';
@@ -28,6 +29,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
     try {
       const found = examineLog(fileSystem, directory, replayVisitor(replay), options.startPrefetch);
       const wanted = recoveryOptions(found, options, replay);
+      if (options.strictTail) refuseAmbiguous(found.segments.at(-1));
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });
       space.noteTail(recovered.active.end);
@@ -91,7 +93,8 @@ function describe(found: LogExamination, { tornTail }: Recovered, tookMs: number
   const segments = found.segments.length + (found.unused === undefined ? 0 : 1);
   const kind = segments === 0 ? 'new' : found.clean ? 'clean' : 'unclean';
   const { bytesRead, records } = found;
-  return { kind, tookMs, segments, bytesRead, records, ...(tornTail && { tornTail }) };
+  const doubt = isAmbiguous(found.segments.at(-1)) ? ({ ambiguousTail: true } as const) : {};
+  return { kind, tookMs, segments, bytesRead, records, ...(tornTail && { tornTail }), ...doubt };
 }
 
 /** Errors of the operating system become one that says which directory could not be opened. */

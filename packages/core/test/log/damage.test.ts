@@ -49,6 +49,23 @@ describe.each([
     expect(answers.cut).toBeGreaterThan(0);
   });
 
+  it('says when a flipped bit has cost records, and with strictTail refuses just those logs', () => {
+    let doubted = 0;
+    for (let byte = 0; byte < tail.bytes.length; byte++) {
+      const damaged = tail.bytes.slice();
+      damaged[byte]! ^= 1 << (byte & 7);
+      const changed = { [tail.name]: damaged };
+      let isAmbiguous = false;
+      const found = open(sample, changed, { opened: ({ ambiguousTail }) => (isAmbiguous = ambiguousTail === true) });
+      if (found === 'refused') continue;
+      if (found.records < sample.records) expect(isAmbiguous, `byte ${byte}`).toBe(true);
+      expect(open(sample, changed, { strictTail: true }), `byte ${byte}`).toEqual(isAmbiguous ? 'refused' : found);
+      if (isAmbiguous) doubted++;
+    }
+    expect(doubted > 0).toBe(name !== 'closed in order');
+    expect(open(sample, {}, { strictTail: true })).toEqual({ cutAt: undefined, records: sample.records });
+  });
+
   it('refuses each cut but one of the last segment, whose whole frames it keeps', () => {
     for (const file of sample.files) {
       for (let length = 0; length < file.bytes.length; length++) {
@@ -60,12 +77,22 @@ describe.each([
   });
 });
 
+interface OpenOptions {
+  readonly strictTail?: boolean;
+  opened?(recovery: SegmentedLog['recovery']): void;
+}
+
 /** Opens a copy of the sample in which some files hold other bytes. A refusal must not have changed anything. */
-function open(sample: LogSample, changed: Record<string, Uint8Array>): Expected {
+function open(
+  sample: LogSample,
+  changed: Record<string, Uint8Array>,
+  { strictTail, opened }: OpenOptions = {},
+): Expected {
   const system = new SimFileSystem(diskOf(sample, changed), new SeededRandom(1));
   let records = 0;
   try {
-    const log = SegmentedLog.open(options(system), { record: () => records++, nextId: () => 1 });
+    const log = SegmentedLog.open({ ...options(system), strictTail }, { record: () => records++, nextId: () => 1 });
+    opened?.(log.recovery);
     return { cutAt: log.recovery.tornTail?.offset, records };
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;

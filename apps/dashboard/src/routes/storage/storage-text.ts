@@ -142,8 +142,9 @@ function recoverySentence(report: RecoveryReport): string {
   const tail =
     report.tornTail === undefined
       ? 'The log ended with a whole commit.'
-      : `${formatNoun(report.tornTail.bytes, 'byte')} of a commit that nobody was told about were cut off and kept.`;
-  return `The last owner was cut off. Read back ${replayed}. ${tail} ${leases}`;
+      : `${formatNoun(report.tornTail.bytes, 'byte')} of an unfinished commit were cut off and kept.`;
+  const doubt = report.ambiguousTail ? ' Nobody was told about it, unless the disk damaged it afterwards.' : '';
+  return `The last owner was cut off. Read back ${replayed}. ${tail}${doubt} ${leases}`;
 }
 
 /** What compaction is doing and has done, as one would tell it. */
