@@ -8,13 +8,16 @@ import { cleanUp } from './machine/cleanup.js';
 import { CannotRunError, type Rig, type RigOutcome, type RigSettings } from './rig.js';
 import { badSync } from './rigs/bad-sync.js';
 import { kill } from './rigs/kill.js';
+import { limits } from './rigs/limits.js';
 import { noSpace } from './rigs/no-space.js';
 import { openers } from './rigs/openers.js';
 import { power } from './rigs/power.js';
+import { sectors } from './rigs/sectors.js';
 import { stall } from './rigs/stall.js';
+import { syscalls } from './rigs/syscalls.js';
 import { chooseSeed } from './seeded.mjs';
 
-const RIGS: readonly Rig[] = [kill, power, noSpace, badSync, stall, openers];
+const RIGS: readonly Rig[] = [kill, syscalls, power, sectors, noSpace, badSync, stall, openers, limits];
 
 const EXIT = { kept: 0, broken: 1, usage: 2, cannotRun: 3 } as const;
 const PROBLEMS_SHOWN = 20;

@@ -15,6 +15,14 @@ export interface RigOutcome {
   readonly problems: readonly string[];
 }
 
+/** The outcome of a rig that has several parts. */
+export function together(outcomes: readonly RigOutcome[]): RigOutcome {
+  return {
+    figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
+    problems: outcomes.flatMap(({ problems }) => problems),
+  };
+}
+
 export interface Rig {
   readonly name: string;
   readonly about: string;

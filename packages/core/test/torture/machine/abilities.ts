@@ -3,9 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CannotRunError } from '../rig.js';
 import { findProgram, runProgram } from './command.js';
+import { ControlGroup } from './control-group.js';
 import { Disk } from './disk.js';
 import { fakeTimeLibrary } from './fake-clock.js';
+import { inOwnNamespaces } from './namespaces.js';
 import { compileNative, eatMyData } from './preloads.js';
+import { assertStrace } from './strace.js';
+import { assertFuse } from './write-cache.js';
 
 /** Something that a rig needs of this machine: `undefined` if it works here, else why not. */
 export interface Ability {
@@ -19,7 +23,7 @@ const MIB = 1024 * 1024;
 export const ABILITIES: readonly Ability[] = [
   {
     name: 'root',
-    neededBy: 'power, nospace, the real EIO of badsync',
+    neededBy: 'power, sectors, nospace, limits, the real EIO of badsync',
     missing: () => (process.getuid?.() === 0 ? undefined : 'not root'),
   },
   {
@@ -32,9 +36,13 @@ export const ABILITIES: readonly Ability[] = [
     neededBy: 'nospace, badsync',
     missing: (scratch) => whyNot(() => Disk.make(scratch, 'tmpfs', 'tmpfs', MIB).remove()),
   },
-  { name: 'power cuts on ext4', neededBy: 'power', missing: (scratch) => whyNot(() => cutOnce(scratch, 'ext4')) },
+  {
+    name: 'power cuts on ext4',
+    neededBy: 'power, sectors, limits',
+    missing: (scratch) => whyNot(() => cutOnce(scratch, 'ext4')),
+  },
   { name: 'power cuts on xfs', neededBy: 'power', missing: (scratch) => whyNot(() => cutOnce(scratch, 'xfs')) },
-  { name: 'libeatmydata', neededBy: 'power (its control)', missing: () => whyNot(eatMyData) },
+  { name: 'libeatmydata', neededBy: 'power, sectors (their controls)', missing: () => whyNot(eatMyData) },
   {
     name: 'LD_PRELOAD shims',
     neededBy: 'badsync',
@@ -45,6 +53,11 @@ export const ABILITIES: readonly Ability[] = [
     neededBy: 'stall',
     missing: () => (fakeTimeLibrary() ? undefined : 'apt-get install faketime'),
   },
+  { name: 'strace', neededBy: 'syscalls', missing: () => whyNot(assertStrace) },
+  { name: 'FUSE', neededBy: 'sectors', missing: () => whyNot(assertFuse) },
+  { name: 'namespaces', neededBy: 'limits', missing: () => whyNot(inOwnNamespaces) },
+  { name: 'blkio cgroup', neededBy: 'limits', missing: () => whyNot(() => new ControlGroup('blkio').remove()) },
+  { name: 'memory cgroup', neededBy: 'limits', missing: () => whyNot(() => new ControlGroup('memory').remove()) },
 ];
 
 /** Tries all of them in a directory of its own. */

@@ -20,7 +20,8 @@ export function canMakeDisk(fileSystem: string): boolean {
 /** A file system of its own: on a loop device in a file, or in memory (tmpfs). Needs root. */
 export class Disk {
   readonly directory: string;
-  readonly #source: string;
+  /** The image, where there is one. */
+  readonly source: string;
   readonly #mountOptions: readonly string[];
   readonly #scratch: string;
   #unmountLater: (() => void) | undefined;
@@ -47,7 +48,7 @@ export class Disk {
   private constructor(scratch: string, name: string, source: string, mountOptions: readonly string[]) {
     this.directory = join(scratch, name);
     this.#scratch = scratch;
-    this.#source = source;
+    this.source = source;
     this.#mountOptions = mountOptions;
     mkdirSync(this.directory);
     this.mount();
@@ -55,7 +56,7 @@ export class Disk {
 
   mount(): void {
     try {
-      runProgram('mount', ...this.#mountOptions, this.#source, this.directory);
+      runProgram('mount', ...this.#mountOptions, this.source, this.directory);
     } catch (error) {
       throw new CannotRunError(`mount failed: ${error instanceof Error ? error.message : String(error)}`);
     }
@@ -65,6 +66,12 @@ export class Disk {
   unmount(): void {
     this.#unmountLater?.();
     this.#unmountLater = undefined;
+  }
+
+  /** The name or the number of its loop device, as long as it is mounted. */
+  device(by: 'KNAME' | 'MAJ:MIN'): string {
+    const path = runProgram('findmnt', '--noheadings', '--output', 'SOURCE', '--mountpoint', this.directory).trim();
+    return runProgram('lsblk', '--noheadings', '--output', by, path).trim();
   }
 
   /** Cuts the power: nothing that was not synced will be there after the next mount. Until then nothing works. */
@@ -81,16 +88,20 @@ export class Disk {
 
   remove(): void {
     this.unmount();
-    if (this.#source.startsWith('/')) rmSync(this.#source);
+    if (this.source.startsWith('/')) rmSync(this.source);
     rmSync(this.directory, { recursive: true });
   }
 }
 
-/** A process that was killed a moment ago may still hold its files. */
-function unmountSoon(directory: string): void {
+export function unmountSoon(path: string): void {
+  againWhileBusy(() => runProgram('umount', path));
+}
+
+/** A process that was killed a moment ago may still hold its files, and be in its cgroup. */
+export function againWhileBusy(act: () => unknown): void {
   for (let tries = 0; ; tries++) {
     try {
-      runProgram('umount', directory);
+      act();
       return;
     } catch (error) {
       if (tries === 40) throw error;

@@ -6,7 +6,7 @@ import { Disk } from '../machine/disk.js';
 import { compileNative } from '../machine/preloads.js';
 import { StoreLife } from '../machine/store-life.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings } from '../rig.js';
+import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
 import { Seeded } from '../seeded.mjs';
 
 const ROUNDS = 60;
@@ -32,10 +32,7 @@ export const badSync: Rig = {
     const outcomes = [await failInjected(settings)];
     if (process.getuid?.() === 0) outcomes.push(await failForReal(settings));
     else settings.say('no real EIO: mounting a file system needs root');
-    return {
-      figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
-      problems: outcomes.flatMap(({ problems }) => problems),
-    };
+    return together(outcomes);
   },
 };
 

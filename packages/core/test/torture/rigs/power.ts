@@ -5,7 +5,7 @@ import { canMakeDisk, Disk } from '../machine/disk.js';
 import { monotonicMs } from '../machine/monotonic.js';
 import { eatMyData } from '../machine/preloads.js';
 import { StoreLife } from '../machine/store-life.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings } from '../rig.js';
+import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
 import { Seeded } from '../seeded.mjs';
 
 const ROUNDS = 100;
@@ -27,10 +27,7 @@ export const power: Rig = {
     const outcomes: RigOutcome[] = [];
     for (const fileSystem of fileSystems) outcomes.push(await cutOften(settings, fileSystem));
     for (const fileSystem of fileSystems) outcomes.push(await cutWithoutSyncs(settings, fileSystem));
-    return {
-      figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
-      problems: outcomes.flatMap(({ problems }) => problems),
-    };
+    return together(outcomes);
   },
 };
 

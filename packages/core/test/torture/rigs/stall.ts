@@ -4,7 +4,7 @@ import { checkProblems, lifeInShort } from '../check-figures.js';
 import { fakeTimeLibrary } from '../machine/fake-clock.js';
 import { HeldJobs } from '../machine/held-jobs.js';
 import { StoreLife } from '../machine/store-life.js';
-import type { Rig, RigOutcome, RigSettings } from '../rig.js';
+import { type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
 import { Seeded } from '../seeded.mjs';
 import { jumpAtWork, jumpUnderLeases, jumpWhileIdle } from './clock-jumps.js';
 
@@ -19,10 +19,7 @@ export const stall: Rig = {
     const outcomes = [await holdThroughStalls(settings), await stopAtWork(settings)];
     if (fakeTimeLibrary() === undefined) settings.say('no jumps of the clock: apt-get install faketime');
     else outcomes.push(await jumpUnderLeases(settings), await jumpWhileIdle(settings), await jumpAtWork(settings));
-    return {
-      figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
-      problems: outcomes.flatMap(({ problems }) => problems),
-    };
+    return together(outcomes);
   },
 };
 

@@ -1,0 +1,134 @@
+// As much of the kernel's FUSE protocol (7.31, <linux/fuse.h>) as a loop device needs of the file that it lies in.
+import { execFileSync } from 'node:child_process';
+import { openSync, read, writeSync } from 'node:fs';
+import { constants } from 'node:os';
+import { promisify } from 'node:util';
+
+/**
+ * @typedef {object} ServedFile
+ * @property {number} size
+ * @property {(position: number, length: number) => Buffer} read
+ * @property {(position: number, bytes: Buffer) => void} write
+ * @property {() => void} flush
+ */
+
+const OPCODE = {
+  forget: 2,
+  getattr: 3,
+  open: 14,
+  read: 15,
+  write: 16,
+  release: 18,
+  fsync: 20,
+  init: 26,
+  interrupt: 36,
+};
+const REQUEST_HEAD_BYTES = 40;
+const WRITE_HEAD_BYTES = 40;
+const ANSWER_HEAD_BYTES = 16;
+const WRITE_BYTES_MAX = 128 * 1024;
+const BIG_WRITES = 1 << 5;
+const FILE_MODE = 0o100600;
+const NOTHING = Buffer.alloc(0);
+
+/**
+ * Mounts a file system that is one file, over a file.
+ * @param {string} path
+ * @returns {number} the descriptor that its requests come from
+ */
+export function mountOver(path) {
+  const device = openSync('/dev/fuse', 'r+');
+  const options = `fd=3,rootmode=${FILE_MODE.toString(8)},user_id=0,group_id=0`;
+  // Without helpers and without a look at the path: nobody answers yet.
+  execFileSync('mount', ['-i', '-n', '-c', '-t', 'fuse', '-o', options, 'holdfast-torture', path], {
+    stdio: ['ignore', 'ignore', 'inherit', device],
+  });
+  return device;
+}
+
+/**
+ * Answers one request after the other, until the file is unmounted.
+ * @param {number} device
+ * @param {ServedFile} file
+ */
+export async function serve(device, file) {
+  const request = Buffer.alloc(2 * WRITE_BYTES_MAX);
+  while (await receive(device, request)) {
+    const opcode = request.readUInt32LE(4);
+    if (opcode === OPCODE.forget || opcode === OPCODE.interrupt) continue;
+    const body = answer(opcode, request.subarray(REQUEST_HEAD_BYTES, request.readUInt32LE(0)), file);
+    const whole = Buffer.concat([Buffer.alloc(ANSWER_HEAD_BYTES), body ?? NOTHING]);
+    whole.writeUInt32LE(whole.length, 0);
+    whole.writeInt32LE(body === undefined ? -constants.errno.ENOSYS : 0, 4);
+    whole.writeBigUInt64LE(request.readBigUInt64LE(8), 8);
+    unlessUnmounted(() => writeSync(device, whole));
+  }
+}
+
+/**
+ * @param {number} device
+ * @param {Buffer} request
+ */
+async function receive(device, request) {
+  try {
+    await promisify(read)(device, request, 0, request.length, null);
+    return true;
+  } catch (error) {
+    if (isUnmounted(error)) return false;
+    throw error;
+  }
+}
+
+/** @param {() => unknown} act */
+function unlessUnmounted(act) {
+  try {
+    act();
+  } catch (error) {
+    if (!isUnmounted(error)) throw error;
+  }
+}
+
+/** @param {unknown} error */
+function isUnmounted(error) {
+  return error instanceof Error && 'code' in error && ['ENODEV', 'ENOENT', 'ECONNABORTED'].includes(String(error.code));
+}
+
+/**
+ * @param {number} opcode
+ * @param {Buffer} body
+ * @param {ServedFile} file
+ * @returns {Buffer | undefined} undefined for what the kernel has to do without
+ */
+function answer(opcode, body, file) {
+  switch (opcode) {
+    case OPCODE.init:
+      return struct(64, { 0: 7, 4: 31, 12: BIG_WRITES, 20: WRITE_BYTES_MAX });
+    case OPCODE.getattr:
+      // Seconds for which this holds, inode, size, mode, links.
+      return struct(104, { 0: 3600, 16: 1, 24: file.size, 76: FILE_MODE, 80: 1 });
+    case OPCODE.open:
+      return struct(16, {});
+    case OPCODE.read:
+      return file.read(Number(body.readBigUInt64LE(8)), body.readUInt32LE(16));
+    case OPCODE.write:
+      file.write(Number(body.readBigUInt64LE(8)), Buffer.from(body.subarray(WRITE_HEAD_BYTES)));
+      return struct(8, { 0: body.readUInt32LE(16) });
+    case OPCODE.fsync:
+      file.flush();
+      return NOTHING;
+    case OPCODE.release:
+      return NOTHING;
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * @param {number} length
+ * @param {Record<number, number>} fields numbers of 32 bits by their offsets; all else is zero
+ */
+function struct(length, fields) {
+  const bytes = Buffer.alloc(length);
+  for (const [offset, value] of Object.entries(fields)) bytes.writeUInt32LE(value, Number(offset));
+  return bytes;
+}

@@ -1,0 +1,34 @@
+// Puts a write cache before the image in its first argument, until that is unmounted. Orders come in as lines:
+//   cut <pid> <flushes> <seed>   the power fails in the n-th flush from now that has something to write, and kills that process; told in JSON
+//   spare                        takes that back
+import { existsSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { Seeded } from '../seeded.mjs';
+import { CachedImage } from './cached-image.mjs';
+import { mountOver, serve } from './fuse-file.mjs';
+import { monotonicMs } from './journal.mjs';
+
+const path = process.argv[2] ?? '';
+const image = new CachedImage(path);
+const cut = { pid: 0, flushesLeft: Number.POSITIVE_INFINITY, seed: 0 };
+
+function flush() {
+  if (image.isDirty && --cut.flushesLeft === 0) {
+    // Before the flush is answered: a machine without power hears of no sync any more.
+    if (existsSync(`/proc/${cut.pid}`)) process.kill(cut.pid, 'SIGKILL');
+    const answer = { atMs: monotonicMs(), loss: image.cutPower(new Seeded(cut.seed)) };
+    process.stdout.write(`${JSON.stringify(answer)}\n`);
+  }
+  image.flush();
+}
+
+createInterface({ input: process.stdin }).on('line', (line) => {
+  const [, pid, flushesLeft = Number.POSITIVE_INFINITY, seed] = line.split(' ').map(Number);
+  Object.assign(cut, { pid, flushesLeft, seed });
+  if (line === 'spare') process.stdout.write('spared\n');
+});
+const device = mountOver(path);
+process.stdout.write('mounted\n');
+await serve(device, { size: image.size, read: image.read.bind(image), write: image.write.bind(image), flush });
+image.flush();
+process.exit();

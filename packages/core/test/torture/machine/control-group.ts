@@ -1,0 +1,37 @@
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { CannotRunError } from '../rig.js';
+import { cleanUpLater } from './cleanup.js';
+import { againWhileBusy } from './disk.js';
+
+/** A cgroup (version 1) for children of this process. It lies inside this process's own, whose limits therefore still hold. */
+export class ControlGroup {
+  readonly remove: () => void;
+  readonly #directory: string;
+
+  /** @throws CannotRunError */
+  constructor(controller: 'blkio' | 'memory') {
+    if (process.getuid?.() !== 0) throw new CannotRunError('making a cgroup needs root');
+    const own = new RegExp(`^\\d+:${controller}:(.*)$`, 'm').exec(readFileSync('/proc/self/cgroup', 'utf8'))?.[1];
+    const parent = join('/sys/fs/cgroup', controller, own ?? '');
+    if (own === undefined || !existsSync(parent)) {
+      throw new CannotRunError(`there is no ${controller} controller of cgroup version 1; version 2 is not supported`);
+    }
+    this.#directory = join(parent, `holdfast-torture-${process.pid}`);
+    mkdirSync(this.#directory);
+    this.remove = cleanUpLater(() => againWhileBusy(() => rmdirSync(this.#directory)));
+  }
+
+  /** What to run a process under so that it is a member from its first instruction. */
+  get entrance(): string[] {
+    return ['sh', '-c', 'echo $$ > "$0" && exec "$@"', join(this.#directory, 'cgroup.procs')];
+  }
+
+  get(name: string): string {
+    return readFileSync(join(this.#directory, name), 'utf8');
+  }
+
+  set(name: string, value: string | number): void {
+    writeFileSync(join(this.#directory, name), String(value));
+  }
+}

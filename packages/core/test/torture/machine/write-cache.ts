@@ -1,0 +1,63 @@
+import { existsSync } from 'node:fs';
+import { CannotRunError } from '../rig.js';
+import { Child } from './child-process.js';
+import { cleanUpLater } from './cleanup.js';
+import { type Disk, unmountSoon } from './disk.js';
+
+/** What became of the writes that a disk had taken since its last flush. */
+export interface CacheLoss {
+  sectorsKept: number;
+  sectorsDropped: number;
+  writesTorn: number;
+}
+
+interface PowerCut {
+  readonly atMs: number;
+  readonly loss: CacheLoss;
+}
+
+/** @throws CannotRunError */
+export function assertFuse(): void {
+  if (!existsSync('/dev/fuse')) throw new CannotRunError('there is no /dev/fuse');
+}
+
+/** A cache between a loop device and its image, served through FUSE by children/write-cache.mjs. It lasts for one power cut. */
+export class WriteCache {
+  readonly #server: Child;
+  readonly #disk: Disk;
+  readonly #unmount: () => void;
+
+  /** Mounts the disk anew, behind a cache. @throws CannotRunError */
+  static async before(disk: Disk): Promise<WriteCache> {
+    disk.unmount();
+    const server = new Child('write-cache.mjs', [disk.source]);
+    if (!(await server.says('mounted'))) throw new CannotRunError(`no FUSE mount: ${(await server.ended).errors}`);
+    const cache = new WriteCache(server, disk);
+    disk.mount();
+    return cache;
+  }
+
+  private constructor(server: Child, disk: Disk) {
+    this.#server = server;
+    this.#disk = disk;
+    this.#unmount = cleanUpLater(() => unmountSoon(disk.source));
+  }
+
+  /** Cuts the power in the n-th flush from now, and kills the process at that moment. */
+  cutPower(victim: Child, flushes: number, seed: number): void {
+    this.#server.tell(`cut ${victim.pid} ${flushes} ${seed}`);
+  }
+
+  /** Leaves the disk unmounted, with what has reached its image. @returns the power cut, if it came to one */
+  async remove(): Promise<PowerCut | undefined> {
+    // The flushes of the unmount must not kill whoever has the victim's process id by now.
+    this.#server.tell('spare');
+    await this.#server.says('spared');
+    this.#disk.unmount();
+    this.#unmount();
+    const { code, errors } = await this.#server.ended;
+    if (code !== 0) throw new Error(`The write cache ended (${code}): ${errors}`);
+    const cut = this.#server.lines.find((line) => line.startsWith('{'));
+    return cut === undefined ? undefined : JSON.parse(cut);
+  }
+}

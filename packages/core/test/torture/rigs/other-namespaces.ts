@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import { joined } from '../check-figures.js';
+import { Child } from '../machine/child-process.js';
+import { giveOrder } from '../machine/give-order.js';
+import { inOwnNamespaces } from '../machine/namespaces.js';
+import type { RigOutcome, RigSettings } from '../rig.js';
+
+/** Who holds the store, and who comes second. Two containers both see themselves as process 1: a lock must not go by that. */
+const PAIRS = [
+  ['host', 'container'],
+  ['container', 'host'],
+  ['container', 'container'],
+] as const;
+
+/** A second opener that shares nothing with the owner but the directory is refused, and gets the store once the owner is killed. */
+export async function openFromContainers({ scratch }: RigSettings): Promise<RigOutcome> {
+  const options = { host: {}, container: { under: inOwnNamespaces() } };
+  const directory = join(scratch, 'shared');
+  const sums = { pairs: PAIRS.length, refused: 0, openedAfterKill: 0 };
+  const problems: string[] = [];
+  for (const places of PAIRS) {
+    const owner = new Child('opener.mjs', [directory], options[places[0]]);
+    const second = new Child('opener.mjs', [directory], options[places[1]]);
+    const results = await openInTurn(owner, second);
+    if (results[1] === 'STORE_LOCKED') sums.refused++;
+    if (results[2] === 'open') sums.openedAfterKill++;
+    if (results.join() !== 'open,STORE_LOCKED,open') problems.push(`${places.join(', then ')}: ${results.join(', ')}`);
+    const seen = [owner, second].map(({ lines }) => (lines[0] === '{"ready":1}' ? 'container' : 'host'));
+    if (seen.join() !== places.join()) problems.push(`The openers ran in ${seen.join()}, not in ${places.join()}.`);
+  }
+  return { figures: { namespaces: joined(sums) }, problems };
+}
+
+/** @returns what the owner was told, and the second one before and after the owner's death */
+async function openInTurn(owner: Child, second: Child): Promise<string[]> {
+  const open = async (child: Child) => (await giveOrder<{ readonly result: string }>(child, 'open 0')).result;
+  const results = [await open(owner), await open(second)];
+  owner.kill();
+  await owner.ended;
+  results.push(await open(second));
+  second.kill();
+  await second.ended;
+  return results;
+}

@@ -1,0 +1,79 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { checkProblems, joined } from '../check-figures.js';
+import { runProgram } from '../machine/command.js';
+import { Disk } from '../machine/disk.js';
+import { StoreLife } from '../machine/store-life.js';
+import { waitForHealth } from '../machine/wait-for-health.js';
+import type { RigOutcome, RigSettings } from '../rig.js';
+import { Seeded } from '../seeded.mjs';
+
+const ROUNDS = 10;
+const DISK_BYTES = 1024 * 1024 * 1024;
+const FAIL_MS_MAX = 10_000;
+
+/** ext4 meets an error and turns read-only under a working store. Then it is opened there, and on a mount that is read-only on purpose. */
+export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: RigSettings): Promise<RigOutcome> {
+  const random = new Seeded(seed);
+  const disk = Disk.make(scratch, 'read-only', 'ext4', DISK_BYTES);
+  const codes = new Set<string>();
+  const life = new StoreLife({
+    directory: join(disk.directory, 'store'),
+    journal: join(scratch, 'read-only.jsonl'),
+    segmentBytes: 256 * 1024,
+    onEvent: (event) => event.event === 'failed' && codes.add(event.code),
+  });
+  const sums = { failed: 0, opensRefused: 0 };
+  for (let round = 1; round <= rounds && life.isWell; round++) {
+    if (await workUntilReadOnly(life, disk, random)) sums.failed++;
+    if (await isOpenRefused(life, disk)) sums.opensRefused++;
+    disk.restart();
+    runProgram('mount', '-o', 'remount,ro', disk.directory);
+    if (await isOpenRefused(life, disk)) sums.opensRefused++;
+    disk.restart();
+  }
+  if (life.isWell) await life.finish(random.below(2 ** 32));
+  disk.unmount();
+  const { enqueued, lost, acksTakenBack, violations } = life.report;
+  const told = [...codes].filter((code) => code.startsWith('STORE_')).join(', ');
+  return {
+    figures: { readOnly: joined({ ...sums, told, enqueued, lost, acksTakenBack, violations: violations.length }) },
+    problems: checkProblems(life).map((problem) => `read-only: ${problem}`),
+  };
+}
+
+/** @returns whether the store said that it had failed */
+async function workUntilReadOnly(life: StoreLife, disk: Disk, random: Seeded): Promise<boolean> {
+  runProgram('mount', '-o', 'remount,errors=remount-ro', disk.directory);
+  const child = life.start({ what: 'work', seed: random.below(2 ** 32) });
+  await child.says('open');
+  await pause(random.below(600));
+  // A plain remount is refused while files are open for writing.
+  writeFileSync(`/sys/fs/ext4/${disk.device('KNAME')}/trigger_fs_error`, 'torture');
+  const failed = await waitForHealth(child, 'failed', FAIL_MS_MAX);
+  if (!failed) life.problems.push('The store has not said that it failed.');
+  // Time for its own attempts to open again.
+  await pause(500);
+  child.kill();
+  await life.end(child, 'killed');
+  return failed;
+}
+
+async function isOpenRefused(life: StoreLife, disk: Disk): Promise<boolean> {
+  if (!isReadOnly(disk)) life.problems.push('The file system does not answer EROFS: this round has shown nothing.');
+  const child = life.start({ what: 'look', seed: 0 });
+  const refused = await life.endOrBeRefused(child, 'STORE_OPEN_FAILED');
+  const { errors } = await child.ended;
+  if (!refused || !errors.includes('EROFS')) life.problems.push(`An open was not refused for EROFS. ${errors}`);
+  return refused;
+}
+
+function isReadOnly({ directory }: Disk): boolean {
+  try {
+    writeFileSync(join(directory, 'probe'), '');
+    return false;
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'EROFS';
+  }
+}

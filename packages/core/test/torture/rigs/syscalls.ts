@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { checkFigures, checkProblems, joined } from '../check-figures.js';
+import { StoreLife } from '../machine/store-life.js';
+import { assertStrace, killedAtCall } from '../machine/strace.js';
+import type { Rig } from '../rig.js';
+import { Seeded } from '../seeded.mjs';
+
+const ROUNDS = 30;
+const SYSCALLS = ['pwrite64', 'fdatasync', 'fsync', 'rename', 'unlink', 'ftruncate'] as const;
+const CALL_MS_MAX = 20_000;
+
+type Syscall = (typeof SYSCALLS)[number];
+type Death = 'opening' | 'working' | 'notReached';
+
+/**
+ * Kills at the first, the second, the third … call of each kind that changes the disk. Random moments seldom fall between a rename
+ * and the sync of its directory; these do. Segments are small, so that a few calls reach rotation and compaction.
+ */
+export const syscalls: Rig = {
+  name: 'syscalls',
+  about: 'SIGKILL at the n-th write, sync, rename, unlink and truncation, for each n up to --rounds (strace)',
+  async run({ rounds = ROUNDS, seed, scratch, say }) {
+    assertStrace();
+    const random = new Seeded(seed);
+    const life = new StoreLife({
+      directory: join(scratch, 'store'),
+      journal: join(scratch, 'journal.jsonl'),
+      segmentBytes: 64 * 1024,
+      // Under strace every system call is slow.
+      check: { startWithinMs: 30_000 },
+    });
+    const sweeps = SYSCALLS.map((syscall) => ({ syscall, deaths: { opening: 0, working: 0, notReached: 0 } }));
+    for (let nth = 1; nth <= rounds && life.isWell; nth++) {
+      for (const { syscall, deaths } of sweeps) {
+        if (life.isWell) deaths[await dieAt(life, syscall, nth, random.below(2 ** 32), join(scratch, 'trace.txt'))]++;
+      }
+      if (nth % 5 === 0) say(`up to call ${nth} of each kind, ${life.report.enqueued} jobs enqueued`);
+    }
+    if (life.isWell) await life.finish(random.below(2 ** 32));
+    const missed = sweeps.filter(({ deaths }) => deaths.working === 0);
+    return {
+      figures: {
+        ...Object.fromEntries(sweeps.map(({ syscall, deaths }) => [syscall, joined(deaths)])),
+        ...checkFigures(life.report),
+      },
+      problems: [
+        ...checkProblems(life),
+        ...missed.map(({ syscall }) => `No ${syscall} of an open store was reached: that needs more rounds.`),
+      ],
+    };
+  },
+};
+
+async function dieAt(life: StoreLife, syscall: Syscall, nth: number, seed: number, trace: string): Promise<Death> {
+  // strace counts for each thread by itself, and retired segments are removed by whichever thread of the pool is free.
+  const options = { under: killedAtCall(syscall, nth, trace), env: { UV_THREADPOOL_SIZE: '1' } };
+  const child = life.start({ what: 'work', seed }, options);
+  let isReached = true;
+  const giveUp = setTimeout(() => {
+    isReached = false;
+    child.kill();
+  }, CALL_MS_MAX);
+  await child.ended;
+  clearTimeout(giveUp);
+  await life.end(child, 'killed');
+  if (!isReached) return 'notReached';
+  // That is how strace notes a call that never returned.
+  if (!/ = \?$/m.test(readFileSync(trace, 'utf8'))) life.problems.push(`Not killed in call ${nth} of ${syscall}.`);
+  return child.lines.includes('open') ? 'working' : 'opening';
+}

@@ -1,0 +1,66 @@
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { checkProblems, joined } from '../check-figures.js';
+import { ControlGroup } from '../machine/control-group.js';
+import { Disk } from '../machine/disk.js';
+import { HeldJobs } from '../machine/held-jobs.js';
+import { monotonicMs } from '../machine/monotonic.js';
+import { StoreLife } from '../machine/store-life.js';
+import { type RigOutcome, type RigSettings, together } from '../rig.js';
+import { Seeded } from '../seeded.mjs';
+
+const WRITES_PER_SECOND = 20;
+const DISK_BYTES = 1024 * 1024 * 1024;
+const WORK_MS = 15_000;
+const LEASE_MS = 600;
+
+/** The kernel lets the store's processes write twenty times a second: all is slow, but no lease is lost and no call fails. */
+export async function workThrottled(settings: RigSettings): Promise<RigOutcome> {
+  const group = new ControlGroup('blkio');
+  const disk = Disk.make(settings.scratch, 'throttled', 'ext4', DISK_BYTES);
+  group.set('blkio.throttle.write_iops_device', `${disk.device('MAJ:MIN')} ${WRITES_PER_SECOND}`);
+  const outcomes = [await holdLeases(disk, group), await workAtRandom(disk, group, settings)];
+  disk.unmount();
+  group.remove();
+  return together(outcomes);
+}
+
+/** A worker holds jobs under short leases, while enqueues, one after the other, use up what the disk allows. */
+async function holdLeases(disk: Disk, group: ControlGroup): Promise<RigOutcome> {
+  const jobs = await HeldJobs.start(join(disk.directory, 'held'), LEASE_MS);
+  group.set('cgroup.procs', jobs.child.pid);
+  let enqueues = 0;
+  for (const untilMs = monotonicMs() + WORK_MS; monotonicMs() < untilMs; enqueues++) await jobs.order('ready');
+  const { problems } = await jobs.finish();
+  const perSecond = Math.round(enqueues / (WORK_MS / 1000));
+  // Each of them needs a write of its own.
+  if (perSecond > WRITES_PER_SECOND) problems.push(`${perSecond} enqueues a second: the disk was not throttled.`);
+  const figures = { leaseMs: LEASE_MS, heldMs: WORK_MS, enqueuesPerSecond: perSecond, problems: problems.length };
+  return { figures: { throttledLeases: joined(figures) }, problems };
+}
+
+async function workAtRandom(disk: Disk, group: ControlGroup, { seed, scratch }: RigSettings): Promise<RigOutcome> {
+  const random = new Seeded(seed);
+  const failures: string[] = [];
+  const life = new StoreLife({
+    directory: join(disk.directory, 'store'),
+    journal: join(scratch, 'throttled.jsonl'),
+    segmentBytes: 256 * 1024,
+    // Now and then the producers send a payload that is too large, on purpose.
+    onEvent: (event) => event.event === 'failed' && event.code !== 'INVALID_JOB' && failures.push(event.code),
+  });
+  const child = life.start({ what: 'work', seed: random.below(2 ** 32) }, { under: group.entrance });
+  await child.says('open');
+  await pause(WORK_MS);
+  child.kill();
+  await life.end(child, 'killed');
+  if (life.isWell) await life.finish(random.below(2 ** 32), { under: group.entrance });
+  const { enqueued, lost, longestSyncMs, violations } = life.report;
+  const figures = { enqueued, lost, callsFailed: failures.length, longestSyncMs: Math.round(longestSyncMs) };
+  return {
+    figures: { throttledWork: joined({ ...figures, violations: violations.length }) },
+    problems: [...checkProblems(life), ...failures.map((code) => `A call failed: ${code}`)].map(
+      (problem) => `throttled: ${problem}`,
+    ),
+  };
+}
