@@ -1,6 +1,7 @@
 // <directory> fill <jobs>   enqueues so many jobs of 16 KiB, and ends without closing the store
-// <directory> drain         opens, claims and acks all jobs, and says in a line of JSON what it found
+// <directory> drain         opens and says so; after a line, claims and acks all jobs and says in JSON what it found
 // <directory> hoard         reads all files of the store and keeps them, as an open must not
+import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
@@ -29,6 +30,9 @@ async function drain() {
   const store = await openLogStore({ directory });
   const openMs = Math.round(monotonicMs() - startedMs);
   const { bytes } = await store.storage();
+  console.log('open');
+  await once(process.stdin, 'data');
+  process.stdin.destroy();
   let intact = 0;
   for (let next = 0; ; ) {
     const jobs = await store.claim({
