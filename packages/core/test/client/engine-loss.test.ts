@@ -11,6 +11,19 @@ import { ClientRig } from './client-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
+/** An engine that has said that it failed, and whose thread stays until `vanish`. */
+async function failAndLinger() {
+  const rig = new ClientRig();
+  let vanish = () => {};
+  rig.lingerUntil = new Promise((resolve) => {
+    vanish = resolve;
+  });
+  const store = await rig.open();
+  rig.hooks.onFatal(new StoreFailedError('unknown', 'write failed with EIO.'));
+  await settled();
+  return { rig, store, vanish };
+}
+
 describe('an engine that cannot be opened', () => {
   it.each([
     new StoreLockedError('/data/queue', 4711),
@@ -147,14 +160,7 @@ describe('an engine that is lost', () => {
   });
 
   it('counts as failed while its thread hangs on the disk, and is opened again only once that is gone', async () => {
-    const rig = new ClientRig();
-    let vanish = () => {};
-    rig.lingerUntil = new Promise((resolve) => {
-      vanish = resolve;
-    });
-    const store = await rig.open();
-    rig.hooks.onFatal(new StoreFailedError('unknown', 'write failed with EIO.'));
-    await settled();
+    const { rig, store, vanish } = await failAndLinger();
     expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('EIO') });
     const waiting = endOf(store.enqueue([JOB]));
     await rig.clock.advance(10_000);
@@ -167,14 +173,7 @@ describe('an engine that is lost', () => {
   });
 
   it('is waited for by a close, after it has failed, so that the lock is free then', async () => {
-    const rig = new ClientRig();
-    let vanish = () => {};
-    rig.lingerUntil = new Promise((resolve) => {
-      vanish = resolve;
-    });
-    const store = await rig.open();
-    rig.hooks.onFatal(new StoreFailedError('unknown', 'write failed with EIO.'));
-    await settled();
+    const { rig, store, vanish } = await failAndLinger();
     const closing = store.close();
     await settled();
     expect(store.health().status).toBe('failed');
