@@ -41,21 +41,23 @@ test('a row of the shop stays the same element, and keeps the focus, while later
   shop,
 }) => {
   await page.goto(shop.url);
+  // The table of mails names the customer too.
+  const orders = page.getByRole('region', { name: 'Latest orders' }).getByRole('row');
+  const receiptOf = (name: string) => orders.filter({ hasText: name }).getByRole('link', { name: 'in the mailbox' });
   const place = async (name: string) => {
     await page.getByLabel('Name').fill(name);
     await page.getByRole('button', { name: 'Place order' }).click();
-    const link = page.getByRole('row').filter({ hasText: name }).getByRole('link', { name: 'in the mailbox' });
-    await expect(link).toBeVisible();
-    return link;
+    await expect(receiptOf(name)).toBeVisible();
   };
-  const first = await (await place('Mary Anning')).elementHandle();
+  await place('Mary Anning');
+  const first = await receiptOf('Mary Anning').elementHandle();
   await place('Emmy Noether');
   expect(await first?.evaluate((link) => link.isConnected)).toBe(true);
 
   await page.getByLabel('Name').fill('Lise Meitner');
   await first?.focus();
   await page.getByRole('button', { name: 'Place order' }).dispatchEvent('click');
-  await expect(page.getByRole('cell', { name: 'Lise Meitner' })).toBeVisible();
+  await expect(receiptOf('Lise Meitner')).toBeVisible();
   expect(await first?.evaluate((link) => link.matches(':focus'))).toBe(true);
 });
 
