@@ -1,4 +1,5 @@
-import type { StorageAnswer, StorageReport, StoreHealth } from '@holdfast/contract';
+import type { DiskReserveReport, StorageAnswer, StorageReport, StoreHealth } from '@holdfast/contract';
+import type { ReactNode } from 'react';
 import { Figure, Figures } from '../../components/figure.js';
 import { VisibleText } from '../../components/visible-text.js';
 import { formatBytes, formatCount, formatRate } from '../../format/number.js';
@@ -16,7 +17,7 @@ export function StorageFigures({ answer }: { readonly answer: StorageAnswer }) {
   const last = latest === undefined ? undefined : storageText.lastInterval(metrics.stepMs);
   return (
     <Figures columns="four" dimmed={dimmed}>
-      <HealthFigure health={health} />
+      <HealthFigure health={health} reserve={report.diskReserve} />
       <Figure label={figures.p50} value={duration(latest?.p50Ms)} note={last} />
       <Figure label={figures.p99} value={duration(latest?.p99Ms)} note={last} />
       <Figure
@@ -40,15 +41,30 @@ export function StorageFigures({ answer }: { readonly answer: StorageAnswer }) {
   );
 }
 
-export function HealthFigure({ health: { status, reopened } }: { readonly health: StoreHealth }) {
+interface HealthFigureProps {
+  readonly health: StoreHealth;
+  readonly reserve?: DiskReserveReport | undefined;
+}
+
+export function HealthFigure({ health: { status, reopened }, reserve }: HealthFigureProps) {
   const isWrong = status === 'failed' || status === 'full';
   return (
     <Figure
       label={figures.health}
       value={storageText.health[status]}
-      note={storageText.reopened(reopened)}
+      note={(status === 'full' ? fullNote(reserve) : undefined) ?? storageText.reopened(reopened)}
       tone={isWrong ? 'danger' : status === 'open' ? undefined : 'caution'}
     />
+  );
+}
+
+function fullNote(reserve: DiskReserveReport | undefined): ReactNode {
+  if (reserve?.fullSinceMs === undefined) return undefined;
+  return (
+    <>
+      {storageText.fullSince(reserve.fullSinceMs)} <br />
+      {storageText.reserveLeft(reserve)}
+    </>
   );
 }
 

@@ -1,8 +1,7 @@
-import type { DiskReserveReport, StorageAnswer } from '@holdfast/contract';
+import type { StorageAnswer } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
-import { Banner } from '../../components/banner.js';
 import { PageHeader } from '../../components/page-header.js';
 import { Skeleton } from '../../components/skeleton.js';
 import { Answered } from '../../frame/answered.js';
@@ -39,7 +38,6 @@ function LogStorage({ answer }: { readonly answer: StorageAnswer }) {
   if (useReadOnly() !== undefined) return <Segments report={answer.report} />;
   return (
     <>
-      <DiskFull reserve={answer.report.diskReserve} />
       <StorageFigures answer={answer} />
       {latency ? (
         <Heatmaps />
@@ -53,14 +51,5 @@ function LogStorage({ answer }: { readonly answer: StorageAnswer }) {
       {answer.report.compaction !== undefined && <Compaction report={answer.report.compaction} />}
       <Recovery answer={answer} />
     </>
-  );
-}
-
-function DiskFull({ reserve }: { readonly reserve: DiskReserveReport | undefined }) {
-  if (reserve?.fullSinceMs === undefined) return null;
-  return (
-    <Banner tone="danger" title={storageText.full(reserve.fullSinceMs)}>
-      {storageText.fullNote(reserve)}
-    </Banner>
   );
 }

@@ -93,9 +93,9 @@ export const storageText = {
   compactionStopped: 'Compaction cannot go on: the disk fills up until this is looked at',
   compactionFacts: { jobs: 'Jobs written again', bytes: 'Bytes written again', freed: 'Freed', last: 'Last step' },
   never: 'not since the start',
-  full: (sinceMs: number) => `The disk is full since ${formatDateTime(sinceMs)}: new jobs are refused`,
-  fullNote: (reserve: DiskReserveReport) =>
-    `Jobs can still be ended: ${formatBytes(reserve.heldBytes)} of ${formatBytes(reserve.bytes)} are kept back for that. New ones are taken again by themselves once there is room.`,
+  fullSince: (sinceMs: number) => `since ${formatDateTime(sinceMs)}`,
+  reserveLeft: ({ heldBytes, bytes }: DiskReserveReport) =>
+    `${formatBytes(heldBytes)} of ${formatBytes(bytes)} still kept back`,
   recovery: 'Last start',
   reading: 'Read as it is',
   recoverySentence,

@@ -1,0 +1,25 @@
+import { expectLoaded } from './loaded.js';
+import { expect, test } from './mock-fixture.js';
+
+test.beforeEach(({ dashboard }) => dashboard.become('full'));
+
+test('the page of the storage warns of a full disk once, and gives since when and what is left', async ({
+  page,
+  dashboard,
+}) => {
+  await page.goto(`${dashboard.url}storage`);
+  await expectLoaded(page);
+  await expect(page.getByRole('alert').filter({ hasText: 'The disk is full' })).toHaveCount(1);
+  await expect(page.getByText(/^since .+ 9 MB of 16\.8 MB still kept back$/)).toBeVisible();
+});
+
+test('an open job leaves the warning of a full disk uncovered', async ({ page, dashboard }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${dashboard.url}jobs?state=dead`);
+  await expect(page.getByRole('row').nth(1)).toBeVisible();
+  for (const key of ['j', 'Enter']) await page.keyboard.press(key);
+  const warning = page.getByRole('alert').filter({ hasText: 'The disk is full' });
+  const warningBottom = await warning.evaluate((element) => element.getBoundingClientRect().bottom);
+  const panelTop = await page.getByRole('complementary').evaluate((element) => element.getBoundingClientRect().top);
+  expect(panelTop).toBeGreaterThan(warningBottom);
+});
