@@ -100,7 +100,7 @@ export interface RecoveryReport {
     readonly keptAs: string;
   };
   /**
-   * Present where `tornTail` is large enough to have held records. Nearly always that is a commit which a crash cut short, and nobody was told of. But
+   * Present where `tornTail` may be what is left of records. Nearly always that is a commit which a crash cut short, and nobody was told of. But
    * the last one that was answered would look the same if the disk had damaged it since.
    */
   readonly ambiguousTail?: true;

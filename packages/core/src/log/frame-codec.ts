@@ -13,6 +13,7 @@ import { isExactU64, readU64, writeU64 } from './u64.js';
  *  | records … | zeros up to the next offset divisible by 8
  */
 export const FRAME_HEADER_BYTES = 64;
+export const FRAME_TYPE_AT = 4;
 const MAGIC = 0x4d524648; // 'HFRM', little-endian
 const HEADER_CRC_AT = 60;
 
@@ -33,7 +34,7 @@ export interface FrameHeader {
 /** Writes the 64 bytes at `at`. @returns the headerCrc */
 export function encodeFrameHeader(bytes: Uint8Array, view: DataView, at: number, header: FrameHeader): number {
   view.setUint32(at, MAGIC, true);
-  view.setUint32(at + 4, header.type, true);
+  view.setUint32(at + FRAME_TYPE_AT, header.type, true);
   view.setUint32(at + 8, header.recordsBytes, true);
   view.setUint32(at + 12, header.recordCount, true);
   view.setBigUint64(at + 16, header.salt, true);
@@ -55,7 +56,7 @@ export function encodeFrameHeader(bytes: Uint8Array, view: DataView, at: number,
 export function decodeFrameHeader(bytes: Uint8Array, view: DataView, at: number): FrameHeader | undefined {
   if (!startsFrame(view, at)) return undefined;
   if (frameHeaderCrc(view, at) !== crc32c(bytes, at, at + HEADER_CRC_AT, 0, view)) return undefined;
-  const type = frameType(view.getUint8(at + 4));
+  const type = frameType(view.getUint8(at + FRAME_TYPE_AT));
   const isExact = isExactU64(view, at + 24) && isExactU64(view, at + 32) && isExactU64(view, at + 40);
   if (type === undefined || !isExact) return undefined;
   const header: FrameHeader = {

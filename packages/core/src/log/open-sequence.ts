@@ -1,7 +1,7 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { InvariantError } from '../invariant.js';
 import { LIMITS } from '../limits.js';
-import { isAmbiguous, refuseAmbiguous } from './ambiguous-tail.js';
+import { ambiguousTailError, isAmbiguous } from './ambiguous-tail.js';
 import { lockDirectory } from './directory-lock.js';
 import { DiskSpace } from './disk-space.js';
 import type { FileLock } from './file-system.js';
@@ -29,11 +29,11 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
     try {
       const found = examineLog(fileSystem, directory, replayVisitor(replay), options.startPrefetch);
       const wanted = recoveryOptions(found, options, replay);
-      if (options.strictTail) refuseAmbiguous(found.segments.at(-1));
+      const doubt = doubtOfTail(found, options);
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });
       space.noteTail(recovered.active.end);
-      const recovery = describe(found, recovered, options.monotonicMs() - startedMs);
+      const recovery = { ...describe(found, recovered, options.monotonicMs() - startedMs), ...doubt };
       return { lock, space, recovered, recovery };
     } catch (error) {
       space?.close();
@@ -41,6 +41,14 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
       throw error;
     }
   });
+}
+
+/** @throws LogCorruptError where there is any, and `strictTail` is set */
+function doubtOfTail(found: LogExamination, options: LogOptions): Pick<LogRecovery, 'ambiguousTail'> {
+  const tail = found.segments.at(-1);
+  if (tail === undefined || !isAmbiguous(tail, options.fileSystem)) return {};
+  if (options.strictTail) throw ambiguousTailError(tail);
+  return { ambiguousTail: true };
 }
 
 function diskOptions(options: LogOptions) {
@@ -93,8 +101,7 @@ function describe(found: LogExamination, { tornTail }: Recovered, tookMs: number
   const segments = found.segments.length + (found.unused === undefined ? 0 : 1);
   const kind = segments === 0 ? 'new' : found.clean ? 'clean' : 'unclean';
   const { bytesRead, records } = found;
-  const doubt = isAmbiguous(found.segments.at(-1)) ? ({ ambiguousTail: true } as const) : {};
-  return { kind, tookMs, segments, bytesRead, records, ...(tornTail && { tornTail }), ...doubt };
+  return { kind, tookMs, segments, bytesRead, records, ...(tornTail && { tornTail }) };
 }
 
 /** Errors of the operating system become one that says which directory could not be opened. */

@@ -1,5 +1,6 @@
 import { LogCorruptError } from '@holdfast/contract';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { FRAME_HEADER_BYTES } from '../../src/log/frame-codec.js';
 import { SegmentedLog } from '../../src/log/index.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
@@ -75,6 +76,30 @@ describe.each([
       }
     }
   });
+});
+
+it.each([
+  ['its header', FRAME_HEADER_BYTES],
+  ['a part of its header', 24],
+  ['one byte', 1],
+])('doubts a last commit of which only %s is left, before zeros or the end of the file', (_, leftBytes) => {
+  const sample = makeSample('killed');
+  const { name, bytes, frames } = tailOf(sample);
+  const end = frames.at(-1)!.header.offset + leftBytes;
+  for (const damaged of [bytes.slice().fill(0, end), bytes.slice(0, end)]) {
+    const opened = vi.fn();
+    open(sample, { [name]: damaged }, { opened });
+    expect(opened).toHaveBeenCalledWith(expect.objectContaining({ ambiguousTail: true }));
+    expect(open(sample, { [name]: damaged }, { strictTail: true })).toBe('refused');
+  }
+});
+
+it('has no doubt of a CLOSE that was cut short', () => {
+  const sample = makeSample('closed');
+  const { name, bytes, frames } = tailOf(sample);
+  const cutAt = frames.at(-1)!.header.offset;
+  const found = open(sample, { [name]: bytes.slice(0, cutAt + 24) }, { strictTail: true });
+  expect(found).toEqual({ cutAt, records: sample.records });
 });
 
 interface OpenOptions {
