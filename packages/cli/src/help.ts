@@ -31,7 +31,7 @@ It writes nothing and takes no lock, so it may run while the store is open. The 
   --json    one JSON document instead of text
 
 ${CODES}
-A torn end is sound: nothing in it was ever answered as stored.`,
+A torn end is sound: nothing in it was answered as stored, unless the disk damaged it afterwards.`,
 
   repair: `holdfast repair <dir> --to <new-dir> [--dry-run] [--json]
 

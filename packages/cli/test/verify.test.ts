@@ -45,6 +45,7 @@ describe('a torn end', () => {
     expect(code).toBe(0);
     expect(out).toContain(`Torn end: ${basename(last)} from byte `);
     expect(out).toContain('a frame is cut off');
+    expect(out).toContain('never answered as stored, unless the disk damaged them afterwards.');
     expect(out).toContain('An open cuts these bytes off and keeps them in quarantine/.');
   });
 });

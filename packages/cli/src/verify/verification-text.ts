@@ -85,7 +85,8 @@ function printVerdict({ verdict, owner, directory, lastSegment }: Verification, 
     case 'torn': {
       const { file, offset, bytes, firstSeq, problem } = verdict;
       out.line(`Torn end: ${file} from byte ${offset} on, ${counted(bytes, 'byte')}: ${problem}.`, 'warning');
-      out.line(`All before it is valid. Frame ${countText(firstSeq)} and what follows were never answered as stored.`);
+      const cut = `Frame ${countText(firstSeq)} and what follows were never answered as stored`;
+      out.line(`All before it is valid. ${cut}, unless the disk damaged them afterwards.`);
       out.line(
         owner === undefined
           ? 'An open cuts these bytes off and keeps them in quarantine/.'

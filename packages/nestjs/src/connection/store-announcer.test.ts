@@ -46,4 +46,8 @@ it('tells after a crash what became of the jobs under way, and of bytes that wer
   expect(describeOpening(reportOf({ ...cutOff, tornTail }))).toContain(
     '12 bytes of an unfinished commit were moved to quarantine/1.torn.',
   );
+  expect(describeOpening(reportOf({ ...cutOff, tornTail }))).not.toContain('damaged');
+  expect(describeOpening(reportOf({ ...cutOff, tornTail, ambiguousTail: true }))).toContain(
+    'Nobody was told that it was stored, unless the disk damaged it afterwards.',
+  );
 });

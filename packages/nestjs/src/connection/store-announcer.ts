@@ -34,9 +34,11 @@ export function describeOpening({ location, recovery }: StorageReport): string {
   return [`Jobs are kept in ${location}, whose last owner was cut off: ${read}.`, ...whatWasCutOff(recovery)].join(' ');
 }
 
-function whatWasCutOff({ leasesEnded: { retried, dead }, tornTail }: StorageReport['recovery']): string[] {
+function whatWasCutOff({ leasesEnded, tornTail, ambiguousTail }: StorageReport['recovery']): string[] {
+  const { retried, dead } = leasesEnded;
   const sentences: string[] = [];
   if (retried + dead > 0) sentences.push(`Of the jobs it was at, ${retried} will be tried again and ${dead} are dead.`);
   if (tornTail) sentences.push(`${tornTail.bytes} bytes of an unfinished commit were moved to ${tornTail.keptAs}.`);
+  if (ambiguousTail) sentences.push('Nobody was told that it was stored, unless the disk damaged it afterwards.');
   return sentences;
 }
