@@ -58,15 +58,23 @@ describe('events of an engine', () => {
     expect(answered(later.answer).events).toEqual([]);
   });
 
-  it('tell nothing of a clock that was set while nobody listened', () => {
+  it.each(['worked', 'rested'])('tell no new listener of a clock that was set before, in a store that %s', (did) => {
     const rig = new EngineRig();
     cursor(rig);
     rig.advance(61_000);
-    rig.pause('mail');
+    if (did === 'worked') rig.pause('mail');
     rig.clock.setWall(3_600_000);
     const { answer } = pull(rig);
     rig.advance(10_000);
     expect(answered(answer).events).toEqual([]);
+  });
+
+  it('tell who comes back of a clock that was set meanwhile', () => {
+    const rig = new EngineRig();
+    const after = cursor(rig);
+    rig.advance(1000);
+    rig.clock.setWall(3_600_000);
+    expect(answered(pull(rig, { after }).answer).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
   });
 
   it('are remembered for a minute for who comes back, and not for ever', () => {

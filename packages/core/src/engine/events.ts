@@ -67,6 +67,8 @@ export class Events {
     const nowMs = this.#parts.clock.monotonicMs();
     if (!this.isOn) this.#buffer.interrupt();
     this.isOn = true;
+    // A store that rests has not looked for long, and what it finds now happened before a new listener came.
+    this.#lookAtClock();
     // From now on: also what happens before the first answer.
     const { after = this.#buffer.cursor } = request;
     const call = new EventsCall(this, { ...request, after }, nowMs + waitMs, done);
@@ -109,8 +111,7 @@ export class Events {
 
   /** Answers those for whom there is something, and those whose wait is over. */
   endTurn(): void {
-    const byMs = this.#clockWatch.look();
-    if (byMs !== 0) this.record({ kind: 'clockJumped', byMs });
+    this.#lookAtClock();
     const nowMs = this.#parts.clock.monotonicMs();
     if (this.#waiting.length === 0) {
       this.#turnOffAt(nowMs);
@@ -153,6 +154,11 @@ export class Events {
 
   takeAll(): Call[] {
     return this.#waiting.splice(0);
+  }
+
+  #lookAtClock(): void {
+    const byMs = this.#clockWatch.look();
+    if (byMs !== 0) this.record({ kind: 'clockJumped', byMs });
   }
 
   #facts(slot: number) {
