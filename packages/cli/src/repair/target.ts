@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { join, sep } from 'node:path';
 import { StoreLockedError } from '@holdfast/contract';
 import {
   createSegment,
@@ -38,7 +38,7 @@ export interface Origin {
 
 /** @throws CommandError when the directory is not empty, or lies inside of the source */
 export function requireEmptyTarget(source: string, target: string, command: 'repair' | 'snapshot' = 'repair'): void {
-  const place = nearestRealPath(target);
+  const place = new NodeFileSystem().realPath(target);
   const from = realpathSync(source);
   if (place === from || place.startsWith(from + sep)) {
     const message = `${target} lies inside of ${source}, and a ${command} changes nothing there.`;
@@ -225,11 +225,4 @@ function firstHeader(origin: Origin, createdAtMs: number): SegmentHeader {
     previousCrc: 0,
     rankFloor: rankFloorMs,
   };
-}
-
-/** The path without links, as far as it exists. */
-function nearestRealPath(path: string): string {
-  const absolute = resolve(path);
-  if (existsSync(absolute)) return realpathSync(absolute);
-  return join(nearestRealPath(dirname(absolute)), absolute.slice(dirname(absolute).length));
 }

@@ -10,6 +10,8 @@ export interface FileSystem {
   list(directory: string): readonly DirectoryEntry[];
   /** Makes the directory and its parents where they are absent, and makes their names durable. */
   createDirectory(directory: string): void;
+  /** The absolute path without symbolic links, as far as it exists. */
+  realPath(path: string): string;
   /**
    * `read`: an existing file; `write`: an existing file, both ways; `create`: a new one, both ways (EEXIST if it exists). Links
    * are not followed, and anything but a regular file is refused.

@@ -1,4 +1,4 @@
-import { basename, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import type { Random, SnapshotReport } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
 import type { FileSystem, LogFile } from './file-system.js';
@@ -42,7 +42,7 @@ export function headerApart(next: Omit<SegmentHeader, 'salt'>, minSegment: numbe
 
 /** Makes the directory if it is absent. @throws Error if something is in it, or it lies in that of the log */
 export function prepareTarget(fileSystem: FileSystem, directory: string, target: string): void {
-  const away = relative(resolve(directory), resolve(target));
+  const away = relative(fileSystem.realPath(directory), fileSystem.realPath(target));
   if (away.split(sep)[0] !== '..' && !isAbsolute(away)) throw new Error('it lies in the directory of the store');
   fileSystem.createDirectory(target);
   if (fileSystem.list(target).length > 0) throw new Error('it exists and is not empty');

@@ -80,6 +80,7 @@ export class LogSnapshot implements FileSystem {
 
   readonly removeInBackground = refuse;
   readonly createDirectory = refuse;
+  readonly realPath = refuse;
   readonly link = refuse;
   readonly rename = refuse;
   readonly remove = refuse;

@@ -1,6 +1,7 @@
 import {
   closeSync,
   constants,
+  existsSync,
   fdatasyncSync,
   fstatSync,
   fsyncSync,
@@ -11,6 +12,7 @@ import {
   openSync,
   readdirSync,
   readSync,
+  realpathSync,
   renameSync,
   statfsSync,
   statSync,
@@ -18,7 +20,7 @@ import {
   unlinkSync,
   writeSync,
 } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import locks from 'fs-native-extensions';
 import { findDataEnd } from './data-end.js';
@@ -54,6 +56,13 @@ export class NodeFileSystem implements FileSystem {
     const made: string[] = [];
     makeDirectory(resolve(directory), made);
     for (const path of made.reverse()) this.syncDirectory(dirname(path));
+  }
+
+  realPath(path: string): string {
+    const absolute = resolve(path);
+    const parent = dirname(absolute);
+    if (existsSync(absolute) || parent === absolute) return realpathSync(absolute);
+    return join(this.realPath(parent), basename(absolute));
   }
 
   open(path: string, mode: 'read' | 'write' | 'create'): LogFile {

@@ -27,6 +27,7 @@ export function fileSystemWithReserve(fileSystem: FileSystem, reserve: Reserve):
   return {
     list: (directory) => fileSystem.list(directory),
     createDirectory: (directory) => again(() => fileSystem.createDirectory(directory)),
+    realPath: (path) => fileSystem.realPath(path),
     open: (path, mode) => {
       const file = again(() => fileSystem.open(path, mode));
       return mode === 'read' ? file : withReserve(file, reserve, again);

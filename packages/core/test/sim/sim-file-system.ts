@@ -1,4 +1,4 @@
-import { basename, dirname } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from '../../src/log/file-system.js';
 import { GONE_SUFFIX } from '../../src/log/segment-name.js';
 import type { SeededRandom } from './seeded-random.js';
@@ -66,6 +66,11 @@ export class SimFileSystem implements FileSystem {
   createDirectory(path: string): void {
     this.alive();
     if (!this.disk.directories.has(path)) this.disk.directories.set(path, new SimDirectory());
+  }
+
+  /** This disk has no symbolic links. */
+  realPath(path: string): string {
+    return resolve(path);
   }
 
   open(path: string, mode: 'read' | 'write' | 'create'): LogFile {

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Payload } from '@holdfast/contract';
@@ -189,6 +189,17 @@ describe('a store that cannot be opened says why', () => {
   ])('when an option can never work: %s', async (argument, options) => {
     await expect(openLogStore(options)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', argument });
   });
+});
+
+it('makes no backup in its own directory, whichever of the two is named through a link', async () => {
+  const parent = scratchDirectory();
+  const directory = scratchDirectory();
+  for (const name of ['one', 'other']) symlinkSync(directory, join(parent, name));
+  const store = await openStore(join(parent, 'one'));
+  for (const way of [join(parent, 'other'), directory]) {
+    await expect(store.snapshot(join(way, 'backups', 'today'))).rejects.toThrow('lies in the directory of the store');
+  }
+  expect(readdirSync(directory)).not.toContain('backups');
 });
 
 it('makes a backup of itself while it is written to', async () => {
