@@ -1,6 +1,7 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { StoreOpenError } from '@holdfast/contract';
 import type { DirectoryEntry, FileSystem, LogFile } from './file-system.js';
+import { missingSegment } from './segment-chain.js';
 import { parseSegmentName } from './segment-name.js';
 
 /** Taking one takes a moment, in which a running store may start or remove a segment; then it is taken anew. */
@@ -69,6 +70,7 @@ export class LogSnapshot implements FileSystem {
     if (mode !== 'read') return refuse();
     const file = this.#files.get(path);
     if (file !== undefined) return file;
+    if (!this.segmentNames.includes(basename(path))) throw missingSegment(path);
     throw new StoreOpenError(path, 'a segment must be a regular file. Move it away if it is not yours.');
   }
 

@@ -50,6 +50,12 @@ export class SealedSegments {
     return this.#retired[0];
   }
 
+  /** Whether its file is still a part of the log; their numbers have no gaps. */
+  has(segmentNumber: number): boolean {
+    const first = (this.#retired[0] ?? this.#kept[0])?.segmentNumber ?? 0;
+    return segmentNumber >= first && segmentNumber < first + this.#retired.length + this.#kept.length;
+  }
+
   /** The first that does not wait. */
   get oldestNeeded(): SealedSegment | undefined {
     return this.needed(0);

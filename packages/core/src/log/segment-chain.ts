@@ -50,3 +50,7 @@ export function checkPrevious(segment: FoundSegment, before: ReadSegment): void 
     header.epoch >= before.header.epoch;
   if (!matches) throw new LogCorruptError(segment.file, 104, 'it does not follow the segment before it');
 }
+
+export function missingSegment(file: string): LogCorruptError {
+  return new LogCorruptError(file, 0, 'this segment is missing');
+}

@@ -14,6 +14,7 @@ import { Presence } from './presence.js';
 import { FilePiece, ReadAhead } from './read-ahead.js';
 import { checkedRecord, RecordReader, readRecord } from './record-reader.js';
 import { SealedSegments } from './sealed-segments.js';
+import { missingSegment } from './segment-chain.js';
 import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName } from './segment-name.js';
 import { startNextSegment } from './segment-rotation.js';
 import type { SegmentWriter } from './segment-writer.js';
@@ -297,6 +298,7 @@ export class SegmentedLog {
     const offset = locationOffset(location);
     const path = this.#path(segmentNumber);
     if (segmentNumber !== this.#active.header.segmentNumber) {
+      if (!this.sealed.has(segmentNumber)) throw missingSegment(path);
       return readRecord(this.#reader.file(path), { path, offset, location }, recordBytes, this.#ahead);
     }
     const { file, end: writtenEnd } = this.#active;

@@ -75,13 +75,11 @@ function readAndCompact(rig: EngineRig): void {
   expect(rig.fatal).toEqual([]);
 }
 
-/** A link into a segment that is not there is told as the file system tells it. */
 function unlessDamaged<Value>(read: () => Value): Value | undefined {
   try {
     return read();
   } catch (error) {
-    const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-    if (error instanceof LogCorruptError || isMissing) return undefined;
+    if (error instanceof LogCorruptError) return undefined;
     throw error;
   }
 }

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { FrozenLog } from '../../src/log/frozen-log.js';
+import { LogSnapshot, SegmentedLog } from '../../src/log/index.js';
+import { makeLocation } from '../../src/log/segment-name.js';
+import { SeededRandom } from '../sim/seeded-random.js';
+import { SimDisk } from '../sim/sim-disk.js';
+import { SimFileSystem } from '../sim/sim-file-system.js';
+
+const REPLAY = { record: () => {}, nextId: () => 1 };
+
+/** A log of the segments 2 and 3: the first one was retired and removed. */
+function compactedLog() {
+  const fileSystem = new SimFileSystem(new SimDisk(), new SeededRandom(1));
+  const options = { directory: '/store', fileSystem, random: fileSystem.random, now: () => 1, monotonicMs: () => 1 };
+  const log = SegmentedLog.open({ ...options, segmentBytes: 2000 }, REPLAY);
+  for (let rotation = 0; rotation < 2; rotation++) {
+    log.sealed.letGo();
+    log.writeIdle();
+    log.rotateSoon();
+    log.syncNow();
+  }
+  log.removeRetired();
+  return { log, options };
+}
+
+it('takes a place in a segment that the log does not have for damage, as its owner and as one who only reads', () => {
+  const { log, options } = compactedLog();
+  const frozen = FrozenLog.read({ ...options, fileSystem: LogSnapshot.take(options.fileSystem, '/store') }, REPLAY);
+  const damage = expect.objectContaining({ code: 'LOG_CORRUPT', file: '/store/0000000001.segment' });
+  expect(() => log.readRecord(makeLocation(1, 512))).toThrow(damage);
+  expect(() => frozen.readRecord(makeLocation(1, 512))).toThrow(damage);
+});
+
+it('leaves it to the system to tell of a file that somebody took away: that may come back', () => {
+  const { log, options } = compactedLog();
+  options.fileSystem.remove('/store/0000000002.segment');
+  expect(() => log.readRecord(makeLocation(2, 512))).toThrow(expect.objectContaining({ code: 'ENOENT' }));
+});
