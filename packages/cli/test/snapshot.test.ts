@@ -13,7 +13,9 @@ it.each(['killed', 'closed'] as const)('copies a log that was %s, and changes no
   expect(code).toBe(0);
   expect(stateOf(directory)).toEqual(before);
   expect(JSON.parse(out)).toMatchObject({ directory: target, segments: segmentsOf(target).length - 1, linkedBytes: 0 });
-  expect((await holdfast(['verify', target])).code).toBe(0);
+  const verified = await holdfast(['verify', target]);
+  expect(verified.code).toBe(0);
+  expect(verified.out).toContain(`In all: ${segmentsOf(target).length - 1} segments and an empty one, `);
   const wanted = await jobsOf(directory);
   expect(await jobsOf(target)).toEqual(wanted);
 });

@@ -41,15 +41,19 @@ export function printVerification(verification: Verification, out: Output): void
   out.line();
   printSegments(verification, out);
   const read = isCut ? 'Before the damage' : 'In all';
-  const counts = [counted(figures.frames, 'frame'), counted(figures.records, 'record')];
-  out.line(
-    `${read}: ${counted(figures.segments.length, 'segment')}, ${counts.join(', ')}; ${bytesText(bytes)} on disk`,
-  );
+  const counts = [segmentsText(verification), counted(figures.frames, 'frame'), counted(figures.records, 'record')];
+  out.line(`${read}: ${counts.join(', ')}; ${bytesText(bytes)} on disk`);
   out.line(`Jobs: ${countsText(jobs.counts)}`);
   printQueues(verification, out);
   out.line();
   printVerdict(verification, out);
   printNumbersLeft(verification, out);
+}
+
+/** The one without a frame is listed, but neither `--json` nor the report of a snapshot counts it among the segments. */
+function segmentsText({ figures, unusedSegment }: Verification): string {
+  const used = counted(figures.segments.length, 'segment');
+  return unusedSegment === undefined ? used : `${used} and an empty one`;
 }
 
 function printSegments({ figures, unusedSegment, retired, temporary }: Verification, out: Output): void {
