@@ -8,7 +8,7 @@ import { holdfast, jsonLines } from './rig.js';
 let parent: string;
 let directory: string;
 
-/** A log of which the first segments are gone: a dead job and one that waits were in them. */
+/** A log of which the first segments are gone: a dead job, one that waits and two completed ones were in them. */
 beforeAll(async () => {
   parent = mkdtempSync(join(tmpdir(), 'holdfast-compacted-'));
   directory = join(parent, 'log');
@@ -21,6 +21,12 @@ beforeAll(async () => {
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
     await store.fail([{ ...job, error, then: 'dead' }]);
   }
+  await store.enqueue(['lost', 'kept'].map((name) => ({ queue: 'done', name, payload: '1' })));
+  const [lost, kept] = await store.claim({ ...claim, queues: ['done'] });
+  await store.ack([
+    { ...lost!, resultLost: true },
+    { ...kept!, result: '1' },
+  ]);
   for (let round = 0; ((await store.storage()).compaction?.freedBytes ?? 0) === 0; round++) {
     expect(round).toBeLessThan(5000);
     await store.enqueue([{ queue: 'noise', name: 'n', payload: 'x'.repeat(20_000) }]);
@@ -45,6 +51,12 @@ it('is shown by dump, with the jobs that were moved', async () => {
   const facts = moves.map(({ queue, state, attempts }) => ({ queue, state, attempts }));
   expect(facts).toContainEqual({ queue: 'rare', state: 'scheduled', attempts: 0 });
   expect(facts).toContainEqual({ queue: 'dies', state: 'dead', attempts: 1 });
+});
+
+it('still shows in a dump whose result was lost', async () => {
+  const moves = jsonLines((await holdfast(['dump', directory])).out).filter(({ queue }) => queue === 'done');
+  const marks = Object.fromEntries(moves.map(({ name, jobName, resultLost }) => [`${name} ${jobName}`, resultLost]));
+  expect(marks).toStrictEqual({ 'MOVE lost': true, 'MOVE kept': undefined });
 });
 
 it('is repaired without a loss', async () => {

@@ -2,12 +2,14 @@ import { isUtf8 } from 'node:buffer';
 import type { Payload } from '@holdfast/contract';
 import { type LogRecord, locationOffset, SKIPPABLE } from '@holdfast/core/log';
 import {
+  ACK_HEAD_BYTES,
   ACT_PARTS,
   type AckItem,
   type ActParts,
   ATTEMPT_ITEM_BYTES,
   type AttemptItem,
   BodyReader,
+  type DecodedMove,
   decodeAckItem,
   decodeAct,
   decodeAttemptHead,
@@ -31,10 +33,12 @@ import {
   formatId,
   formatToken,
   isResultLost,
+  moveHistory,
   namesEnd,
   RECORD,
   RecordError,
   SHAPE_AT,
+  STATE,
   stateName,
 } from '@holdfast/core/records';
 import { hex } from './describe-header.js';
@@ -213,11 +217,29 @@ function shapeOf({ buffer, offset }: LogRecord, optionsAt: number): ReturnType<t
   return lastShape;
 }
 
-/** Of the history inside only the number of records: their own lines were printed when they were in the log. */
+/** Of the history inside only the number of records, and whether a result was lost: their own lines were printed when they were in the log. */
 function describeMove(view: RecordView, record: LogRecord): Body {
-  const { enqueue, historyAt: _, token, state, ...fields } = decodeMove(record);
+  const move = decodeMove(record);
+  const { enqueue, historyAt: _, token, state, ...fields } = move;
   const job = describeEnqueue(view, { ...record, ...enqueue });
-  return { ...job, ...fields, state: stateName(state), ...(token === 0 ? {} : { token: formatToken(token) }) };
+  return {
+    ...job,
+    ...fields,
+    state: stateName(state),
+    token: token === 0 ? undefined : formatToken(token),
+    resultLost: state === STATE.completed && hasLostResult(record, move) ? true : undefined,
+  };
+}
+
+/** The newest entry of a completed job is its ACK, which speaks of no other job. */
+function hasLostResult(record: LogRecord, move: DecodedMove): boolean {
+  const [newest] = moveHistory(record, move);
+  if (newest?.kind !== RECORD.ack) return false;
+  const reader = new BodyReader(newest);
+  const item: AckItem = { id: 0, token: 0, previous: 0, result: undefined, resultBytes: 0 };
+  reader.skip(ACK_HEAD_BYTES);
+  decodeAckItem(reader, item, true);
+  return isResultLost(item);
 }
 
 function describeAttempt(view: RecordView, record: LogRecord): Body {
