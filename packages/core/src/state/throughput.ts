@@ -12,7 +12,7 @@ const NOTHING: readonly number[] = Object.freeze(new Array<number>(STEPS).fill(0
 
 /**
  * What happened in a queue in the last ten minutes, in steps of ten seconds. Times are those of the records, so a replay fills the
- * rings as the live path did. A clock that was set back by more than the window starts them anew. What did not happen for so long
+ * rings as the live path did, but for the records that compaction has taken. A clock that was set back by more than the window starts them anew. What did not happen for so long
  * has no ring.
  */
 export class ThroughputRings {
