@@ -28,7 +28,7 @@ export function checkNeighbours(live: readonly FoundSegment[], directory: string
   let expected = Math.max(1, live.at(-1)?.header.minSegment ?? 1);
   for (const { file, header } of live) {
     if (header.segmentNumber !== expected) {
-      throw new LogCorruptError(join(directory, segmentName(expected)), 0, 'this segment is missing');
+      throw missingSegment(join(directory, segmentName(expected)));
     }
     const first = live[0]!.header;
     if (!header.storeId.every((byte, index) => byte === first.storeId[index])) {
