@@ -43,6 +43,7 @@ export class Trials {
         config: false,
         watch: false,
         include: [...files],
+        setupFiles: join(import.meta.dirname, 'trial-setup.ts'),
         testTimeout: TEST_MS_MAX,
         execArgv: [`--max-old-space-size=${HEAP_MIB_MAX}`, '--no-warnings'],
         // What fails here is meant to fail; whoever runs the trials says what is of interest.
