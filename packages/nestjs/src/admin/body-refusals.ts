@@ -121,6 +121,8 @@ export class BodyRefusals {
 /** Any other error with such a status is one of a hook of the application. */
 function isOfFastifyParser(error: unknown): boolean {
   const { code } = Object(error) as ParserError;
+  // The client left in the middle of its body.
+  if (code === 'ECONNRESET') return true;
   return error instanceof SyntaxError || (typeof code === 'string' && code.startsWith('FST_ERR_CTP_'));
 }
 
