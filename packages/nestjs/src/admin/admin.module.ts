@@ -31,6 +31,7 @@ import { DashboardFiles } from './dashboard-files.js';
 import { DeadGroupsController } from './dead-groups.controller.js';
 import { EventStreams } from './event-streams.js';
 import { EventsController } from './events.controller.js';
+import { HalfSentBodies } from './half-sent-bodies.js';
 import { JobActsController } from './job-acts.controller.js';
 import { JobCopies } from './job-copies.js';
 import { JobsController } from './jobs.controller.js';
@@ -79,6 +80,7 @@ const PROVIDERS = [
   BulkOperations,
   BulkRunner,
   EventStreams,
+  HalfSentBodies,
   QueueLooks,
   Redaction,
   RequestBudgetGuard,

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { request as httpRequest, type IncomingHttpHeaders } from 'node:http';
+import { request as httpRequest, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { JobStore } from '@holdfast/contract';
 import {
@@ -106,6 +106,7 @@ export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {
   const { port } = app.getHttpServer().address() as AddressInfo;
   return {
     log,
+    server: app.getHttpServer() as Server,
     origin: `http://127.0.0.1:${port}`,
     http: supertest(`http://127.0.0.1:${port}`),
     /** Sends the path byte for byte, without the tidying up that URL classes do. */
