@@ -1,5 +1,6 @@
 export { type AtOnceSuite, exerciseAtOnce, type ReadableRig } from './at-once.js';
 export { type ConnectionSuite, exerciseConnection } from './connection.js';
+export { exerciseCuts } from './cuts.js';
 export { exerciseDashboard } from './dashboard.js';
 export { exerciseFolding } from './folding.js';
 export { exerciseHeldRows } from './held-rows.js';

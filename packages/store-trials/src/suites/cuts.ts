@@ -1,0 +1,147 @@
+import type { JobStore } from '@holdfast/contract';
+import type { SqlStore } from '@holdfast/sql-store';
+import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { expect, vi } from 'vitest';
+import { CUT_CALLS, type CutCall } from '../cut-calls.js';
+import { type Cut, type Direction, TcpProxy } from '../tcp-proxy.js';
+import type { AtOnceSuite, ReadableRig } from './at-once.js';
+
+/** By hand: HOLDFAST_CUTS=all. A number says at how many bytes of each direction a call is cut, beside the last ones. */
+const CUTS = process.env.HOLDFAST_CUTS ?? '2';
+const TEST_MS = process.env.HOLDFAST_CUTS === undefined ? 120_000 : 4 * 3_600_000;
+const DIRECTIONS: readonly Direction[] = ['toServer', 'toClient'];
+const WITHIN = { timeout: 15_000, interval: 20 };
+/** The last byte of a call is known from the one before, whose numbers may have had fewer digits. */
+const AIMS_MAX = 10;
+const SWEEP_EVERY = 100;
+/** All jobs stay, to be counted. */
+const KEPT = { count: 1_000_000, ageMs: null };
+
+type Ending = 'answered' | 'rejected' | 'unknown, done' | 'unknown, not done';
+
+/** @param port of a server whose URL names none */
+export function exerciseCuts<Transaction>(overRig: AtOnceSuite<Transaction>['overRig'], port: number): void {
+  const seed = chooseSeed();
+  const trial = async (rig: ReadableRig<Transaction>) => {
+    const socketsBefore = openSockets();
+    const { proxy, url } = await TcpProxy.before(rig.url, port);
+    try {
+      await cutAll(rig, url, proxy, new SeededRandom(seed));
+      await vi.waitFor(() => expect(proxy.sockets).toBe(0), WITHIN);
+      await vi.waitFor(() => expect(openSockets()).toBeLessThanOrEqual(socketsBefore), WITHIN);
+    } finally {
+      await proxy.close();
+    }
+  };
+  overRig(`a call that is cut at any byte says truly what became of it (HOLDFAST_SEED=${seed})`, trial, TEST_MS);
+}
+
+function openSockets(): number {
+  return process.getActiveResourcesInfo().filter((kind) => kind === 'TCPSocketWrap').length;
+}
+
+async function cutAll(rig: ReadableRig<unknown>, url: string, proxy: TcpProxy, random: SeededRandom): Promise<void> {
+  // With one connection, a place in the pool that is not given back stops the next call.
+  const options = { session: false, connectionsMax: 1, retention: { completed: KEPT } };
+  const witness = await rig.open(options);
+  const store = await rig.open({ ...options, connectionString: url });
+  // From now on neither sweeps by itself: the bytes are those of the calls, and leases end when they are told to.
+  for (const each of [witness, store]) await each.sweepNow();
+  for (const [queue, call] of Object.entries(CUT_CALLS)) {
+    await new CutSeries({ store, witness, proxy, random, queue, call }).run();
+    expect(store.health().status).toBe('open');
+    await vi.waitFor(() => expect(proxy.sockets).toBeLessThanOrEqual(2), WITHIN);
+  }
+  for (const each of [witness, store]) await each.close();
+}
+
+interface SeriesParts {
+  readonly store: JobStore;
+  readonly witness: SqlStore<unknown>;
+  readonly proxy: TcpProxy;
+  readonly random: SeededRandom;
+  readonly queue: string;
+  readonly call: CutCall;
+}
+
+/** One kind of call, made again and again, and cut at another byte each time. */
+class CutSeries {
+  readonly #parts: SeriesParts;
+  readonly #endings: Partial<Record<Ending, number>> = {};
+  #calls = 0;
+
+  constructor(parts: SeriesParts) {
+    this.#parts = parts;
+  }
+
+  async run(): Promise<void> {
+    // The first one makes the queue, and is longer by that.
+    await this.#make();
+    const bytes = await this.#loseLastAnswer();
+    for (const direction of DIRECTIONS) {
+      await (CUTS === 'all' ? this.#cutEverywhere(direction) : this.#cutSomewhere(direction, bytes[direction]));
+    }
+    await this.#expectNothingLate();
+    if (process.env.HOLDFAST_CUTS !== undefined) console.log(this.#parts.queue, bytes, this.#endings);
+  }
+
+  /** The server has committed, and the caller is not told. @returns the bytes of a whole call */
+  async #loseLastAnswer(): Promise<Record<Direction, number>> {
+    for (let aims = 0; aims < AIMS_MAX; aims++) {
+      const { carried } = await this.#make();
+      const { ending } = await this.#make(this.#cutAt('toClient', carried.toClient - 1));
+      if (ending === 'unknown, done') return carried;
+    }
+    throw new Error(`No cut of ${this.#parts.queue} came between its commit and the answer.`);
+  }
+
+  /** Until a call is over before its cut: calls grow longer with the numbers of their jobs. */
+  async #cutEverywhere(direction: Direction): Promise<void> {
+    let place = 0;
+    while ((await this.#make(this.#cutAt(direction, place))).wasCut) place++;
+  }
+
+  async #cutSomewhere(direction: Direction, bytes: number): Promise<void> {
+    const drawn = Array.from({ length: Number(CUTS) }, () => this.#parts.random.below(bytes));
+    // A request that lacks its last byte, and one that is whole and never answered.
+    const last = direction === 'toServer' ? [bytes - 1, bytes] : [];
+    for (const place of [...drawn, ...last]) await this.#make(this.#cutAt(direction, place));
+  }
+
+  #cutAt(direction: Direction, afterBytes: number): Cut {
+    return { direction, afterBytes, resets: this.#parts.random.chance(0.5) };
+  }
+
+  async #make(cut?: Cut) {
+    const { store, witness, proxy, queue, call } = this.#parts;
+    const what = `${queue}, cut ${JSON.stringify(cut)}`;
+    if (++this.#calls % SWEEP_EVERY === 0) await witness.sweepNow();
+    const prepared = await call.prepare({ store, witness, queue, name: `call ${1_000_000 + this.#calls}` }, call.jobs);
+    if (call.connects === true) await proxy.during(() => store.queues([queue]), this.#cutAt('toServer', 0));
+    const { settled, wasCut, carried } = await proxy.during(prepared.make, cut);
+    const done = await prepared.done();
+    const ending = endingOf(settled, done > 0, what);
+    expect(ending === 'answered' || wasCut, `${what} fails only by a cut`).toBe(true);
+    const allowed = { answered: [call.jobs], rejected: [0] }[ending as string] ?? [0, call.jobs];
+    expect(allowed, `${what} is ${ending}`).toContain(done);
+    await prepared.followUp(done > 0);
+    expect(await prepared.done(), `${what} is done once in the end`).toBe(call.jobs);
+    if (wasCut) this.#endings[ending] = (this.#endings[ending] ?? 0) + 1;
+    return { ending, wasCut, carried };
+  }
+
+  /** What was not there when it was looked for has not come since. */
+  async #expectNothingLate(): Promise<void> {
+    const { witness, queue, call } = this.#parts;
+    const [summary] = await witness.queues([queue]);
+    const jobs = Object.values(summary?.counts ?? {}).reduce((sum, count) => sum + count, 0);
+    expect(jobs, queue).toBe(this.#calls * call.jobs);
+  }
+}
+
+function endingOf(settled: PromiseSettledResult<unknown>, isDone: boolean, what: string): Ending {
+  if (settled.status === 'fulfilled') return 'answered';
+  expect(settled.reason, what).toMatchObject({ code: 'STORE_FAILED' });
+  if (settled.reason.outcome === 'rejected') return 'rejected';
+  return isDone ? 'unknown, done' : 'unknown, not done';
+}
