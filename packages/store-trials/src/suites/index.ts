@@ -1,3 +1,4 @@
+export { ABUSE, abuseAdminApi } from './abuse.js';
 export { type AtOnceSuite, exerciseAtOnce, type ReadableRig } from './at-once.js';
 export { type ConnectionSuite, exerciseConnection } from './connection.js';
 export { exerciseCuts } from './cuts.js';

@@ -1,0 +1,55 @@
+import 'reflect-metadata';
+import type { AddressInfo } from 'node:net';
+import type { AdminRole, JobStore } from '@holdfast/contract';
+import { type AdminContext, getStoreToken, HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
+import type { AbstractHttpAdapter } from '@nestjs/core';
+import { Test } from '@nestjs/testing';
+import { ACTOR_HEADER, OWN_HEADERS, ROLE_HEADER } from './hostile-requests.js';
+import { send, type WireRequest } from './wire.js';
+
+export interface AbuseSubject {
+  readonly store: { readonly location: string; open(): Promise<JobStore> };
+  /** Express where none is given. */
+  readonly adapter?: AbstractHttpAdapter;
+}
+
+export type AbusedServer = Awaited<ReturnType<typeof startAbusedServer>>;
+
+function authorize({ headers }: AdminContext) {
+  const role = headers[ROLE_HEADER];
+  return role ? { role: role as AdminRole, actor: String(headers[ACTOR_HEADER]) } : null;
+}
+
+/** An application on this machine's loopback that allows all that can be allowed. */
+export async function startAbusedServer({ store, adapter }: AbuseSubject) {
+  const errors: string[] = [];
+  const testing = await Test.createTestingModule({
+    imports: [
+      HoldfastModule.forRoot({ store }),
+      HoldfastAdminModule.forRoot({ path: '/queues', authorize, allowClone: true, undoWindowMs: 0 }),
+    ],
+  })
+    .setLogger({ log() {}, warn() {}, error: (...told: unknown[]) => void errors.push(told.join(' ')) })
+    .compile();
+  const app = adapter === undefined ? testing.createNestApplication() : testing.createNestApplication(adapter);
+  await app.listen(0, '127.0.0.1');
+  const { port } = app.getHttpServer().address() as AddressInfo;
+  const ask = (request: WireRequest) => send(port, '/queues/api/v1', request);
+  let actors = 0;
+  return {
+    /** What the application has logged as an error. */
+    errors,
+    store: app.get<JobStore>(getStoreToken()),
+    isFastify: adapter?.getType() === 'fastify',
+    ask,
+    /** A request with nothing wrong about it; with a body it is a POST. */
+    async askWell<Answer>(path: string, body?: object): Promise<Answer> {
+      const headers = { ...OWN_HEADERS, [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: `ada ${actors++}` };
+      const method = body === undefined ? 'GET' : 'POST';
+      const answer = await ask({ method, path, headers, body: Buffer.from(JSON.stringify(body) ?? '') });
+      if (answer === undefined || answer.status >= 300) throw new Error(`${path}: ${answer?.text}`);
+      return JSON.parse(answer.text) as Answer;
+    },
+    close: () => app.close(),
+  };
+}

@@ -1,0 +1,100 @@
+import type { SeededRandom } from '@holdfast/testing';
+import { BAD_ESCAPES, forged, HOSTILE_JSON, HOSTILE_NUMBERS, HOSTILE_TEXTS } from './hostile-values.js';
+
+/** What the OpenAPI document uses of JSON Schema. */
+export interface Schema {
+  readonly type?: string;
+  readonly const?: string;
+  readonly enum?: readonly string[];
+  readonly anyOf?: readonly Schema[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly required?: readonly string[];
+  readonly items?: Schema;
+  readonly pattern?: string;
+  readonly minimum?: number;
+  readonly maximum?: number;
+}
+
+/** Values that the server would take, by the name of their field. */
+export type Known = Map<string, readonly string[]>;
+
+/** Few, so that most requests get past the schema with all but one field, and that one reaches the store. */
+const HOSTILE = 0.25;
+const WRONG_TYPE = 0.04;
+const STRANGE_KEYS = ['__proto__', 'constructor', 'prototype', 'actor', '', '\0', '\ud800', 'queue[a]', 'queue'];
+
+/** Makes values by a schema: most are right, some are hostile. */
+export class FieldValues {
+  readonly #random: SeededRandom;
+  readonly #known: Known;
+
+  constructor(random: SeededRandom, known: Known) {
+    this.#random = random;
+    this.#known = known;
+  }
+
+  json(schema: Schema, field: string): string {
+    const random = this.#random;
+    if (random.chance(WRONG_TYPE)) return random.pick(random.pick([HOSTILE_JSON, HOSTILE_NUMBERS, ['"1"']]));
+    if (schema.anyOf !== undefined) return this.json(random.pick(schema.anyOf), field);
+    if (schema.type === 'object') return this.#object(schema);
+    if (schema.type === 'integer') return this.#number(schema);
+    if (schema.items === undefined) return JSON.stringify(this.#text(schema, field));
+    const { items } = schema;
+    return `[${Array.from({ length: 1 + random.below(3) }, () => this.json(items, 'id'))}]`;
+  }
+
+  /** For a path or a query. */
+  escaped(schema: Schema, field: string): string {
+    const text = encodeURIComponent(this.#text(schema, field).toWellFormed());
+    return this.#random.chance(WRONG_TYPE) ? `${text}${this.#random.pick(BAD_ESCAPES)}` : text;
+  }
+
+  /** All that are required, a few others, and seldom one that nobody knows or that is there already. */
+  fields({ properties = {}, required = [] }: Schema): (readonly [string, Schema])[] {
+    const all = Object.entries(properties);
+    const share = Math.min(0.5, 2 / all.length);
+    const fields = all.filter(([name]) => this.#random.chance(required.includes(name) ? 1 - WRONG_TYPE : share));
+    return this.#random.chance(WRONG_TYPE)
+      ? [...fields, [this.#random.pick(STRANGE_KEYS), { type: 'object' }]]
+      : fields;
+  }
+
+  #object(schema: Schema): string {
+    return `{${this.fields(schema).map(([name, field]) => `${JSON.stringify(name)}:${this.json(field, name)}`)}}`;
+  }
+
+  #number({ minimum = 1, maximum = 2 }: Schema): string {
+    if (this.#random.chance(HOSTILE)) return this.#random.pick(HOSTILE_NUMBERS);
+    return String(this.#random.pick([minimum, maximum, maximum, maximum + 1, minimum + this.#random.below(maximum)]));
+  }
+
+  #text(schema: Schema, field: string): string {
+    const random = this.#random;
+    // The only pattern is that of a number in a query.
+    if (schema.pattern !== undefined) return this.#number({});
+    const choices = schema.const === undefined ? schema.enum : [schema.const];
+    const right = random.pick(choices ?? this.#known.get(field) ?? ['some', 'other']);
+    if (!random.chance(choices === undefined ? HOSTILE : WRONG_TYPE)) return right;
+    if (field === 'planId' && this.#known.has(field)) return this.#forgedPlan(right);
+    const isGiven = ['id', 'cursor', 'operation'].includes(field);
+    return isGiven && random.chance(0.7) ? forged(right, random) : random.pick(HOSTILE_TEXTS);
+  }
+
+  /** A plan is not signed: its id is JSON that anybody can write. */
+  #forgedPlan(planId: string): string {
+    const random = this.#random;
+    const plan = JSON.parse(Buffer.from(planId, 'base64url').toString());
+    const text = random.pick(HOSTILE_TEXTS);
+    const forgeries = [
+      { asOf: forged(plan.asOf, random) },
+      { asOf: random.chance(0.5) ? text : forged(plan.asOf, random), planned: 1 },
+      { [random.pick(['planned', 'expiresAtMs'])]: Number(random.pick(HOSTILE_NUMBERS)) },
+      { target: { ...plan.target, act: random.pick([{ kind: 'remove' }, { kind: 'transfer', queue: text }]) } },
+      { target: { ...plan.target, selection: { ids: [text] } } },
+      { target: { ...plan.target, selection: { filter: { [random.pick(['queue', 'name', 'errorText'])]: text } } } },
+    ];
+    const whole = Buffer.from(JSON.stringify({ ...plan, ...random.pick(forgeries) })).toString('base64url');
+    return random.chance(0.1) ? forged(whole, random) : whole;
+  }
+}

@@ -1,0 +1,94 @@
+import type {
+  ActivityAnswer,
+  BulkOperationAnswer,
+  BulkOperationsAnswer,
+  BulkPlanAnswer,
+  DeadGroupsAnswer,
+  JobStore,
+  JobsAnswer,
+} from '@holdfast/contract';
+import { expect, vi } from 'vitest';
+import type { AbusedServer } from './abused-server.js';
+import type { Known } from './field-values.js';
+
+const BY = { actor: 'olga' };
+const NOTES_QUEUE = 'holdfast.operations';
+const RUNS_QUEUE = 'holdfast.operation-runs';
+const JOB = { queue: 'mail', name: 'send', payload: '{"to":"x"}' };
+const HOUR_MS = 3_600_000;
+const WITHIN = { timeout: 30_000, interval: 20 };
+/** Jobs a second. A slower operation would be waited for. */
+const QUICK = 200;
+
+/** Puts jobs of every state in place of those that are there, and holds bulk operations back: from now on only requests change anything. */
+export async function restock(server: AbusedServer): Promise<Known> {
+  const { store } = server;
+  await store.pause(RUNS_QUEUE, BY);
+  await clear(store);
+  const ids = await fill(store);
+  const plans = [{ ids }, { filter: { queue: 'mail' } }].map((selection) => ({ act: { kind: 'cancel' }, selection }));
+  const planIds: string[] = [];
+  for (const plan of plans) planIds.push((await server.askWell<BulkPlanAnswer>('/bulk/plans', plan)).planId);
+  const start = { planId: planIds[0], ratePerSecond: QUICK };
+  const { operation } = await server.askWell<BulkOperationAnswer>('/bulk/operations', start);
+  const jobs = await server.askWell<JobsAnswer>('/jobs?limit=1');
+  const groups = await server.askWell<DeadGroupsAnswer>('/dead/groups?limit=1');
+  const { entries } = await server.askWell<ActivityAnswer>('/activity?limit=1');
+  return new Map([
+    ['id', [...ids, operation.id, ...entries.map(({ id }) => id)]],
+    ['cursor', [jobs.next ?? '', groups.next ?? '']],
+    ['planId', planIds],
+    ['operation', [operation.id]],
+    ['errorFingerprint', groups.groups.map(({ fingerprint }) => fingerprint)],
+    ['queue', ['mail', 'mail', 'print']],
+    ['name', [JOB.name]],
+    ['payload', [JOB.payload]],
+    ['errorClass', ['TypeError']],
+  ]);
+}
+
+async function clear(store: JobStore): Promise<void> {
+  const ids = (await store.browse({}, { limit: 200 })).rows.map(({ id }) => id);
+  if (ids.length > 0) for (const act of ['cancel', 'remove'] as const) await store[act]({ ids }, BY);
+  await store.resume(JOB.queue, BY);
+}
+
+async function fill(store: JobStore): Promise<string[]> {
+  const later = { ...JOB, delayMs: HOUR_MS };
+  const jobs = await store.enqueue([...Array.from({ length: 8 }, () => JOB), later, later]);
+  const leased = await store.claim({ queues: [JOB.queue], limit: 6, leaseMs: HOUR_MS, worker: 'one' });
+  await store.ack(leased.slice(0, 1).map(({ id, token }) => ({ id, token, result: '"sent"' })));
+  const deaths = leased.slice(1, 5).map(({ id, token }, place) => {
+    const error = { class: place === 0 ? 'RangeError' : 'TypeError', message: 'some error' };
+    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    return { id, token, error, then: 'dead' } as const;
+  });
+  await store.fail(deaths);
+  return jobs.map(({ id }) => id);
+}
+
+/** All that a request can change, but the activity: that notes an act that was refused by the store, too. */
+export async function stockOf(store: JobStore) {
+  const { rows } = await store.browse({}, { limit: 200 });
+  const queues = await store.queues();
+  return {
+    jobs: rows.map(({ id, queue, state, priority, attempts }) => `${id} ${queue} ${state} ${priority} ${attempts}`),
+    // A pause with an end may be over during any request.
+    paused: queues.filter(({ paused }) => paused !== undefined && paused.untilMs === undefined).map(({ name }) => name),
+    operations: queues.find(({ name }) => name === NOTES_QUEUE)?.counts.scheduled,
+  };
+}
+
+/** Lets the operations run that were taken. One with a forged plan may fail, but not by the store, and none goes on for ever. */
+export async function workOffOperations(server: AbusedServer): Promise<void> {
+  const listed = async () => (await server.askWell<BulkOperationsAnswer>('/bulk/operations')).operations;
+  for (const { id, status, ratePerSecond } of await listed()) {
+    if (status === 'waiting' && ratePerSecond < QUICK) await server.askWell(`/bulk/operations/${id}/abort`, {});
+  }
+  await server.store.resume(RUNS_QUEUE, BY);
+  await vi.waitFor(async () => {
+    const [runs] = await server.store.queues([RUNS_QUEUE]);
+    expect(runs?.counts).toMatchObject({ ready: 0, scheduled: 0, leased: 0, dead: 0 });
+  }, WITHIN);
+  expect((await listed()).filter(({ problem }) => problem?.startsWith('STORE_'))).toEqual([]);
+}

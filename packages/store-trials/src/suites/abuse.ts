@@ -1,0 +1,124 @@
+import { isDeepStrictEqual } from 'node:util';
+import { chooseSeed, SeededRandom } from '@holdfast/testing';
+import { expect } from 'vitest';
+import { type AbusedServer, type AbuseSubject, startAbusedServer } from '../abuse/abused-server.js';
+import type { Known } from '../abuse/field-values.js';
+import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } from '../abuse/hostile-requests.js';
+import { restock, stockOf, workOffOperations } from '../abuse/stock.js';
+import type { WireAnswer } from '../abuse/wire.js';
+
+/** By hand: HOLDFAST_RUNS=200. */
+const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 1);
+/** Of a round: so many for each route, and as many again for each field of it, up to the most. */
+const REQUESTS_EACH = 2;
+const REQUESTS_EACH_MAX = 16;
+const BODY_BYTES_TAKEN = 100_000;
+const URL_BYTES_TAKEN = 15_000;
+const SEED = chooseSeed();
+
+export const ABUSE = {
+  name: `the admin API refuses hostile requests in its own words, and they change nothing (HOLDFAST_SEED=${SEED})`,
+  timeoutMs: 120_000 + ROUNDS * 20_000,
+};
+
+/** Sends every route of the OpenAPI document requests that are wrong, forged, broken off, repeated or not allowed. */
+export async function abuseAdminApi(subject: AbuseSubject): Promise<void> {
+  const server = await startAbusedServer(subject);
+  const statuses: Record<string, number> = {};
+  try {
+    for (let round = 0; round < ROUNDS; round++) {
+      const faults = await new Round(server, SEED + round, statuses).run(await restock(server));
+      expect(faults, `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1`).toEqual([]);
+      await workOffOperations(server);
+      expect(server.errors.filter((line) => !line.includes('501 NOT_SUPPORTED'))).toEqual([]);
+      expect(server.store.health()).toMatchObject({ status: 'open', reopened: 0 });
+    }
+  } finally {
+    await server.close();
+  }
+  expect({}).not.toHaveProperty('polluted');
+  if (process.env.HOLDFAST_RUNS !== undefined) console.log('Requests by their status:', statuses);
+}
+
+class Round {
+  readonly #server: AbusedServer;
+  readonly #seed: number;
+  readonly #statuses: Record<string, number>;
+  readonly #faults: string[] = [];
+  #stock: unknown;
+
+  constructor(server: AbusedServer, seed: number, statuses: Record<string, number>) {
+    this.#server = server;
+    this.#seed = seed;
+    this.#statuses = statuses;
+  }
+
+  /** @returns what went wrong */
+  async run(known: Known): Promise<string[]> {
+    const random = new SeededRandom(this.#seed);
+    const routes = routesOf(await this.#server.askWell<OpenApiDocument>('/openapi.json'));
+    const draws = routes.flatMap((route) => {
+      const fields = JSON.stringify([route.parameters, route.requestBody]).split('"type"').length;
+      const length = Math.min(REQUESTS_EACH * fields, REQUESTS_EACH_MAX);
+      return Array.from({ length }, () => ({ route, place: random.fraction() }));
+    });
+    this.#stock = await stockOf(this.#server.store);
+    for (const { route, place } of draws.sort((one, other) => one.place - other.place)) {
+      await this.#try(hostileRequest(route, `mallory ${this.#seed} ${place}`, random, known));
+    }
+    return this.#faults;
+  }
+
+  async #try(request: HostileRequest): Promise<void> {
+    const answer = await this.#ask(request);
+    if (request.method === 'GET') return;
+    const isTaken = answer !== undefined && answer.status < 300 && request.path !== '/bulk/plans';
+    if ((await this.#hasChanged()) && !isTaken) this.#note(request, answer, 'changed something');
+    if (!isTaken || makesAnother(request)) return;
+    const [again] = await Promise.all([this.#ask(request), this.#ask(request)]);
+    if (await this.#hasChanged()) this.#note(request, again, 'changed more when it was repeated');
+  }
+
+  async #ask(request: HostileRequest): Promise<WireAnswer | undefined> {
+    const answer = await this.#server.ask(request);
+    const status = answer?.status ?? 'none';
+    this.#statuses[status] = (this.#statuses[status] ?? 0) + 1;
+    const fault = faultOf(request, answer, this.#server.isFastify);
+    if (fault !== undefined) this.#note(request, answer, fault);
+    return answer;
+  }
+
+  async #hasChanged(): Promise<boolean> {
+    const before = this.#stock;
+    this.#stock = await stockOf(this.#server.store);
+    return !isDeepStrictEqual(before, this.#stock);
+  }
+
+  #note({ method, path, headers, body }: HostileRequest, answer: WireAnswer | undefined, fault: string): void {
+    const sent = `${method} ${path.slice(0, 300)} ${JSON.stringify(headers)} ${body.subarray(0, 600)}`;
+    this.#faults.push(`${fault}: ${sent} -> ${answer?.status} ${answer?.text.slice(0, 300)}`);
+  }
+}
+
+/** The two acts that are safe to repeat only with a request id. */
+function makesAnother({ path, body }: HostileRequest): boolean {
+  return /(\/clone|\/bulk\/operations)(\?|$)/.test(path) && !body.includes('"requestId"');
+}
+
+function faultOf(request: HostileRequest, answer: WireAnswer | undefined, isFastify: boolean): string | undefined {
+  // A server that refuses a request before it has read all of it may close the connection over its own answer.
+  const isUnread = request.body.length > BODY_BYTES_TAKEN || request.path.length > URL_BYTES_TAKEN;
+  if (answer === undefined) return request.hangsUp || isUnread ? undefined : 'got no answer';
+  if (answer.status < 300) return request.mustBeRefused ? 'was not refused' : undefined;
+  if (answer.status >= 500 && !answer.text.includes('"NOT_SUPPORTED"')) return 'failed the server';
+  // Node refuses a head that is too long, and Fastify a path that it cannot decode, before the application hears of them.
+  if (answer.status === 431 || (isFastify && answer.text.includes('FST_ERR_BAD_URL'))) return undefined;
+  return isProblem(answer) ? undefined : 'got no problem document';
+}
+
+function isProblem({ status, type, text }: WireAnswer): boolean {
+  if (!type.startsWith('application/problem+json')) return false;
+  const problem = JSON.parse(text);
+  const texts = ['type', 'title', 'detail', 'code', 'requestId'].map((name) => problem[name]);
+  return problem.status === status && texts.every((each) => typeof each === 'string' && each !== '');
+}

@@ -1,0 +1,20 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { openLogStore } from '@holdfast/core';
+import { ExpressAdapter } from '@nestjs/platform-express';
+import { FastifyAdapter } from '@nestjs/platform-fastify';
+import { describe, it, onTestFinished } from 'vitest';
+import { ABUSE, abuseAdminApi } from '../src/suites/abuse.js';
+
+describe.each([
+  { platform: 'Express', Adapter: ExpressAdapter },
+  { platform: 'Fastify', Adapter: FastifyAdapter },
+])('over the log store, on $platform', ({ Adapter }) => {
+  it(ABUSE.name, { timeout: ABUSE.timeoutMs }, async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'holdfast-abuse-'));
+    onTestFinished(() => rm(directory, { recursive: true, force: true }));
+    const store = { location: directory, open: () => openLogStore({ directory }) };
+    await abuseAdminApi({ store, adapter: new Adapter() });
+  });
+});
