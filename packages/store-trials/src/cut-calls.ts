@@ -59,14 +59,14 @@ function idsOf(jobs: readonly Pick<Enqueued, 'id'>[]): string[] {
   return jobs.map(({ id }) => id).sort();
 }
 
-/** Nothing makes it safe to repeat, so only one that left nothing is. */
+/** Nothing makes it safe to repeat, so what it left is removed first. Without the repeat the next call would begin by preparing its statement, and have other bytes. */
 async function plainEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
   const make = () => scene.store.enqueue(newJobs(scene, count));
-  return {
-    make,
-    done: async () => (await stored(scene)).length,
-    followUp: async (wasDone) => void (await (wasDone ? scene.store.queues([scene.queue]) : make())),
+  const followUp = async (wasDone: boolean) => {
+    if (wasDone) await scene.witness.remove({ ids: await stored(scene) }, { actor: 'olga' });
+    await make();
   };
+  return { make, done: async () => (await stored(scene)).length, followUp };
 }
 
 async function keyedEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
