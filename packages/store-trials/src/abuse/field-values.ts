@@ -1,5 +1,5 @@
 import type { SeededRandom } from '@holdfast/testing';
-import { BAD_ESCAPES, forged, HOSTILE_JSON, HOSTILE_NUMBERS, HOSTILE_TEXTS } from './hostile-values.js';
+import { BAD_ESCAPES, forged, HOSTILE_JSON, HOSTILE_NUMBERS, hostileText } from './hostile-values.js';
 
 /** What the OpenAPI document uses of JSON Schema. */
 export interface Schema {
@@ -78,14 +78,14 @@ export class FieldValues {
     if (!random.chance(choices === undefined ? HOSTILE : WRONG_TYPE)) return right;
     if (field === 'planId' && this.#known.has(field)) return this.#forgedPlan(right);
     const isGiven = ['id', 'cursor', 'operation'].includes(field);
-    return isGiven && random.chance(0.7) ? forged(right, random) : random.pick(HOSTILE_TEXTS);
+    return isGiven && random.chance(0.7) ? forged(right, random) : hostileText(random);
   }
 
   /** A plan is not signed: its id is JSON that anybody can write. */
   #forgedPlan(planId: string): string {
     const random = this.#random;
     const plan = JSON.parse(Buffer.from(planId, 'base64url').toString());
-    const text = random.pick(HOSTILE_TEXTS);
+    const text = hostileText(random);
     const forgeries = [
       { asOf: forged(plan.asOf, random) },
       { asOf: random.chance(0.5) ? text : forged(plan.asOf, random), planned: 1 },

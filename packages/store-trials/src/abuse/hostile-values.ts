@@ -1,7 +1,7 @@
 import type { SeededRandom } from '@holdfast/testing';
 
 /** Texts that a database, a file name, a pattern or an object's prototype may take for more than a text. */
-export const HOSTILE_TEXTS: readonly string[] = [
+const HOSTILE_TEXTS: readonly string[] = [
   ...['', ' ', '\0', 'a\0b', '\u00010', '\ud800', 'a\udfffb', '\uffff', '\u202e', '\r\nSet-Cookie: a=b'],
   ...['__proto__', 'constructor', 'toString', '__proto__.x', 'constructor.prototype', 'a..b', '0', 'length'],
   ...["'; drop table job; --", '\\', '"', '%', '_', '?', '$1', 'hf.job', '{a,b}', 'NULL', '(a+)+$', '[', '../../x'],
@@ -10,6 +10,11 @@ export const HOSTILE_TEXTS: readonly string[] = [
   // Few enough characters for a schema, and too many bytes for a store.
   ...[200, 255, 500].flatMap((length) => ['€'.repeat(length), '\0'.repeat(length), '\ud800'.repeat(length)]),
 ];
+
+/** Most often what a database cannot keep as it is. */
+export function hostileText(random: SeededRandom): string {
+  return random.pick(random.chance(0.4) ? ['\0', 'a\0b', 'a\ud800'] : HOSTILE_TEXTS);
+}
 
 /** As JSON and queries write them: around the ends of the integers of databases, and of those of JavaScript. */
 export const HOSTILE_NUMBERS: readonly string[] = [

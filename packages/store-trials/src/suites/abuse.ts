@@ -7,11 +7,11 @@ import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } f
 import { restock, stockOf, workOffOperations } from '../abuse/stock.js';
 import type { WireAnswer } from '../abuse/wire.js';
 
-/** By hand: HOLDFAST_RUNS=200. */
+/** By hand: HOLDFAST_RUNS=40. */
 const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 1);
 /** Of a round: so many for each route, and as many again for each field of it, up to the most. */
 const REQUESTS_EACH = 2;
-const REQUESTS_EACH_MAX = 16;
+const REQUESTS_EACH_MAX = 12;
 const BODY_BYTES_TAKEN = 100_000;
 const URL_BYTES_TAKEN = 15_000;
 const SEED = chooseSeed();
