@@ -9,13 +9,4 @@ describe('prefault', () => {
     prefault(new Float64Array(bytes.buffer, 192, 6000));
     expect(bytes).toEqual(before);
   });
-
-  it('makes memory resident that was only reserved', () => {
-    const bytes = 128 * 2 ** 20;
-    const memory = new SharedArrayBuffer(bytes, { maxByteLength: 2 * bytes });
-    const before = process.memoryUsage.rss();
-    prefault(new Uint8Array(memory));
-    expect(process.memoryUsage.rss() - before).toBeGreaterThan(bytes / 2);
-    expect(memory.byteLength).toBe(bytes);
-  });
 });

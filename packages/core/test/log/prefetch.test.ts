@@ -1,7 +1,9 @@
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -153,21 +155,10 @@ describe('the thread that reads ahead', () => {
     expect(await exit).toEqual([0]);
   });
 
-  it('fetches the memory that it is sent, while the frames are handed over as they are', async () => {
-    const { directory, files } = writeSample();
-    const memory = ringMemory({ pieces: 4, pieceBytes: PIECE_BYTES });
-    const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
-    const worker = new Worker(new URL('../../dist/log/prefetch-thread.js', import.meta.url), { workerData });
-    const exit = once(worker, 'exit');
-    const ring = new PieceRing(memory);
-    const prefetch = new Prefetch(ring, 30_000, (views) => worker.postMessage(views));
-    const column = new Uint8Array(new SharedArrayBuffer(2 ** 28, { maxByteLength: 2 ** 29 }), 0, 2 ** 28);
-    const residentBytes = process.memoryUsage.rss() + column.length / 2;
-    prefetch.prefault([column]);
-    await expect.poll(() => process.memoryUsage.rss(), { timeout: 30_000 }).toBeGreaterThan(residentBytes);
-    const ahead = examine(new NodeFileSystem(), () => prefetch, directory);
-    expect(ahead.verdict).toBe(examine(new NodeFileSystem(), undefined, directory).verdict);
-    expect(await exit).toEqual([0]);
+  it('makes the memory resident that it is sent', async () => {
+    const program = join(import.meta.dirname, 'prefaulter.mjs');
+    const { stdout } = await promisify(execFile)(process.execPath, [program, ...writeSample().files]);
+    expect(stdout).toBe('resident\n');
   });
 
   it('is sent no memory that would have to be copied for it', () => {

@@ -1,0 +1,28 @@
+// `node prefaulter.mjs <segment>…` sends memory to the thread that reads these ahead, and prints "resident" once half of it is.
+// A process of its own: in one that has run other tests, what they left behind is freed meanwhile, and hides what is fetched.
+import { setTimeout } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
+
+const built = (/** @type {string} */ file) => new URL(`../../dist/log/${file}`, import.meta.url);
+const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
+const { PieceRing, ringMemory } = await import(built('piece-ring.js').href);
+const { Prefetch } = await import(built('prefetch.js').href);
+
+const WAIT_MS = 30_000;
+const memory = ringMemory({ pieces: 4, pieceBytes: 512 });
+const workerData = { memory, files: process.argv.slice(2), framesAt: SEGMENT_HEADER_BYTES };
+const worker = new Worker(built('prefetch-thread.js'), { workerData });
+const ring = new PieceRing(memory);
+const prefetch = new Prefetch(ring, WAIT_MS, (/** @type {unknown} */ views) => worker.postMessage(views));
+
+ring.oldest(WAIT_MS);
+const column = new Uint8Array(new SharedArrayBuffer(2 ** 28, { maxByteLength: 2 ** 29 }), 0, 2 ** 28);
+const wantedBytes = process.memoryUsage.rss() + column.length / 2;
+prefetch.prefault([column]);
+// The thread looks for what it was sent only before a read, and may have filled the ring by now.
+for (let freed = 0; freed < 2 && ring.oldest(WAIT_MS) !== undefined; freed++) ring.free();
+
+const endMs = performance.now() + WAIT_MS;
+while (process.memoryUsage.rss() <= wantedBytes && performance.now() < endMs) await setTimeout(10);
+console.log(process.memoryUsage.rss() > wantedBytes ? 'resident' : 'only reserved');
+ring.stop();
