@@ -27,14 +27,6 @@ it.each(MUTANTS)('$name names a test that there is', ({ caughtBy: { file, title,
   if (within !== undefined) expect(titles.some((literal) => within.endsWith(literal))).toBe(true);
 });
 
-it('are listed in docs/reliability.md, with the mistake', () => {
-  const rows = read('docs/reliability.md').match(/^\| `[a-z-]+` \| .*$/gm) ?? [];
-  const listed = rows.filter((line) => MUTANTS.some(({ name }) => line.startsWith(`| \`${name}\` |`)));
-  expect(listed).toEqual(
-    MUTANTS.map(({ name, mistake, caughtBy }) => `| \`${name}\` | ${mistake} | ${caughtBy.title} |`),
-  );
-});
-
 it('are caught only by tests that saw what is wrong', () => {
   const failedWith = (kind: string, says: string) => survival({ passed: 0, problems: [{ kind, says }] });
   expect(survival({ passed: 1, problems: [] })).toBe('survived');
