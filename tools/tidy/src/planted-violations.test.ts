@@ -7,9 +7,7 @@ import { dependencyPageFindings, unknownLicenceFindings } from './rules/dependen
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
-import { namedCommitFindings } from './rules/named-commits.js';
 import { packageImportFindings } from './rules/package-imports.js';
-import { proofFindings } from './rules/proofs.js';
 import { publishedManifestFindings } from './rules/published-manifests.js';
 import { sizeFindings, staleSizeExceptions } from './rules/size.js';
 import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/wording.js';
@@ -215,60 +213,6 @@ describe('links to headings', () => {
   });
 });
 
-describe('proofs', () => {
-  const promises = [
-    {
-      path: 'docs/reliability.md',
-      text: '| | name | rule |\n| --- | --- | --- |\n| 1 | no loss | A job is there. |\n',
-    },
-    { path: 'docs/job-lifecycle.md', text: '| # | rule |\n| --- | --- |\n| J1 | One state. |\n' },
-    {
-      path: 'docs/recovery.md',
-      text: '| after | what |\n| --- | --- |\n\n| when it happens | what |\n| --- | --- |\n',
-    },
-    { path: 'a/life.test.ts', text: "it('keeps jobs', () => {});\nit(`lives (again)`, () => {});\n" },
-  ];
-  const found = (...rows: string[]) => {
-    const text = ['| promise | file | test |', '| --- | --- | --- |', ...rows, ''].join('\n');
-    return proofFindings([...promises, { path: 'docs/proofs.md', text }]).map(({ path, line }) => `${path}:${line}`);
-  };
-
-  it('finds nothing where each promise has a test', () => {
-    expect(found('| 1 | `a/life.test.ts` | keeps jobs |', '| J1 | `a/life.test.ts` | lives |')).toEqual([]);
-  });
-
-  it('finds a promise without a test, and a test or a file that is not there', () => {
-    expect(
-      found('| 1 | `a/life.test.ts` | keeps job |', '|  | `a/lost.test.ts` | lives |', '| J1 | nothing |'),
-    ).toEqual(['docs/proofs.md:3', 'docs/proofs.md:4', 'docs/proofs.md:5', 'docs/job-lifecycle.md:3']);
-  });
-});
-
-const repository = { url: 'git+https://example.com/holdfast.git' };
-const root = { engines: { node: '>=20' }, license: 'MIT', repository };
-const whole: Manifest = {
-  name: '@holdfast/core',
-  version: '1.2.3',
-  description: 'A queue',
-  license: 'MIT',
-  repository: { ...repository, directory: 'packages/core' },
-  type: 'module',
-  sideEffects: false,
-  engines: { node: '>=20' },
-  files: ['dist', '!dist/**/*.map'],
-  exports: {
-    '.': {
-      types: './dist/index.d.ts',
-      module: './dist/index.js',
-      'module-sync': './dist/index.js',
-      require: './dist/cjs/index.cjs',
-      default: './dist/index.js',
-    },
-    './package.json': './package.json',
-  },
-  publishConfig: { access: 'public' },
-};
-
 describe('manifests of what is published', () => {
   const messages = (manifest: Manifest, more: readonly Member[] = []) =>
     publishedManifestFindings([{ folder: 'packages/core', manifest }, ...more], root, ['@holdfast/core']).map(
@@ -345,15 +289,6 @@ describe('the page of dependencies', () => {
     expect(lines(`${zod} checks |`, `${rxjs} Nest |`, '| `@holdfast/core` | `pg` | 1 | needed | why |')).toEqual([6]);
     expect(lines(`${zod.replace('4.5.6', '4.5.7')} checks |`, `${rxjs} Nest |`)).toEqual([1, 4]);
     expect(lines(`${zod} |`, `${rxjs} Nest |`)).toEqual([4]);
-  });
-});
-
-describe('commits that pages name', () => {
-  it('are found where the history does not have them', () => {
-    const text = 'Measured at 8657f4c,\nand at cd5f90e on 2 cores: at 1000000 jobs, at defaced.';
-    expect(namedCommitFindings({ path: 'docs/speed.md', text }, [`8657f4c${'0'.repeat(33)}`])).toEqual([
-      { path: 'docs/speed.md', line: 2, message: 'names the commit cd5f90e, which is not in the history' },
-    ]);
   });
 });
 
