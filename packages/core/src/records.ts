@@ -19,7 +19,7 @@ export {
   encodeActItem,
   queueBytes,
 } from './state/act-records.js';
-export { type EnqueueAnswer, OUTCOMES } from './state/enqueue-answer.js';
+export { type EnqueueResult, OUTCOMES } from './state/enqueue-answer.js';
 export { encodeCloneOrigin, type RecordOptions } from './state/enqueue-options.js';
 export {
   decodeCloneOrigin,

@@ -1,5 +1,5 @@
 import type { LogRecord } from '@holdfast/core/log';
-import { decodeRemembered, type EnqueueAnswer, formatId, OUTCOMES, stateName } from '@holdfast/core/records';
+import { decodeRemembered, type EnqueueResult, formatId, OUTCOMES, stateName } from '@holdfast/core/records';
 
 /** What the store has to know beside its jobs. */
 export function describeRemembered(tag: string, record: LogRecord) {
@@ -15,7 +15,7 @@ export function describeRemembered(tag: string, record: LogRecord) {
   };
 }
 
-function answered(tag: string, { firstId, scheduled, each }: EnqueueAnswer) {
+function answered(tag: string, { firstId, scheduled, each }: EnqueueResult) {
   if (each === undefined) {
     return Array.from(scheduled, (waits, index) => ({
       id: firstId + index,

@@ -9,7 +9,7 @@ import {
   segmentName,
 } from '@holdfast/core/log';
 import {
-  type EnqueueAnswer,
+  type EnqueueResult,
   formatId,
   type JobTable,
   NONE,
@@ -125,7 +125,7 @@ export class LogJobs implements StoreContents {
     return Uint32Array.from(slots).sort((one, other) => columns.id[one]! - columns.id[other]!);
   }
 
-  #answers({ firstId, scheduled, each }: EnqueueAnswer): MovedRequest['answers'] {
+  #answers({ firstId, scheduled, each }: EnqueueResult): MovedRequest['answers'] {
     if (each === undefined) {
       return Array.from(scheduled, (waits, index) => ({
         id: formatId(this.#tag, firstId + index),

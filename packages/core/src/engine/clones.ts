@@ -6,7 +6,7 @@ import { encodeCloneOrigin } from '../state/enqueue-options.js';
 import { NONE } from '../state/job-columns.js';
 import type { JobTable } from '../state/job-table.js';
 import type { Commits } from './commits.js';
-import type { CloneAnswer, Done, EngineClone, EngineJob } from './engine-calls.js';
+import type { CloneResult, Done, EngineClone, EngineJob } from './engine-calls.js';
 import { inColumns } from './engine-jobs.js';
 import type { Enqueues } from './enqueues.js';
 import { type Payloads, payloadIn } from './payloads.js';
@@ -20,7 +20,7 @@ export interface CloneParts {
 }
 
 /** Makes a new job of a stored one, durable when answered. A payload that cannot be read any more is its caller's error alone. */
-export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, done: Done<CloneAnswer>): void {
+export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, done: Done<CloneResult>): void {
   const { table, commits, enqueues, storeTag } = parts;
   const number = parseId(storeTag, id);
   const slot = number === undefined ? NONE : table.ids.find(number);

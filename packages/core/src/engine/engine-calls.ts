@@ -10,7 +10,7 @@ import type {
   WorkerName,
 } from '@holdfast/contract';
 import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } from '@holdfast/contract/rules';
-import type { EachAnswer, EnqueueAnswer } from '../state/enqueue-answer.js';
+import type { EachAnswer, EnqueueResult } from '../state/enqueue-answer.js';
 
 /**
  * What is asked of the engine and what it answers, in the engine's own terms: ids and tokens are numbers, defaults are filled
@@ -21,7 +21,7 @@ import type { EachAnswer, EnqueueAnswer } from '../state/enqueue-answer.js';
 export type Done<Answer> = (error: HoldfastError | undefined, answer: Answer | undefined) => void;
 
 /** Callers reuse one object for many jobs; the engine may key caches on it. */
-export type { CheckedDedupe, EachAnswer, EnqueueAnswer, JobExtras, JobShape };
+export type { CheckedDedupe, EachAnswer, EnqueueResult, JobExtras, JobShape };
 
 export interface EngineJob {
   readonly shape: JobShape;
@@ -155,7 +155,7 @@ export interface EngineClone {
 }
 
 /** `undefined`: the store does not know the job that was to be cloned. */
-export interface CloneAnswer {
+export interface CloneResult {
   readonly id: number | undefined;
 }
 

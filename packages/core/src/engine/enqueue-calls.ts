@@ -1,6 +1,6 @@
 import type { HoldfastError } from '@holdfast/contract';
 import type { Call, DurableCall } from './commits.js';
-import type { Done, EngineJobs, EngineRequest, EnqueueAnswer } from './engine-calls.js';
+import type { Done, EngineJobs, EngineRequest, EnqueueResult } from './engine-calls.js';
 
 /** Who is told that jobs are durable. */
 export interface EnqueueOwner {
@@ -13,20 +13,20 @@ export class EnqueueCall implements DurableCall {
   readonly bytes: number;
   readonly #owner: EnqueueOwner;
   readonly #startedMs: number;
-  readonly #answer: EnqueueAnswer;
+  readonly #answer: EnqueueResult;
   readonly #created: number;
   readonly #replaced: readonly number[];
-  readonly #done: Done<EnqueueAnswer>;
+  readonly #done: Done<EnqueueResult>;
 
   /** @param created how many of its jobs are hidden until then @param replaced slots of those that are withheld until then */
   constructor(
     owner: EnqueueOwner,
     startedMs: number,
-    answer: EnqueueAnswer,
+    answer: EnqueueResult,
     created: number,
     replaced: readonly number[],
     bytes: number,
-    done: Done<EnqueueAnswer>,
+    done: Done<EnqueueResult>,
   ) {
     this.#owner = owner;
     this.#startedMs = startedMs;
@@ -50,10 +50,10 @@ export class EnqueueCall implements DurableCall {
 export class AnsweredCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
-  readonly #answer: EnqueueAnswer;
-  readonly #done: Done<EnqueueAnswer>;
+  readonly #answer: EnqueueResult;
+  readonly #done: Done<EnqueueResult>;
 
-  constructor(answer: EnqueueAnswer, done: Done<EnqueueAnswer>) {
+  constructor(answer: EnqueueResult, done: Done<EnqueueResult>) {
     this.#answer = answer;
     this.#done = done;
   }
@@ -68,9 +68,9 @@ export class AnsweredCall implements DurableCall {
 /** One enqueue for which the disk has no room. Nothing of it was applied. */
 export class RefusedEnqueue implements Call {
   readonly #refusal: HoldfastError;
-  readonly #done: Done<EnqueueAnswer>;
+  readonly #done: Done<EnqueueResult>;
 
-  constructor(refusal: HoldfastError, done: Done<EnqueueAnswer>) {
+  constructor(refusal: HoldfastError, done: Done<EnqueueResult>) {
     this.#refusal = refusal;
     this.#done = done;
   }
@@ -84,9 +84,9 @@ export class RefusedEnqueue implements Call {
 export class WaitingEnqueue implements Call {
   readonly jobs: EngineJobs;
   readonly request: EngineRequest | undefined;
-  readonly done: Done<EnqueueAnswer>;
+  readonly done: Done<EnqueueResult>;
 
-  constructor(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>) {
+  constructor(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>) {
     this.jobs = jobs;
     this.request = request;
     this.done = done;

@@ -11,7 +11,7 @@ import { encodeRequests, type Request, requestBytesMax, requestsBodyBytes } from
 import type { Shape } from '../state/shape-table.js';
 import type { Call, Commits } from './commits.js';
 import { EncodedPayloads } from './encoded-payloads.js';
-import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueAnswer } from './engine-calls.js';
+import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueResult } from './engine-calls.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
 import { AnsweredCall, EnqueueCall, RefusedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
 import type { Events } from './events.js';
@@ -61,7 +61,7 @@ export class Enqueues {
     this.#parts = parts;
   }
 
-  enqueue(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): void {
+  enqueue(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): void {
     if (this.#waiting.length > 0 || this.#parts.commits.crowded || !this.#accept(jobs, request, done)) {
       this.#waiting.push(new WaitingEnqueue(jobs, request, done));
     }
@@ -105,7 +105,7 @@ export class Enqueues {
   }
 
   /** @returns false if it has to wait until the jobs before it are durable */
-  #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueAnswer>): boolean {
+  #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): boolean {
     const { commits, payloads, table, clock, room } = this.#parts;
     const nowMs = clock.now();
     if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;
@@ -139,7 +139,7 @@ export class Enqueues {
     request: EngineRequest | undefined,
     nowMs: number,
     bytes: number,
-    done: Done<EnqueueAnswer>,
+    done: Done<EnqueueResult>,
   ): void {
     const { commits, table, clock } = this.#parts;
     const firstId = table.nextId;
@@ -148,7 +148,7 @@ export class Enqueues {
     const replaced: number[] = [];
     for (let index = 0; index < length; index++) this.#takeIn(jobs, index, nowMs, each, replaced);
     const created = table.nextId - firstId;
-    const answer: EnqueueAnswer =
+    const answer: EnqueueResult =
       created === length
         ? { firstId, scheduled: each.states.map((state) => (state === STATE.scheduled ? 1 : 0)) }
         : { firstId: 0, scheduled: NOT_SAID, each };
@@ -191,7 +191,7 @@ export class Enqueues {
   }
 
   /** Answers a request that was made before. */
-  #isRepeated({ id, fingerprint }: EngineRequest, nowMs: number, done: Done<EnqueueAnswer>): boolean {
+  #isRepeated({ id, fingerprint }: EngineRequest, nowMs: number, done: Done<EnqueueResult>): boolean {
     const { commits, table } = this.#parts;
     const known = table.requests.find(id, nowMs);
     if (known === undefined) return false;
@@ -205,7 +205,7 @@ export class Enqueues {
   }
 
   /** In the frame of the jobs: both are there after a crash, or neither. */
-  #remember({ id, fingerprint }: EngineRequest, atMs: number, answer: EnqueueAnswer): void {
+  #remember({ id, fingerprint }: EngineRequest, atMs: number, answer: EnqueueResult): void {
     const { commits, table } = this.#parts;
     const request: Request = { id, fingerprint, atMs, order: 0, answer };
     const record = commits.reserve(RECORD.remembered, requestsBodyBytes([request]));

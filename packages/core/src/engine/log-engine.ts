@@ -35,7 +35,7 @@ import type { Call } from './commits.js';
 import { deadGroupList } from './dead-group-list.js';
 import type {
   ClaimedJob,
-  CloneAnswer,
+  CloneResult,
   Done,
   EngineAck,
   EngineClaim,
@@ -50,7 +50,7 @@ import type {
   EnginePlan,
   EngineRelease,
   EngineRequest,
-  EnqueueAnswer,
+  EnqueueResult,
   JobAct,
   PendingClaim,
   PlanPart,
@@ -142,7 +142,7 @@ export class LogEngine {
    * Stores all jobs or none; durable when answered. The jobs have consecutive ids in input order. A `request` that was made before stores
    * nothing and is answered as it was.
    */
-  enqueue(jobs: EngineJobs, done: Done<EnqueueAnswer>, request?: EngineRequest): void {
+  enqueue(jobs: EngineJobs, done: Done<EnqueueResult>, request?: EngineRequest): void {
     this.#run(done, (reply) => this.#parts.enqueues.enqueue(jobs, request, reply));
   }
 
@@ -180,7 +180,7 @@ export class LogEngine {
     this.#run(done, (reply) => this.#parts.acts.start(act, selection, by, reply));
   }
 
-  clone(clone: EngineClone, done: Done<CloneAnswer>): void {
+  clone(clone: EngineClone, done: Done<CloneResult>): void {
     this.#run(done, (reply) => cloneJob({ ...this.#parts, table: this.#table, storeTag: this.storeTag }, clone, reply));
   }
 

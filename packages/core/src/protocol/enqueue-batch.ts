@@ -3,7 +3,7 @@ import type {
   CheckedDedupe,
   EachAnswer,
   EngineJobs,
-  EnqueueAnswer,
+  EnqueueResult,
   JobExtras,
   JobShape,
 } from '../engine/engine-calls.js';
@@ -113,7 +113,7 @@ export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) =
   return { shapes, payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins };
 }
 
-export function writeEnqueued(answer: EnqueueAnswer): EnqueuedBatch {
+export function writeEnqueued(answer: EnqueueResult): EnqueuedBatch {
   const { firstId, scheduled, each } = answer;
   if (each !== undefined) return { firstId, each };
   return scheduled.includes(1) ? { firstId, scheduled: Uint8Array.from(scheduled) } : { firstId };

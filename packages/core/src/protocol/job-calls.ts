@@ -24,7 +24,7 @@ import type {
 } from '@holdfast/contract';
 import type { CheckedNote, EventsPage } from '@holdfast/contract/rules';
 import type {
-  CloneAnswer,
+  CloneResult,
   EngineClaim,
   EngineClone,
   EngineEndWait,
@@ -34,7 +34,7 @@ import type {
   EnginePause,
   EnginePlan,
   EngineRequest,
-  EnqueueAnswer,
+  EnqueueResult,
   JobAct,
   JobExtras,
   PayloadColumn,
@@ -57,7 +57,7 @@ export type JobCalls = {
   extend: { args: ExtendBatch; answer: SettledBatch };
   note: { args: NoteBatch; answer: SettledBatch };
   act: { args: { readonly act: JobAct; readonly selection: Selection; readonly by: ActedBy }; answer: ActOutcome };
-  clone: { args: EngineClone; answer: CloneAnswer };
+  clone: { args: EngineClone; answer: CloneResult };
   pause: { args: EnginePause; answer: QueuePause };
   resume: { args: Omit<EnginePause, 'forMs'>; answer: boolean };
   /** By name, those behind `after` (none is before ''), at most `limit`: a store may have more than one message should carry. */
@@ -104,7 +104,7 @@ export interface EnqueuedBatch {
   readonly firstId: number;
   /** 1 where the job is scheduled; absent when all are ready. */
   readonly scheduled?: Uint8Array;
-  readonly each?: EnqueueAnswer['each'];
+  readonly each?: EnqueueResult['each'];
 }
 
 /** Jobs handed to one claim; a claim that got none is answered `undefined`. */

@@ -1,5 +1,5 @@
 /** What an enqueue is answered. Without `each` its jobs were all created, and have consecutive ids in input order. */
-export interface EnqueueAnswer {
+export interface EnqueueResult {
   readonly firstId: number;
   /** 1 where the job is scheduled, 0 where it is ready. */
   readonly scheduled: Uint8Array;
@@ -20,12 +20,12 @@ export const OUTCOMES = ['created', 'duplicate', 'replaced'] as const;
 
 export const OUTCOME = { created: 0, duplicate: 1, replaced: 2 } as const;
 
-export function answeredJobs({ scheduled, each }: EnqueueAnswer): number {
+export function answeredJobs({ scheduled, each }: EnqueueResult): number {
   return each?.ids.length ?? scheduled.length;
 }
 
 /** All its jobs were created, and none waits for its time. */
-export function isAllReady({ scheduled, each }: EnqueueAnswer): boolean {
+export function isAllReady({ scheduled, each }: EnqueueResult): boolean {
   for (let index = 0; index < scheduled.length; index++) if (scheduled[index] === 1) return false;
   return each === undefined;
 }

@@ -1,4 +1,4 @@
-import { answeredJobs, type EachAnswer, type EnqueueAnswer, isAllReady, OUTCOMES } from './enqueue-answer.js';
+import { answeredJobs, type EachAnswer, type EnqueueResult, isAllReady, OUTCOMES } from './enqueue-answer.js';
 import { STATES } from './job-state.js';
 import type { Window } from './key-table.js';
 import { BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError } from './record-body.js';
@@ -27,7 +27,7 @@ export interface Request {
   readonly atMs: number;
   /** Greater than those of all requests before. */
   readonly order: number;
-  readonly answer: EnqueueAnswer;
+  readonly answer: EnqueueResult;
 }
 
 export interface Remembered {
@@ -125,18 +125,18 @@ function readWindow(reader: BodyReader): Window {
   return { untilMs: reader.u64(), id: reader.u64(), queue: reader.str8(), key: reader.str8() };
 }
 
-function formOf(answer: EnqueueAnswer): number {
+function formOf(answer: EnqueueResult): number {
   if (isAllReady(answer)) return FORM.allReady;
   return answer.each === undefined ? FORM.someScheduled : FORM.each;
 }
 
-function answerBytes(answer: EnqueueAnswer): number {
+function answerBytes(answer: EnqueueResult): number {
   const form = formOf(answer);
   if (form === FORM.allReady) return 0;
   return answeredJobs(answer) * (form === FORM.each ? EACH_BYTES : 1);
 }
 
-function writeAnswer(writer: BodyWriter, answer: EnqueueAnswer): void {
+function writeAnswer(writer: BodyWriter, answer: EnqueueResult): void {
   const { each, scheduled } = answer;
   if (formOf(answer) === FORM.someScheduled) writer.bytes(scheduled);
   if (each === undefined) return;
@@ -145,7 +145,7 @@ function writeAnswer(writer: BodyWriter, answer: EnqueueAnswer): void {
   }
 }
 
-function readAnswer(reader: BodyReader): EnqueueAnswer {
+function readAnswer(reader: BodyReader): EnqueueResult {
   const form = reader.u8();
   const jobs = reader.u32();
   const firstId = reader.u64();

@@ -1,5 +1,5 @@
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { answeredJobs, type EnqueueAnswer, isAllReady } from './enqueue-answer.js';
+import { answeredJobs, type EnqueueResult, isAllReady } from './enqueue-answer.js';
 import { KeyIndex, NO_KEY } from './key-index.js';
 import { LastRecords } from './last-records.js';
 import type { RecordBody } from './record-body.js';
@@ -36,7 +36,7 @@ export class RequestTable {
   readonly #firstId = new SparseColumn('doubles');
   readonly #jobs = new SparseColumn('words');
   /** Those that say more than that so many jobs, from the first id on, are ready. */
-  readonly #answers = new Map<number, EnqueueAnswer>();
+  readonly #answers = new Map<number, EnqueueResult>();
   /** Where the record is that says it, and how many of its bytes do: none in a free row. */
   readonly #location = new SparseColumn('doubles');
   readonly #bytes = new SparseColumn('words');

@@ -13,7 +13,7 @@ import type {
 } from '@holdfast/contract';
 import type {
   ClaimedJob,
-  CloneAnswer,
+  CloneResult,
   Done,
   EngineAck,
   EngineClaim,
@@ -26,7 +26,7 @@ import type {
   EnginePause,
   EngineRelease,
   EngineRequest,
-  EnqueueAnswer,
+  EnqueueResult,
   JobAct,
   PendingClaim,
   PlanPart,
@@ -61,7 +61,7 @@ export class FakeEngine implements HostedEngine {
     this.storeTag = storeTag;
   }
 
-  enqueue(columns: EngineJobs, done: Done<EnqueueAnswer>, request?: EngineRequest): void {
+  enqueue(columns: EngineJobs, done: Done<EnqueueResult>, request?: EngineRequest): void {
     const jobs = listedJobs(columns);
     this.told.push(`enqueue ${jobs.length}${request === undefined ? '' : ` as ${request.id}`}`);
     this.enqueued.push(...jobs);
@@ -111,7 +111,7 @@ export class FakeEngine implements HostedEngine {
     this.#due.push(() => done(undefined, { matched: 0, done: 0, skipped: {} }));
   }
 
-  clone({ id, payload }: EngineClone, done: Done<CloneAnswer>): void {
+  clone({ id, payload }: EngineClone, done: Done<CloneResult>): void {
     this.told.push(`clone ${id} ${String(payload)}`);
     this.#due.push(() => done(undefined, { id: payload === 'unknown' ? undefined : 35 }));
   }

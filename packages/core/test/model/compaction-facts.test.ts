@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EnqueueAnswer } from '../../src/engine/engine-calls.js';
+import type { EnqueueResult } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { answered, EngineRig, newAnswer, noteIn, type RigOptions, SHAPE } from './engine-rig.js';
 
@@ -27,8 +27,8 @@ function finish(rig: EngineRig, queues: readonly string[]): void {
   for (let jobs = rig.claim({ queues }); jobs.length > 0; jobs = rig.claim({ queues })) rig.ack(...jobs);
 }
 
-function request(rig: EngineRig, id: string): EnqueueAnswer {
-  const answer = newAnswer<EnqueueAnswer>();
+function request(rig: EngineRig, id: string): EnqueueResult {
+  const answer = newAnswer<EnqueueResult>();
   rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), noteIn(answer), { id, fingerprint: FINGERPRINT });
   rig.settle();
   return answered(answer);

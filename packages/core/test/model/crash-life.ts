@@ -1,6 +1,6 @@
 import { JOB_STATES, type JobDetail, type SettleAnswer, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { ClaimedJob, EnqueueAnswer, JobAct } from '../../src/engine/engine-calls.js';
+import type { ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { parseId } from '../../src/identity.js';
 import type { FaultPlan } from '../sim/sim-file-system.js';
@@ -48,7 +48,7 @@ export class CrashLife {
   readonly #payloads = new Set<string>();
   readonly #enqueues: {
     readonly payloads: readonly string[];
-    readonly answer: Answer<EnqueueAnswer>;
+    readonly answer: Answer<EnqueueResult>;
     readonly isRequest: boolean;
   }[] = [];
   readonly #requests: { readonly id: string; readonly payloads: readonly string[] }[] = [];
@@ -259,7 +259,7 @@ export class CrashLife {
   /** A request that was made before must not store its payloads again, whether it was answered or not: `#meet` finds it out. */
   #send(payloads: readonly string[], requestId?: string): () => void {
     const shape = { ...SHAPE, maxAttempts: MAX_ATTEMPTS };
-    const answer = newAnswer<EnqueueAnswer>();
+    const answer = newAnswer<EnqueueResult>();
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: FINGERPRINT };
     const jobs = payloads.map((payload) => ({ shape, payload }));
     this.rig.engine.enqueue(inColumns(jobs), noteIn(answer), request);
@@ -276,7 +276,7 @@ export class CrashLife {
     this.#payloads.add(payload);
     this.#unknown.add(payload);
     const shape = { ...SHAPE, maxAttempts: MAX_ATTEMPTS };
-    const done = (error: unknown, value: EnqueueAnswer | undefined) => {
+    const done = (error: unknown, value: EnqueueResult | undefined) => {
       if (error !== undefined || value === undefined) return;
       const { id, outcome } = eachOf(value)[0]!;
       if (outcome === 'duplicate') this.#noteDuplicate(id, payload);

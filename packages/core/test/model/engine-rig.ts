@@ -13,7 +13,7 @@ import { checkedRetention } from '@holdfast/contract/rules';
 import { VirtualClock } from '@holdfast/testing';
 import type {
   ClaimedJob,
-  CloneAnswer,
+  CloneResult,
   EngineAck,
   EngineClaim,
   EngineExtend,
@@ -22,7 +22,7 @@ import type {
   EngineLeaseRef,
   EngineNote,
   EngineRelease,
-  EnqueueAnswer,
+  EnqueueResult,
   JobAct,
   JobShape,
   PendingClaim,
@@ -141,8 +141,8 @@ export class EngineRig {
     return eachOf(answered(answer));
   }
 
-  startEnqueue(...jobs: Partial<EngineJob>[]): Answer<EnqueueAnswer> {
-    const answer = newAnswer<EnqueueAnswer>();
+  startEnqueue(...jobs: Partial<EngineJob>[]): Answer<EnqueueResult> {
+    const answer = newAnswer<EnqueueResult>();
     const whole = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
     this.engine.enqueue(inColumns(whole), noteIn(answer));
     return answer;
@@ -200,7 +200,7 @@ export class EngineRig {
   }
 
   clone(id: number, payload?: Payload, by: ActedBy = { actor: 'olga' }): number | undefined {
-    return this.#now<CloneAnswer>((answer) => this.engine.clone({ id: this.text(id), payload, by }, noteIn(answer))).id;
+    return this.#now<CloneResult>((answer) => this.engine.clone({ id: this.text(id), payload, by }, noteIn(answer))).id;
   }
 
   pause(queue: string, forMs?: number, by: ActedBy = { actor: 'olga' }): QueuePause {
@@ -271,7 +271,7 @@ export class EngineRig {
 }
 
 /** An answer of either form, job by job. */
-export function eachOf({ firstId, scheduled, each }: EnqueueAnswer): { id: number; state: string; outcome: string }[] {
+export function eachOf({ firstId, scheduled, each }: EnqueueResult): { id: number; state: string; outcome: string }[] {
   if (each === undefined) {
     return Array.from(scheduled, (waits, index) => {
       return { id: firstId + index, state: waits === 1 ? 'scheduled' : 'ready', outcome: 'created' };

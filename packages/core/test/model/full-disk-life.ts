@@ -1,6 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { ClaimedJob, Done, EngineJob, EnqueueAnswer, JobAct } from '../../src/engine/engine-calls.js';
+import type { ClaimedJob, Done, EngineJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { LEASE_END_BYTES } from '../../src/engine/store-full.js';
 import { SeededRandom } from '../sim/seeded-random.js';
@@ -175,8 +175,8 @@ export class FullDiskLife {
     const request = random.chance(0.3)
       ? { id: `request ${this.#requests++}`, fingerprint: '5a'.repeat(16) }
       : undefined;
-    this.#call<EnqueueAnswer>((done) => {
-      const noted: Done<EnqueueAnswer> = (error, answer) => {
+    this.#call<EnqueueResult>((done) => {
+      const noted: Done<EnqueueResult> = (error, answer) => {
         if (answer !== undefined && queue === UNTOUCHED) this.#confirmed.set(eachOf(answer).at(-1)!.id, payload.length);
         done(error, answer);
       };

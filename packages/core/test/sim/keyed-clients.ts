@@ -1,5 +1,5 @@
 import type { ActOutcome, SettleAnswer } from '@holdfast/contract';
-import type { CheckedDedupe, ClaimedJob, EnqueueAnswer, JobAct } from '../../src/engine/engine-calls.js';
+import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
 import { OUTCOME, OUTCOMES } from '../../src/state/enqueue-answer.js';
@@ -67,7 +67,7 @@ export class KeyedClients {
       delayMs: random.chance(0.2) ? random.below(1000) : 0,
       dedupe: { key, onConflict, forMs },
     }));
-    const done = process.answer<EnqueueAnswer>(
+    const done = process.answer<EnqueueResult>(
       ({ firstId, each }) => {
         for (const [index, spec] of specs.entries()) {
           keys.answered(spec, each?.ids[index] ?? firstId + index, OUTCOMES[each?.outcomes[index] ?? OUTCOME.created]!);

@@ -2,10 +2,10 @@ import type { ActOutcome, QueuePause, SettleAnswer } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
   ClaimedJob,
-  CloneAnswer,
+  CloneResult,
   EngineClaim,
   EngineJob,
-  EnqueueAnswer,
+  EnqueueResult,
   JobAct,
   JobShape,
   PendingClaim,
@@ -108,7 +108,7 @@ export class SimClients {
   #enqueue(process: SimProcess, specs: readonly JobSpec[]): void {
     const { ledger, world } = process;
     const open = ledger.enqueueBegins(specs);
-    const done = process.answer<EnqueueAnswer>(
+    const done = process.answer<EnqueueResult>(
       ({ firstId }) => ledger.enqueueAnswered(open, firstId, ledger.durableSeq),
       ({ outcome }) => ledger.enqueueFailed(open, outcome),
     );
@@ -121,7 +121,7 @@ export class SimClients {
     const nowMs = world.clock.now();
     request.firstWallMs = Math.min(request.firstWallMs, nowMs);
     const open = request.firstId === undefined ? ledger.enqueueBegins(request.specs) : undefined;
-    const done = process.answer<EnqueueAnswer>(
+    const done = process.answer<EnqueueResult>(
       ({ firstId }) => {
         if (open !== undefined && request.firstId === undefined)
           ledger.enqueueAnswered(open, firstId, ledger.durableSeq);
@@ -325,7 +325,7 @@ export class SimClients {
       isClone: true,
     };
     const open = ledger.enqueueBegins([copy]);
-    const done = process.answer<CloneAnswer>(
+    const done = process.answer<CloneResult>(
       ({ id }) => {
         if (id === undefined) ledger.enqueueFailed(open, 'rejected');
         else ledger.enqueueAnswered(open, id, ledger.durableSeq);
