@@ -1,11 +1,11 @@
 import type {
-  JobAnswer,
-  JobsAnswer,
-  LeasesAnswer,
-  OverviewAnswer,
+  JobResponse,
+  JobsResponse,
+  LeasesResponse,
+  OverviewResponse,
   QueueSummary,
-  RedrivesAnswer,
-  StorageAnswer,
+  RedrivesResponse,
+  StorageResponse,
 } from '@holdfast/contract';
 
 /** Reads the admin API of a demo, as the dashboard does. */
@@ -18,28 +18,28 @@ export class AdminClient {
     this.#base = `${shopUrl}/admin/queues/api/v1`;
   }
 
-  storage(): Promise<StorageAnswer> {
+  storage(): Promise<StorageResponse> {
     return this.#get('storage');
   }
 
-  leases(): Promise<LeasesAnswer> {
+  leases(): Promise<LeasesResponse> {
     return this.#get('leases');
   }
 
-  job(id: string): Promise<JobAnswer> {
+  job(id: string): Promise<JobResponse> {
     return this.#get(`jobs/${encodeURIComponent(id)}`);
   }
 
-  jobs(queue: string): Promise<JobsAnswer> {
+  jobs(queue: string): Promise<JobsResponse> {
     return this.#get(`jobs?queue=${encodeURIComponent(queue)}&limit=200`);
   }
 
-  deadJobs(queue: string): Promise<JobsAnswer> {
+  deadJobs(queue: string): Promise<JobsResponse> {
     return this.#get(`jobs?state=dead&queue=${encodeURIComponent(queue)}&limit=200`);
   }
 
   async queue(name: string): Promise<QueueSummary> {
-    const overview = await this.#get<OverviewAnswer>('overview');
+    const overview = await this.#get<OverviewResponse>('overview');
     const found = overview.queues.find((queue) => queue.name === name);
     if (found === undefined) throw new Error(`There is no queue ${name}.`);
     return found;
@@ -51,7 +51,7 @@ export class AdminClient {
     return counts.scheduled + counts.ready + counts.leased;
   }
 
-  redriveAllDead(queue: string): Promise<RedrivesAnswer> {
+  redriveAllDead(queue: string): Promise<RedrivesResponse> {
     return this.#fetch('redrives', {
       method: 'POST',
       // What a browser sends for the dashboard's own page, and for no other.

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JobFilter, JobsAnswer } from '@holdfast/contract';
+import type { JobFilter, JobsResponse } from '@holdfast/contract';
 import type { Child } from '../child.js';
 import { percentile } from '../statistics.js';
 import type { ApiClient } from './api-client.js';
@@ -44,7 +44,7 @@ export async function deepPage(api: ApiClient, title: string, query: string, ski
   let walked = 0;
   while (walked < skip) {
     const from = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`;
-    const page = await api.json<JobsAnswer>(`jobs?limit=${Math.min(200, skip - walked)}${query}${from}`);
+    const page = await api.json<JobsResponse>(`jobs?limit=${Math.min(200, skip - walked)}${query}${from}`);
     walked += page.rows.length;
     if (page.next === undefined) throw new Error(`${title} has only ${walked} jobs.`);
     cursor = page.next;
@@ -71,7 +71,7 @@ export async function listFigures(api: ApiClient, { query, cursor }: ListQuestio
 /** The 99th percentile of the first page of a list that must not be empty. */
 export async function firstPageP99Ms(api: ApiClient, query: string): Promise<number> {
   const path = `jobs?limit=50&${query}`;
-  if ((await api.json<JobsAnswer>(path)).rows.length === 0) throw new Error(`GET ${path} returned no jobs.`);
+  if ((await api.json<JobsResponse>(path)).rows.length === 0) throw new Error(`GET ${path} returned no jobs.`);
   const times: number[] = [];
   for (let turn = 0; turn < FIRST_PAGE_REQUESTS; turn++) times.push((await api.timed(path)).ms);
   return percentile(times, 0.99);

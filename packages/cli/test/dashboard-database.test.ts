@@ -1,5 +1,5 @@
 import process from 'node:process';
-import type { JobStore, MetaAnswer, OverviewAnswer } from '@holdfast/contract';
+import type { JobStore, MetaResponse, OverviewResponse } from '@holdfast/contract';
 import { openMysqlStore } from '@holdfast/store-mysql';
 import { openPostgresStore } from '@holdfast/store-postgres';
 import mysql from 'mysql2/promise';
@@ -117,9 +117,9 @@ describe.each(DATABASES)('over $kind', ({ kind, variable, local, ask, open, drop
       const [job] = await application.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
       const served = await ServedDashboard.start(url, '--schema', schema);
       await served.enter();
-      const { actor, readOnly } = await served.json<MetaAnswer>('meta');
+      const { actor, readOnly } = await served.json<MetaResponse>('meta');
       expect(readOnly).toBeUndefined();
-      expect((await served.json<OverviewAnswer>('overview')).queues).toMatchObject([{ counts: { ready: 1 } }]);
+      expect((await served.json<OverviewResponse>('overview')).queues).toMatchObject([{ counts: { ready: 1 } }]);
       expect((await served.act(`jobs/${job?.id}/acts/cancel`, {})).status).toBe(200);
       expect(await application.job(job?.id ?? '')).toMatchObject({
         state: 'cancelled',

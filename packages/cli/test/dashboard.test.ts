@@ -2,7 +2,14 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import type { JobAnswer, JobsAnswer, LeasesAnswer, MetaAnswer, OverviewAnswer, Problem } from '@holdfast/contract';
+import type {
+  JobResponse,
+  JobsResponse,
+  LeasesResponse,
+  MetaResponse,
+  OverviewResponse,
+  Problem,
+} from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { codeOf, linesOf, start, textOf } from './child.js';
@@ -37,7 +44,7 @@ async function freeze(owner: ChildProcess): Promise<void> {
   if (existsSync(status)) await until(async () => /^State:\s+T/m.test(readFileSync(status, 'utf8')));
 }
 
-function readyOf({ queues }: OverviewAnswer): number {
+function readyOf({ queues }: OverviewResponse): number {
   return queues.find(({ name }) => name === 'mail')?.counts.ready ?? 0;
 }
 
@@ -46,12 +53,12 @@ describe('over a directory that nobody has open', () => {
     const { directory, id } = await freeDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
-    const meta = await served.json<MetaAnswer>('meta');
+    const meta = await served.json<MetaResponse>('meta');
     expect(meta).toMatchObject({ role: 'admin', actor: expect.stringContaining('(holdfast dashboard)') });
     expect(meta.readOnly).toBeUndefined();
     expect(readyOf(await served.json('overview'))).toBe(1);
     expect((await served.act(`jobs/${id}/acts/cancel`, { reason: 'not needed' })).status).toBe(200);
-    const { job } = await served.json<JobAnswer>(`jobs/${id}`);
+    const { job } = await served.json<JobResponse>(`jobs/${id}`);
     expect(job).toMatchObject({
       state: 'cancelled',
       acts: [{ act: 'cancel', reason: 'not needed', actor: meta.actor }],
@@ -82,7 +89,7 @@ describe('over a directory that nobody has open', () => {
     await store.close();
     const served = await ServedDashboard.start(directory);
     await served.enter();
-    expect((await served.json<JobsAnswer>('jobs?state=completed')).total.value).toBe(1200);
+    expect((await served.json<JobsResponse>('jobs?state=completed')).total.value).toBe(1200);
     await served.stop();
     const again = await openLogStore({ directory, retention });
     onTestFinished(() => again.close());
@@ -94,7 +101,7 @@ describe('over a directory that nobody has open', () => {
     const before = stateOf(directory);
     const served = await ServedDashboard.start(directory, '--read-only');
     await served.enter();
-    expect((await served.json<JobAnswer>(`jobs/${id}`)).job.state).toBe('ready');
+    expect((await served.json<JobResponse>(`jobs/${id}`)).job.state).toBe('ready');
     expect(await served.stop()).toBe(0);
     expect(stateOf(directory)).toEqual(before);
   });
@@ -107,15 +114,15 @@ describe('over a directory that another process has open', () => {
     const before = stateOf(directory);
     const served = await ServedDashboard.start(directory);
     await served.enter();
-    const meta = await served.json<MetaAnswer>('meta');
+    const meta = await served.json<MetaResponse>('meta');
     expect(meta.readOnly?.because).toContain(`Process ${owner.pid} had the log open`);
-    const overview = await served.json<OverviewAnswer>('overview');
+    const overview = await served.json<OverviewResponse>('overview');
     expect(readyOf(overview)).toBe(2);
     expect(overview.health).toMatchObject({ status: 'open', asOfMs: expect.any(Number) });
-    const { leases } = await served.json<LeasesAnswer>('leases');
+    const { leases } = await served.json<LeasesResponse>('leases');
     expect(leases).toMatchObject([{ worker: 'owner', queue: 'mail' }]);
-    const { rows } = await served.json<JobsAnswer>('jobs?state=ready');
-    expect((await served.json<JobAnswer>(`jobs/${rows[0]?.id}`)).job.payload.text).toBe(JOB.payload);
+    const { rows } = await served.json<JobsResponse>('jobs?state=ready');
+    expect((await served.json<JobResponse>(`jobs/${rows[0]?.id}`)).job.payload.text).toBe(JOB.payload);
     const acts: [string, unknown][] = [
       [`jobs/${rows[0]?.id}/acts/cancel`, {}],
       [`jobs/${rows[0]?.id}/acts/remove`, {}],
@@ -139,11 +146,11 @@ describe('over a directory that another process has open', () => {
     const { directory, write } = await heldDirectory();
     const served = await ServedDashboard.start(directory);
     await served.enter();
-    const first = await served.json<OverviewAnswer>('overview');
+    const first = await served.json<OverviewResponse>('overview');
     expect(readyOf(first)).toBe(2);
     write();
     await until(async () => readyOf(await served.json('overview')) === 3);
-    const { health } = await served.json<OverviewAnswer>('overview');
+    const { health } = await served.json<OverviewResponse>('overview');
     expect(health.asOfMs).toBeGreaterThan(first.health.asOfMs ?? Number.POSITIVE_INFINITY);
   });
 
@@ -176,7 +183,7 @@ describe('who may enter', () => {
     const page = await served.get('/');
     expect([page.status, page.text]).toEqual([200, expect.stringContaining('<base href="/">')]);
     expect(page.headers['content-security-policy']).toContain("script-src 'self'");
-    expect((await served.json<MetaAnswer>('meta')).role).toBe('viewer');
+    expect((await served.json<MetaResponse>('meta')).role).toBe('viewer');
     const { status, text } = await served.act('queues/pause', { queue: 'mail' });
     expect([status, (JSON.parse(text) as Problem).code]).toEqual([403, 'ROLE_TOO_LOW']);
   });

@@ -57,14 +57,14 @@ export {
   type LeaseToken,
   type LogLine,
   type NewJob,
-  type OperatorAct,
+  type OperatorAction,
   type Payload,
 } from './job.js';
 export type { JobEnd } from './job-end.js';
 export { JOB_EVENTS, type JobEvent, LIFECYCLE } from './job-lifecycle.js';
 export type {
-  ActedBy,
-  ActOutcome,
+  ActionOrigin,
+  ActionOutcome,
   JobFilter,
   JobsInState,
   NamedJobs,
@@ -72,7 +72,7 @@ export type {
   PageRequest,
   PageScan,
   PayloadField,
-  PlannedPiece,
+  PlannedBatch,
   PlanRequest,
   Selection,
   SelectionPlan,
@@ -95,59 +95,59 @@ export type {
   QueueSummary,
   QueueThroughput,
   ReleaseItem,
-  SettleAnswer,
+  SettleResult,
   StoreCapabilities,
   StoreReadOnly,
   WorkerName,
 } from './job-store.js';
 export type {
-  ActivityAnswer,
   ActivityEntry,
+  ActivityResponse,
   AdminRole,
-  AttentionAnswer,
-  BulkOperationAnswer,
+  AttentionResponse,
   BulkOperationBody,
-  BulkOperationsAnswer,
-  BulkPlanAnswer,
+  BulkOperationResponse,
+  BulkOperationsResponse,
   BulkPlanBody,
-  CloneAnswer,
+  BulkPlanResponse,
   CloneBody,
-  DeadGroupsAnswer,
+  CloneResponse,
   DeadGroupsQuery,
-  JobActAnswer,
-  JobActBody,
-  JobAnswer,
-  JobsAnswer,
+  DeadGroupsResponse,
+  JobActionBody,
+  JobActionResponse,
+  JobResponse,
   JobsQuery,
-  LatencyAnswer,
+  JobsResponse,
   LatencyQuery,
-  LeasesAnswer,
-  MetaAnswer,
-  OverviewAnswer,
+  LatencyResponse,
+  LeasesResponse,
+  MetaResponse,
+  OverviewResponse,
   PayloadText,
   Problem,
-  QueuePauseAnswer,
   QueuePauseBody,
+  QueuePauseResponse,
   QueueRates,
-  QueueResumeAnswer,
   QueueResumeBody,
-  RedrivesAnswer,
+  QueueResumeResponse,
   RedrivesBody,
+  RedrivesResponse,
   ReprioritiseBody,
   ServerSentEvent,
   ServerTime,
-  StorageAnswer,
+  StorageResponse,
   TransferBody,
-  WorkersAnswer,
+  WorkersResponse,
 } from './rest.js';
 export type { AttentionFact, AttentionItem } from './rest-attention.js';
-export type { BulkAct, BulkOperation, BulkTarget } from './rest-bulk.js';
-export type { EnqueueAnswer, EnqueueBody, EnqueueQueuesAnswer, EnqueueTarget } from './rest-enqueue.js';
-export type { ImportAnswer, ImportReport } from './rest-import.js';
+export type { BulkAction, BulkOperation, BulkTarget } from './rest-bulk.js';
+export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest-enqueue.js';
+export type { ImportReport, ImportResponse } from './rest-import.js';
 export type {
   DurationPercentiles,
   JobNameStatistics,
-  QueueStatisticsAnswer,
+  QueueStatisticsResponse,
   QueueTimings,
   RecentError,
 } from './rest-queue-statistics.js';
@@ -159,7 +159,7 @@ export type {
   RetentionBounds,
   RetentionOptions,
 } from './retention.js';
-export type { EventsRequest, StoreEvent, StoreEventKind, StoreHappening } from './store-event.js';
+export type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from './store-event.js';
 export type {
   CommitPoint,
   CompactionReport,

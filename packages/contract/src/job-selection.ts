@@ -98,7 +98,7 @@ export interface PageScan {
  * act is under way are not among them, and one that left it before its turn is skipped. Or a piece of all that match a filter as of a
  * plan.
  */
-export type Selection = NamedJobs | { readonly all: JobsInState } | PlannedPiece;
+export type Selection = NamedJobs | { readonly all: JobsInState } | PlannedBatch;
 
 export interface NamedJobs {
   readonly ids: readonly JobId[];
@@ -116,7 +116,7 @@ export interface JobsInState {
  * Some of the jobs that match a filter and have not changed their state since a plan was made, the newest first. One that
  * changed after the plan is never touched, whatever it has become.
  */
-export interface PlannedPiece {
+export interface PlannedBatch {
   readonly all: JobFilter & { readonly state: JobState };
   /** From `plan`. */
   readonly asOf: string;
@@ -142,13 +142,13 @@ export interface SelectionPlan {
   readonly samples: readonly JobId[];
 }
 
-export interface ActedBy {
+export interface ActionOrigin {
   readonly actor: string;
   readonly reason?: string;
 }
 
 /** `matched` = `done` + all of `skipped`; a job that is not in a fitting state is skipped and counted under its state. */
-export interface ActOutcome {
+export interface ActionOutcome {
   readonly matched: number;
   readonly done: number;
   readonly skipped: Readonly<Partial<Record<JobState | 'missing', number>>>;

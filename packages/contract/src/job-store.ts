@@ -15,8 +15,8 @@ import type {
 } from './job.js';
 import type { JobEnd } from './job-end.js';
 import type {
-  ActedBy,
-  ActOutcome,
+  ActionOrigin,
+  ActionOutcome,
   JobFilter,
   Page,
   PageRequest,
@@ -60,23 +60,23 @@ export interface JobStore<Transaction = never> {
   claim(request: ClaimRequest): Promise<LeasedJob[]>;
 
   /** Completes leased jobs. A lost ack re-runs the job: see the promise of the store for when an ack is durable. */
-  ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleAnswer[]>;
+  ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]>;
 
   /** Ends attempts as failed: retried with the job's backoff, retried at a chosen time, dead at once, or cancelled. */
-  fail(items: readonly FailItem[]): Promise<SettleAnswer[]>;
+  fail(items: readonly FailItem[]): Promise<SettleResult[]>;
 
   /** Hands jobs back unfinished; the attempt is not counted. Without `delayMs` they are claimable at once. */
-  release(items: readonly ReleaseItem[]): Promise<SettleAnswer[]>;
+  release(items: readonly ReleaseItem[]): Promise<SettleResult[]>;
 
   /** Makes leases last `leaseMs` from now. */
-  extend(items: readonly ExtendItem[]): Promise<SettleAnswer[]>;
+  extend(items: readonly ExtendItem[]): Promise<SettleResult[]>;
 
   /**
    * Keeps what handlers tell while they work: their progress, and lines of a log (JobDetail.attemptLog). It is seen at once, and as
    * durable as an ack. Absent where a store keeps none.
    * @throws StoreFullError (rejected) while the disk has no room.
    */
-  note?(items: readonly NoteItem[]): Promise<SettleAnswer[]>;
+  note?(items: readonly NoteItem[]): Promise<SettleResult[]>;
 
   /**
    * Every queue that has held a job or was paused, by name; with `names` those of them alone, which costs no more than they do. Very many are
@@ -120,14 +120,14 @@ export interface JobStore<Transaction = never> {
    */
 
   /** Dead jobs become ready again with their attempts at 0, ranking as if they had been enqueued now. */
-  redrive(selection: Selection, by: ActedBy): Promise<ActOutcome>;
+  redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
    * Scheduled, ready and leased jobs are cancelled and will not run any more. The token of a leased one settles nothing from then on: its
    * worker learns of it at once (`onLeasesCancelled`) or with its next extension, which aborts the handler's signal, and a late ack is answered
    * `cancelled`.
    */
-  cancel(selection: Selection, by: ActedBy): Promise<ActOutcome>;
+  cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
    * Calls the listener with leases that `cancel` has ended, as soon as that is written: whoever runs these jobs can abort them at once. Only a
@@ -138,36 +138,36 @@ export interface JobStore<Transaction = never> {
   onLeasesCancelled?(listener: (leases: readonly LeaseRef[]) => void): () => void;
 
   /** The store forgets jobs, whatever their state, unless they are leased (cancel those first). They cannot be brought back. */
-  remove(selection: Selection, by: ActedBy): Promise<ActOutcome>;
+  remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /** Scheduled jobs, also those that wait for a retry, are ready at once. */
-  runNow(selection: Selection, by: ActedBy): Promise<ActOutcome>;
+  runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /** Scheduled and ready jobs take another priority number, and their place among those that have it. */
-  reprioritise(selection: Selection, priority: number, by: ActedBy): Promise<ActOutcome>;
+  reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
    * Scheduled and ready jobs go to another queue, which need not exist before, and keep everything else: priority, place in the order, attempts,
    * history. A dedupe key is given up. One that is in that queue already is skipped, under its state. Absent where a store cannot.
    */
-  transfer?(selection: Selection, queue: string, by: ActedBy): Promise<ActOutcome>;
+  transfer?(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
    * Enqueues a new job that is like the one with this id, in whatever state that is, with another payload if one is given. It may start
    * at once, has all its attempts and no expiry, and names the other as `clonedFrom`; that one is not changed. Durable when
    * answered; `undefined` if the store does not know the job.
    */
-  clone(id: JobId, by: ActedBy, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined>;
+  clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined>;
 
   /**
    * From now on no job of the queue is claimed; jobs that are leased go on. Durable when answered and valid across restarts, until
    * `resume` or until `forMs` have passed on the wall clock. A queue that never held a job can be paused. Pausing a paused queue
    * replaces end, actor and reason.
    */
-  pause(queue: string, by: ActedBy, options?: PauseOptions): Promise<QueuePause>;
+  pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause>;
 
   /** Jobs of the queue are claimed again; waiting claims get them at once. Answers whether the queue was paused. */
-  resume(queue: string, by: ActedBy): Promise<boolean>;
+  resume(queue: string, by: ActionOrigin): Promise<boolean>;
 
   /** Live leases, those that end first at the head. At most `limit`. */
   leases(limit: number): Promise<LeaseRow[]>;
@@ -315,7 +315,7 @@ export interface NoteItem extends LeaseRef {
  * token completed is `ok` again. `cancelled`: nothing changed either, and the reason is that the job was cancelled. `missing`: the
  * store does not know the job. `okWithoutResult`, only to an ack: the job is completed, but the disk had no room for the result that was given.
  */
-export type SettleAnswer = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
+export type SettleResult = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
 
 export interface QueueSummary {
   readonly name: string;

@@ -178,7 +178,7 @@ export interface Attempt {
 }
 
 /** An operator's act on a job, as recorded. */
-export interface OperatorAct {
+export interface OperatorAction {
   /** `clone` stands with the job that it made. A removed job leaves its act only in the log. */
   readonly act: 'redrive' | 'cancel' | 'runNow' | 'reprioritise' | 'transfer' | 'clone';
   readonly atMs: number;
@@ -250,7 +250,7 @@ export interface JobDetail extends JobRow {
   readonly progress?: string;
   /** Oldest first, as `acts`. Of a long history a log store keeps the end: about fifty attempts (docs/job-lifecycle.md, "Long histories"). */
   readonly attemptLog: readonly Attempt[];
-  readonly acts: readonly OperatorAct[];
+  readonly acts: readonly OperatorAction[];
   /** The job that this one was made from; the store may have forgotten it. */
   readonly clonedFrom?: JobId;
   /**

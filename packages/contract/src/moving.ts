@@ -3,7 +3,7 @@
  * changes with the inside of the stores.
  */
 import { HoldfastError } from './errors.js';
-import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAct, Payload } from './job.js';
+import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
 import type { QueuePause } from './job-store.js';
 
 /** Who a store is, and how far it has counted. */
@@ -53,7 +53,7 @@ export interface WholeJob {
   /** Oldest first, with the one that runs or that completed the job. */
   readonly attemptLog: readonly WholeAttempt[];
   /** Oldest first. */
-  readonly acts: readonly OperatorAct[];
+  readonly acts: readonly OperatorAction[];
   /** Older attempts or acts are not kept. */
   readonly historyCut: boolean;
 }

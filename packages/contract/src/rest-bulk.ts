@@ -3,14 +3,14 @@ import type { JobFilter } from './job-selection.js';
 import type { AdminRole } from './rest.js';
 
 /** `drain` cancels all that is ready or scheduled in a queue. */
-export type BulkAct =
+export type BulkAction =
   | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 
 /** Jobs by id (1 to 1,000), or all that match; `drain` takes a filter that names a queue and nothing else. */
 export interface BulkTarget {
-  readonly act: BulkAct;
+  readonly act: BulkAction;
   readonly selection: { readonly ids: readonly JobId[] } | { readonly filter: JobFilter };
 }
 

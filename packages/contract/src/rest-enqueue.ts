@@ -14,7 +14,7 @@ export interface EnqueueBody {
   readonly requestId?: string;
 }
 
-export interface EnqueueAnswer extends ServerTime {
+export interface EnqueueResponse extends ServerTime {
   readonly id: JobId;
 }
 
@@ -26,6 +26,6 @@ export interface EnqueueTarget {
 }
 
 /** GET enqueue/queues: the queues that POST enqueue accepts. Empty without `allowEnqueue`. */
-export interface EnqueueQueuesAnswer extends ServerTime {
+export interface EnqueueQueuesResponse extends ServerTime {
   readonly queues: readonly EnqueueTarget[];
 }

@@ -22,4 +22,4 @@ export interface ImportReport {
 }
 
 /** `POST imports` */
-export interface ImportAnswer extends ServerTime, ImportReport {}
+export interface ImportResponse extends ServerTime, ImportReport {}

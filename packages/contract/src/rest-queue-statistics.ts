@@ -5,7 +5,7 @@ import type { ServerTime } from './rest.js';
  * `GET queues/statistics?queue=…`. Every figure is computed from a bounded sample of the queue's newest retained jobs,
  * and `sample` gives the size of each part.
  */
-export interface QueueStatisticsAnswer extends ServerTime {
+export interface QueueStatisticsResponse extends ServerTime {
   readonly queue: string;
   /** When the sample was taken. Requests share a sample for a few seconds. */
   readonly sampledAtMs: number;

@@ -8,7 +8,7 @@ import type { CancelledRun } from './cancelled-run.js';
 import type { DeadGroupFilter, ShownDeadGroup } from './dead-group.js';
 import type { HistogramName, HistogramPoint } from './histograms.js';
 import type { JobDetail, JobId, JobRow, JobState } from './job.js';
-import type { ActOutcome, JobFilter, PageScan, SelectionPlan, Total } from './job-selection.js';
+import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, Total } from './job-selection.js';
 import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, StoreReadOnly } from './job-store.js';
 import type { AttentionItem } from './rest-attention.js';
 import type { BulkOperation, BulkTarget } from './rest-bulk.js';
@@ -25,7 +25,7 @@ export interface ServerTime {
 }
 
 /** GET meta */
-export interface MetaAnswer extends ServerTime {
+export interface MetaResponse extends ServerTime {
   readonly version: string;
   readonly role: AdminRole;
   readonly actor: string;
@@ -61,7 +61,7 @@ export interface QueueRates {
 }
 
 /** GET overview */
-export interface OverviewAnswer extends ServerTime {
+export interface OverviewResponse extends ServerTime {
   readonly health: StoreHealth;
   readonly queues: readonly (QueueSummary & { readonly rates?: QueueRates })[];
   /** All queues together. */
@@ -89,7 +89,7 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   readonly scanMax?: number;
 }
 
-export interface JobsAnswer extends ServerTime {
+export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
   readonly rows: readonly (JobRow & { readonly payloadPreview?: string })[];
   /** How the query was read, with absolute times. A bulk plan takes it as `selection.filter`. */
@@ -112,7 +112,7 @@ export interface PayloadText {
 }
 
 /** GET jobs/:id. The whole payload, as a file: GET jobs/:id/payload; the result: GET jobs/:id/result. */
-export interface JobAnswer extends ServerTime {
+export interface JobResponse extends ServerTime {
   readonly job: Omit<JobDetail, 'payload' | 'result'> & {
     readonly payload: PayloadText;
     readonly result?: PayloadText;
@@ -129,32 +129,32 @@ export interface DeadGroupsQuery extends DeadGroupFilter {
   readonly cursor?: string;
 }
 
-export interface DeadGroupsAnswer extends ServerTime {
+export interface DeadGroupsResponse extends ServerTime {
   readonly groups: readonly ShownDeadGroup[];
   readonly next?: string;
   readonly total: Total;
 }
 
 /** GET attention: the worst first */
-export interface AttentionAnswer extends ServerTime {
+export interface AttentionResponse extends ServerTime {
   readonly items: readonly AttentionItem[];
   /** How many there are, also those that are not listed. */
   readonly total: number;
 }
 
 /** GET leases */
-export interface LeasesAnswer extends ServerTime {
+export interface LeasesResponse extends ServerTime {
   readonly leases: readonly LeaseRow[];
   readonly expiries: readonly LeaseExpiry[];
 }
 
 /** GET workers */
-export interface WorkersAnswer extends ServerTime {
+export interface WorkersResponse extends ServerTime {
   readonly workers: readonly WorkerSummary[];
 }
 
 /** GET storage */
-export interface StorageAnswer extends ServerTime {
+export interface StorageResponse extends ServerTime {
   readonly health: StoreHealth;
   readonly report: StorageReport;
   readonly metrics: StoreMetrics;
@@ -168,7 +168,7 @@ export interface LatencyQuery {
   readonly fromMs?: number;
 }
 
-export interface LatencyAnswer extends ServerTime {
+export interface LatencyResponse extends ServerTime {
   readonly measure: HistogramName;
   readonly unit: 'microseconds' | 'records' | 'bytes';
   readonly stepMs: number;
@@ -181,34 +181,34 @@ export type RedrivesBody =
   | { readonly ids: readonly JobId[]; readonly reason?: string }
   | { readonly allDead: { readonly queue?: string }; readonly reason?: string };
 
-export interface RedrivesAnswer extends ServerTime {
-  readonly outcome: ActOutcome;
+export interface RedrivesResponse extends ServerTime {
+  readonly outcome: ActionOutcome;
 }
 
 /** POST jobs/:id/acts/redrive, runNow, cancel (operator), remove (admin) */
-export interface JobActBody {
+export interface JobActionBody {
   readonly reason?: string;
 }
 
 /** POST jobs/:id/acts/transfer (operator): to another queue */
-export interface TransferBody extends JobActBody {
+export interface TransferBody extends JobActionBody {
   readonly queue: string;
   /** Accepts a queue that does not exist although its name resembles that of another. */
   readonly allowNewQueue?: boolean;
 }
 
 /** POST jobs/:id/acts/reprioritise (operator) */
-export interface ReprioritiseBody extends JobActBody {
+export interface ReprioritiseBody extends JobActionBody {
   readonly priority: number;
 }
 
 /** The job as it is after the act; absent once it is removed. A state that refuses the act is 409 `JOB_STATE`. */
-export interface JobActAnswer extends ServerTime {
+export interface JobActionResponse extends ServerTime {
   readonly job?: JobRow;
 }
 
 /** POST jobs/:id/acts/clone (admin, and only where the application allows it) */
-export interface CloneBody extends JobActBody {
+export interface CloneBody extends JobActionBody {
   /** Text of the new payload; without it, that of the job. */
   readonly payload?: string;
   /**
@@ -218,7 +218,7 @@ export interface CloneBody extends JobActBody {
   readonly requestId?: string;
 }
 
-export interface CloneAnswer extends ServerTime {
+export interface CloneResponse extends ServerTime {
   readonly id: JobId;
 }
 
@@ -231,7 +231,7 @@ export interface QueuePauseBody {
   readonly reason?: string;
 }
 
-export interface QueuePauseAnswer extends ServerTime {
+export interface QueuePauseResponse extends ServerTime {
   readonly paused: QueuePause;
 }
 
@@ -243,7 +243,7 @@ export interface QueueResumeBody {
   readonly reason?: string;
 }
 
-export interface QueueResumeAnswer extends ServerTime {
+export interface QueueResumeResponse extends ServerTime {
   /** Whether it was paused. */
   readonly resumed: boolean;
 }
@@ -251,7 +251,7 @@ export interface QueueResumeAnswer extends ServerTime {
 /** POST bulk/plans (viewer: it changes nothing) */
 export type BulkPlanBody = BulkTarget & Pick<TransferBody, 'allowNewQueue'>;
 
-export interface BulkPlanAnswer extends ServerTime {
+export interface BulkPlanResponse extends ServerTime {
   /** For POST bulk/operations. Opaque, and as good as the plan itself: it needs no memory of the server. */
   readonly planId: string;
   readonly plan: Omit<SelectionPlan, 'asOf'> & {
@@ -279,12 +279,12 @@ export interface BulkOperationBody {
 }
 
 /** Also GET bulk/operations/:id, and POST bulk/operations/:id/pause, resume, abort. */
-export interface BulkOperationAnswer extends ServerTime {
+export interface BulkOperationResponse extends ServerTime {
   readonly operation: BulkOperation;
 }
 
 /** GET bulk/operations: the last 100 and all that are not over, newest first */
-export interface BulkOperationsAnswer extends ServerTime {
+export interface BulkOperationsResponse extends ServerTime {
   readonly operations: readonly BulkOperation[];
 }
 
@@ -311,7 +311,7 @@ export interface ActivityEntry {
   readonly reason?: string;
   /** `begun`: it is under way, or its server ended before it could say more. */
   readonly status: 'begun' | 'done' | 'failed';
-  readonly outcome?: ActOutcome;
+  readonly outcome?: ActionOutcome;
   /** The job that a clone has made. */
   readonly cloned?: JobId;
   /** Code of the error that it failed with. */
@@ -321,7 +321,7 @@ export interface ActivityEntry {
 }
 
 /** GET activity?limit&cursor, newest first */
-export interface ActivityAnswer extends ServerTime {
+export interface ActivityResponse extends ServerTime {
   readonly entries: readonly ActivityEntry[];
   readonly next?: string;
   /** Entries are kept for so long, and so many at most. */
@@ -335,8 +335,8 @@ export interface ActivityAnswer extends ServerTime {
 export type ServerSentEvent =
   | { readonly event: 'hello'; readonly data: ServerTime & { readonly resumed: boolean } }
   | { readonly event: 'resync'; readonly data: ServerTime }
-  | { readonly event: 'counts'; readonly data: OverviewAnswer }
-  | { readonly event: 'operation'; readonly data: BulkOperationAnswer };
+  | { readonly event: 'counts'; readonly data: OverviewResponse }
+  | { readonly event: 'operation'; readonly data: BulkOperationResponse };
 
 /** Every error answer: RFC 9457 problem details, with a stable code and an id that is in the server's log too. */
 export interface Problem {

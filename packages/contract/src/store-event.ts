@@ -12,7 +12,7 @@ interface EventOfAttempt extends EventOfJob {
 }
 
 /** What happened, without when and where it stands among the others. */
-export type StoreHappening =
+export type StoreEventData =
   /** So many jobs came to a queue since the last such event, and are durable. */
   | { readonly kind: 'enqueued'; readonly queue: string; readonly count: number }
   | ({ readonly kind: 'completed' | 'cancelled' | 'redriven' | 'removed' } & EventOfJob)
@@ -28,10 +28,10 @@ export type StoreHappening =
   /** Events before this one are not known (any more): look at the store itself, then go on. */
   | { readonly kind: 'gap' };
 
-export type StoreEventKind = StoreHappening['kind'];
+export type StoreEventKind = StoreEventData['kind'];
 
 /** `cursor`: a later event has a greater one, as text, also across restarts of the store. */
-export type StoreEvent = StoreHappening & { readonly cursor: string; readonly atMs: number };
+export type StoreEvent = StoreEventData & { readonly cursor: string; readonly atMs: number };
 
 export interface EventsRequest {
   /** The cursor of the last event that was seen. Without one, events from now on. */

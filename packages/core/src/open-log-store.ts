@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type RetentionOptions } from '@holdfast/contract';
-import { checkedRetention, checkKeys, checkWhole } from '@holdfast/contract/rules';
+import { checkedRetention, checkInteger, checkKeys } from '@holdfast/contract/rules';
 import { directoryPath } from './client/directory-path.js';
 import { startEngineThread } from './client/engine-thread-process.js';
 import type { LogStore } from './client/log-store.js';
@@ -82,11 +82,11 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   const retention = checkedRetention(options.retention);
   const { strictTail = false, openTimeoutMs = OPEN_TIMEOUT_MS } = options;
   if (typeof strictTail !== 'boolean') throw new InvalidArgumentError('strictTail', strictTail, 'true or false');
-  checkWhole('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
+  checkInteger('segmentBytes', segmentBytes, LIMITS.segmentBytesMin, LIMITS.segmentBytesMax);
   if (reserveBytes !== 0) {
-    checkWhole('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
+    checkInteger('diskReserveBytes', reserveBytes, LIMITS.diskReserveBytesMin, LIMITS.diskReserveBytesMax);
   }
-  checkWhole('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
+  checkInteger('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
   return LogStoreClient.open({
     startEngine: (formerStoreTag) =>
       startEngineThread({ directory, segmentBytes, reserveBytes, strictTail, retention, formerStoreTag }),

@@ -1,5 +1,5 @@
 import type { JobStore, RetentionOptions } from '@holdfast/contract';
-import { checkedRetention, checkWhole } from '@holdfast/contract/rules';
+import { checkedRetention, checkInteger } from '@holdfast/contract/rules';
 import { directoryPath } from './client/directory-path.js';
 import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';
@@ -38,7 +38,7 @@ const READ_TIMEOUT_MS = 24 * 3_600_000;
  */
 export async function openLogView({ because, everyMs = EVERY_MS, ...given }: LogViewOptions): Promise<JobStore> {
   const directory = directoryPath(given.directory);
-  checkWhole('everyMs', everyMs, EVERY_MS_MIN, EVERY_MS_MAX);
+  checkInteger('everyMs', everyMs, EVERY_MS_MIN, EVERY_MS_MAX);
   const retention = checkedRetention(given.retention ?? SHOWN);
   const fileSystem = new NodeFileSystem();
   return LogViewStore.open({

@@ -2,14 +2,14 @@ import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type {
-  BulkAct,
+  BulkAction,
   BulkOperation,
-  BulkOperationAnswer,
-  BulkPlanAnswer,
+  BulkOperationResponse,
+  BulkPlanResponse,
   BulkTarget,
-  JobAnswer,
   JobDetail,
   JobId,
+  JobResponse,
   JobStore,
 } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
@@ -57,18 +57,18 @@ class Server {
   }
 
   async operation(id: string): Promise<BulkOperation> {
-    return (await this.get<BulkOperationAnswer>(`bulk/operations/${id}`)).operation;
+    return (await this.get<BulkOperationResponse>(`bulk/operations/${id}`)).operation;
   }
 
   /** Starts what the target says, at the rate of these tests. */
   async operate(target: BulkTarget): Promise<BulkOperation> {
-    const { planId } = await this.post<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await this.post<BulkPlanResponse>('bulk/plans', target);
     const started = { planId, ratePerSecond: RATE, reason: 'a test' };
-    return (await this.post<BulkOperationAnswer>('bulk/operations', started)).operation;
+    return (await this.post<BulkOperationResponse>('bulk/operations', started)).operation;
   }
 
   async hasActedOn(id: JobId): Promise<void> {
-    await vi.waitFor(async () => expect((await this.get<JobAnswer>(`jobs/${id}`)).job.acts).toHaveLength(1), WAIT);
+    await vi.waitFor(async () => expect((await this.get<JobResponse>(`jobs/${id}`)).job.acts).toHaveLength(1), WAIT);
   }
 
   async kill(): Promise<void> {
@@ -129,7 +129,7 @@ describe(`an operation on many jobs whose server is killed ${KILLS} times`, () =
   it('does each job of the plan once and no other, and counts every one', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
-    const act: BulkAct = { kind: 'cancel' };
+    const act: BulkAction = { kind: 'cancel' };
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
     // The newest are done first: those at the other end are still as they were.
     const gone = ids.slice(0, 5);
@@ -146,7 +146,7 @@ describe(`an operation on many jobs whose server is killed ${KILLS} times`, () =
   it('does each of the jobs that were named once, also where its state stays the same', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
-    const act: BulkAct = { kind: 'reprioritise', priority: 7 };
+    const act: BulkAction = { kind: 'reprioritise', priority: 7 };
     const operation = await throughKills(directory, { act, selection: { ids } }, ids);
     expect(operation).toMatchObject({ done: JOBS, skipped: {} });
     const jobs = await everyJob(directory, ids);

@@ -1,4 +1,4 @@
-import { type ActedBy, type ActOutcome, type JobState, LIFECYCLE, type Selection } from '@holdfast/contract';
+import { type ActionOrigin, type ActionOutcome, type JobState, LIFECYCLE, type Selection } from '@holdfast/contract';
 import type { Browsing } from './browsing.js';
 import { type JobNames, NOBODY } from './job-names.js';
 import type { LeaseKey } from './lease-rows.js';
@@ -52,7 +52,7 @@ export class Acting {
   }
 
   /** Does an act to the jobs of a selection whose state allows it, and counts the others. */
-  async act(act: Act, selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async act(act: Act, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const { numbers, snapshot, next } = await this.#selected(selection);
     const known = numbers.filter((number) => number !== NOBODY);
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
@@ -64,7 +64,7 @@ export class Acting {
   }
 
   /** A job that moved on while it was looked for is looked for again. */
-  async #step(act: Act, { numbers, snapshot }: Selected, by: ActedBy, skipped: Skipped): Promise<number> {
+  async #step(act: Act, { numbers, snapshot }: Selected, by: ActionOrigin, skipped: Skipped): Promise<number> {
     const looksMax = snapshot === null ? LOOKS_MAX : PLANNED_LOOKS_MAX;
     let left = numbers;
     let done = 0;

@@ -1,4 +1,4 @@
-import type { StoreEvent, StoreHappening } from '@holdfast/contract';
+import type { StoreEvent, StoreEventData } from '@holdfast/contract';
 import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { JobNames } from './job-names.js';
 import type { EventRow, SqlDatabase } from './statements.js';
@@ -154,9 +154,9 @@ export class EventFeed {
     this.#buffer.interrupt();
   }
 
-  #happening(row: EventRow): StoreHappening {
+  #happening(row: EventRow): StoreEventData {
     const { count, attempt } = row;
-    const kind = row.kind as Exclude<StoreHappening['kind'], 'gap' | 'clockJumped'>;
+    const kind = row.kind as Exclude<StoreEventData['kind'], 'gap' | 'clockJumped'>;
     const queue = row.queue;
     if (kind === 'enqueued') return { kind, queue, count: count ?? 0 };
     if (kind === 'paused' || kind === 'resumed') return { kind, queue, actor: row.actor ?? '' };

@@ -6,7 +6,7 @@ import type {
   JobState,
   LeaseExpiry,
   LeaseRow,
-  OperatorAct,
+  OperatorAction,
   Retention,
 } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
@@ -52,7 +52,7 @@ export interface AttemptRow {
 }
 
 export interface ActRow {
-  readonly act: OperatorAct['act'];
+  readonly act: OperatorAction['act'];
   readonly at_ms: number;
   readonly actor: string;
   readonly reason: string | null;
@@ -248,7 +248,7 @@ export function actOf({
   priority,
   from_queue = null,
   to_queue = null,
-}: ActRow): OperatorAct {
+}: ActRow): OperatorAction {
   return {
     act,
     atMs: at_ms,

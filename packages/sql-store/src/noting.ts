@@ -1,4 +1,4 @@
-import type { Attempt, LogLine, NoteItem, SettleAnswer } from '@holdfast/contract';
+import type { Attempt, LogLine, NoteItem, SettleResult } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
 import { type JobNames, tokenNumber } from './job-names.js';
 import type { LeaseKey } from './lease-rows.js';
@@ -31,7 +31,7 @@ export function checkedNotes(items: readonly NoteItem[], names: JobNames): NoteC
 }
 
 /** Keeps notes of live leases. They are few beside claims and acks, so that what is too much is cut off here and not in the database. */
-export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<SettleAnswer[]> {
+export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<SettleResult[]> {
   const { leases } = call;
   if (leases.length === 0) return [];
   const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];

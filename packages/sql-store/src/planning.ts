@@ -4,7 +4,7 @@ import {
   type JobFilter,
   type JobId,
   type JobState,
-  type PlannedPiece,
+  type PlannedBatch,
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
@@ -83,7 +83,7 @@ export class Planning {
   }
 
   /** @throws InvalidArgumentError, CursorInvalidError */
-  async piece({ all, asOf, limit, cursor }: PlannedPiece): Promise<Piece> {
+  async piece({ all, asOf, limit, cursor }: PlannedBatch): Promise<Piece> {
     const { names, browsing } = this.#parts;
     const snapshot = await this.snapshotAt(asOf);
     const below = cursor === undefined ? null : names.cursor(cursor);

@@ -1,4 +1,4 @@
-import type { AckItem, ExtendItem, FailItem, JobError, LeaseRef, ReleaseItem, SettleAnswer } from '@holdfast/contract';
+import type { AckItem, ExtendItem, FailItem, JobError, LeaseRef, ReleaseItem, SettleResult } from '@holdfast/contract';
 import {
   checkAck,
   checkedMs,
@@ -18,7 +18,7 @@ import type { LocatedRow, Queries } from './statements.js';
 
 /** What was settled, beside the answers. */
 export interface Settled {
-  readonly answers: SettleAnswer[];
+  readonly answers: SettleResult[];
   /** Jobs that wait again: the queue, and for how long. */
   readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
   /** Whose leases were extended. */
@@ -175,7 +175,7 @@ async function answersOf(
   call: SettleCall,
   places: readonly number[],
   rows: readonly LeaseKey[],
-): Promise<SettleAnswer[]> {
+): Promise<SettleResult[]> {
   const settled = new Set(rows.map(leaseName));
   const first = new Set(places);
   const areOk = call.leases.map((lease, place) => settled.has(leaseName(lease)) && (call.isEachOk || first.has(place)));
@@ -203,7 +203,7 @@ export async function locate(
 }
 
 /** @param ackedWith the token of an ack: the one that completed the job is good again */
-export function answerOf(located: LocatedRow | undefined, ackedWith: number | undefined): SettleAnswer {
+export function answerOf(located: LocatedRow | undefined, ackedWith: number | undefined): SettleResult {
   if (located === undefined) return 'missing';
   if (located.state === 'cancelled') return 'cancelled';
   return located.state === 'completed' && located.token === ackedWith ? 'ok' : 'stale';

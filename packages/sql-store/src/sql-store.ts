@@ -1,8 +1,8 @@
 import {
   type AckItem,
   type AckOptions,
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type ClaimRequest,
   type DeadGroupFilter,
   type DeadGroupPage,
@@ -34,7 +34,7 @@ import {
   type ReleaseItem,
   type Selection,
   type SelectionPlan,
-  type SettleAnswer,
+  type SettleResult,
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
@@ -59,7 +59,7 @@ import {
   checkedRequestId,
   checkedSelection,
   checkedTarget,
-  checkWhole,
+  checkInteger,
   requestFingerprint,
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
@@ -117,7 +117,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return this.#run.waiting.wait(checked, signal);
   }
 
-  async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleAnswer[]> {
+  async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]> {
     const transaction = options?.transaction;
     if (transaction === undefined) return this.#settle(() => this.#run.checks.ack(items));
     this.#refuseIfClosed();
@@ -125,19 +125,19 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return this.#call(() => this.#run.settleIn(transaction, call));
   }
 
-  async fail(items: readonly FailItem[]): Promise<SettleAnswer[]> {
+  async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
     return this.#settle(() => this.#run.checks.fail(items));
   }
 
-  async release(items: readonly ReleaseItem[]): Promise<SettleAnswer[]> {
+  async release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
     return this.#settle(() => this.#run.checks.release(items));
   }
 
-  async extend(items: readonly ExtendItem[]): Promise<SettleAnswer[]> {
+  async extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
     return this.#settle(() => this.#run.checks.extend(items));
   }
 
-  async note(items: readonly NoteItem[]): Promise<SettleAnswer[]> {
+  async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
     this.#refuseIfClosed();
     const call = this.#run.noteCall(items);
     return this.#call(() => this.#run.note(call));
@@ -148,43 +148,43 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return this.#run.onLeasesCancelled(listener);
   }
 
-  async redrive(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'redrive' }), selection, by);
   }
 
-  async cancel(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'cancel' }), selection, by);
   }
 
-  async remove(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'remove' }), selection, by);
   }
 
-  async runNow(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'runNow' }), selection, by);
   }
 
-  async reprioritise(selection: Selection, priority: number, by: ActedBy): Promise<ActOutcome> {
+  async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'reprioritise', priority: checkedPriority(priority) }), selection, by);
   }
 
-  async transfer(selection: Selection, queue: string, by: ActedBy): Promise<ActOutcome> {
+  async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act(() => ({ kind: 'transfer', queue: checkedTarget(queue) }), selection, by);
   }
 
-  async clone(id: JobId, by: ActedBy, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
+  async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     this.#refuseIfClosed();
     const checked = checkedClone(id, by, changes?.payload);
     return this.#call(() => this.#run.clone(checked));
   }
 
-  async pause(queue: string, by: ActedBy, options?: PauseOptions): Promise<QueuePause> {
+  async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by, options);
     return this.#call(() => this.#run.pause(checked));
   }
 
-  async resume(queue: string, by: ActedBy): Promise<boolean> {
+  async resume(queue: string, by: ActionOrigin): Promise<boolean> {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by);
     return this.#call(() => this.#run.resume(checked));
@@ -233,7 +233,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
 
   async leases(limit: number): Promise<LeaseRow[]> {
     this.#refuseIfClosed();
-    checkWhole('limit', limit, 1, STORE_LIMITS.settleItemsMax);
+    checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
     return this.#call(() => this.#run.reading.leases(limit));
   }
 
@@ -277,13 +277,13 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return this.#run.sweepByHand();
   }
 
-  #settle(check: () => SettleCall): Promise<SettleAnswer[]> {
+  #settle(check: () => SettleCall): Promise<SettleResult[]> {
     this.#refuseIfClosed();
     const call = check();
     return this.#call(() => this.#run.settle(call));
   }
 
-  #act(act: () => Act, selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  #act(act: () => Act, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     this.#refuseIfClosed();
     const [checked, actedBy, what] = [checkedSelection(selection), checkedActor(by), act()];
     return this.#call(() => this.#run.acting.act(what, checked, actedBy));

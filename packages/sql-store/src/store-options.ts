@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type Retention, type RetentionOptions } from '@holdfast/contract';
-import { checkedMs, checkedRetention, checkWhole } from '@holdfast/contract/rules';
+import { checkedMs, checkedRetention, checkInteger } from '@holdfast/contract/rules';
 import { DEFAULT_SCHEMA, isOfDatabase, isSchemaName } from './schema-name.js';
 
 /** Where the database is: a URL, options of the driver, or a pool of the caller's. */
@@ -51,7 +51,7 @@ export const LOOK_MS_MIN = 10;
 /** @throws InvalidArgumentError */
 export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
   const { connectionsMax = 10, session = true, pollMs = 1000, sweepMs = 1000 } = options;
-  checkWhole('connectionsMax', connectionsMax, 1, 1000);
+  checkInteger('connectionsMax', connectionsMax, 1, 1000);
   return {
     connectionsMax,
     session,

@@ -11,7 +11,7 @@ import {
   type QueuePause,
   type RecoveryReport,
   type Retention,
-  type SettleAnswer,
+  type SettleResult,
   type StorageReport,
   type StoreMetrics,
   StoreOpenError,
@@ -227,7 +227,7 @@ export class StoreRun<Transaction> {
     if (jobs.length > 0) await this.settle(this.checks.release(jobs));
   }
 
-  async settle(call: SettleCall): Promise<SettleAnswer[]> {
+  async settle(call: SettleCall): Promise<SettleResult[]> {
     const { answers, starts, workers } = await settle(this.#parts.database, call);
     this.#starting(starts);
     this.#ends.settled(call.leases);
@@ -236,7 +236,7 @@ export class StoreRun<Transaction> {
   }
 
   /** The answers are provisional until the caller commits. */
-  async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleAnswer[]> {
+  async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
     return (await transactions.inTurn(transaction, queries, () => settle(queries, call))).answers;
@@ -246,7 +246,7 @@ export class StoreRun<Transaction> {
     return checkedNotes(items, this.#names);
   }
 
-  note(call: NoteCall): Promise<SettleAnswer[]> {
+  note(call: NoteCall): Promise<SettleResult[]> {
     return keepNotes(this.#parts.database, call);
   }
 

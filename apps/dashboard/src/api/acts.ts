@@ -1,11 +1,11 @@
 import type {
-  CloneAnswer,
   CloneBody,
-  JobActAnswer,
-  QueuePauseAnswer,
+  CloneResponse,
+  JobActionResponse,
   QueuePauseBody,
-  QueueResumeAnswer,
+  QueuePauseResponse,
   QueueResumeBody,
+  QueueResumeResponse,
 } from '@holdfast/contract';
 import { notifyManager, type QueryClient, useMutation, useQueryClient } from '@tanstack/react-query';
 import { releaseRows } from '../live/row-release.js';
@@ -30,7 +30,7 @@ export interface JobAct {
 export function useJobAct() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ id, act, ...body }: JobAct) => postJson<JobActAnswer>(['jobs', id, 'acts', act], body),
+    mutationFn: ({ id, act, ...body }: JobAct) => postJson<JobActionResponse>(['jobs', id, 'acts', act], body),
     onSettled: () => askAgain(client),
   });
 }
@@ -39,7 +39,7 @@ export function useClone() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, ...body }: CloneBody & { readonly id: string }) =>
-      postJson<CloneAnswer>(['jobs', id, 'acts', 'clone'], body),
+      postJson<CloneResponse>(['jobs', id, 'acts', 'clone'], body),
     onSettled: () => askAgain(client),
   });
 }
@@ -47,7 +47,7 @@ export function useClone() {
 export function usePauseQueue() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: QueuePauseBody) => postJson<QueuePauseAnswer>(['queues', 'pause'], body),
+    mutationFn: (body: QueuePauseBody) => postJson<QueuePauseResponse>(['queues', 'pause'], body),
     onSettled: () => askAgain(client),
   });
 }
@@ -55,7 +55,7 @@ export function usePauseQueue() {
 export function useResumeQueue() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: QueueResumeBody) => postJson<QueueResumeAnswer>(['queues', 'resume'], body),
+    mutationFn: (body: QueueResumeBody) => postJson<QueueResumeResponse>(['queues', 'resume'], body),
     onSettled: () => askAgain(client),
   });
 }

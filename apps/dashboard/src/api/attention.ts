@@ -1,4 +1,4 @@
-import type { AttentionAnswer } from '@holdfast/contract';
+import type { AttentionResponse } from '@holdfast/contract';
 import { queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -6,7 +6,7 @@ import { getJson } from './http.js';
 export function attentionQuery(refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['attention'],
-    queryFn: ({ signal }) => getJson<AttentionAnswer>(['attention'], {}, signal),
+    queryFn: ({ signal }) => getJson<AttentionResponse>(['attention'], {}, signal),
     ...refresh,
   });
 }

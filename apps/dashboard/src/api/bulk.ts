@@ -1,8 +1,8 @@
 import type {
-  BulkOperationAnswer,
   BulkOperationBody,
-  BulkOperationsAnswer,
-  BulkPlanAnswer,
+  BulkOperationResponse,
+  BulkOperationsResponse,
+  BulkPlanResponse,
   BulkTarget,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
@@ -15,7 +15,7 @@ import { isMissing } from './problem.js';
 export function planQuery(target: BulkTarget, asked: number) {
   return queryOptions({
     queryKey: ['plan', target, asked],
-    queryFn: () => postJson<BulkPlanAnswer>(['bulk', 'plans'], target),
+    queryFn: () => postJson<BulkPlanResponse>(['bulk', 'plans'], target),
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
     retry: false,
@@ -27,10 +27,10 @@ export function planQuery(target: BulkTarget, asked: number) {
 export function useStartOperation() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: BulkOperationBody) => postJson<BulkOperationAnswer>(['bulk', 'operations'], body),
+    mutationFn: (body: BulkOperationBody) => postJson<BulkOperationResponse>(['bulk', 'operations'], body),
     // It can be shown, and undone, before anybody has asked for it. The stream may have told more of it by now.
     onSuccess: (answer) =>
-      client.setQueryData<BulkOperationAnswer>(['operation', answer.operation.id], (known) => known ?? answer),
+      client.setQueryData<BulkOperationResponse>(['operation', answer.operation.id], (known) => known ?? answer),
     onSettled: () => askAgain(client),
   });
 }
@@ -41,7 +41,7 @@ export function useOperationStep() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, step }: { readonly id: string; readonly step: OperationStep }) =>
-      postJson<BulkOperationAnswer>(['bulk', 'operations', id, step], {}),
+      postJson<BulkOperationResponse>(['bulk', 'operations', id, step], {}),
     onSuccess: (answer) => client.setQueryData(['operation', answer.operation.id], answer),
     onSettled: () => askAgain(client),
   });
@@ -50,7 +50,7 @@ export function useOperationStep() {
 export function operationsQuery(refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['operations'],
-    queryFn: ({ signal }) => getJson<BulkOperationsAnswer>(['bulk', 'operations'], {}, signal),
+    queryFn: ({ signal }) => getJson<BulkOperationsResponse>(['bulk', 'operations'], {}, signal),
     ...refresh,
   });
 }
@@ -59,7 +59,7 @@ export function operationsQuery(refresh: RefreshOptions) {
 export function operationQuery(id: string, refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['operation', id],
-    queryFn: ({ signal }) => getJson<BulkOperationAnswer>(['bulk', 'operations', id], {}, signal),
+    queryFn: ({ signal }) => getJson<BulkOperationResponse>(['bulk', 'operations', id], {}, signal),
     ...refresh,
     // Over, it is not asked for any more, and does not count as stale for that.
     meta: { live: false, nudged: false },
@@ -71,6 +71,6 @@ export function operationQuery(id: string, refresh: RefreshOptions) {
   });
 }
 
-export function isOver({ status }: BulkOperationAnswer['operation']): boolean {
+export function isOver({ status }: BulkOperationResponse['operation']): boolean {
   return status === 'done' || status === 'aborted' || status === 'failed';
 }

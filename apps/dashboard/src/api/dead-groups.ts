@@ -1,4 +1,4 @@
-import type { DeadGroupsAnswer, DeadGroupsQuery } from '@holdfast/contract';
+import type { DeadGroupsQuery, DeadGroupsResponse } from '@holdfast/contract';
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -11,7 +11,7 @@ export function deadGroupsQuery(filter: DeadGroupsFilter, cursor: string | undef
   return queryOptions({
     queryKey: ['deadGroups', family, cursor],
     queryFn: ({ signal }) =>
-      getJson<DeadGroupsAnswer>(['dead', 'groups'], { ...family, limit: PAGE_ROWS, cursor }, signal),
+      getJson<DeadGroupsResponse>(['dead', 'groups'], { ...family, limit: PAGE_ROWS, cursor }, signal),
     placeholderData: (previous, previousQuery) =>
       JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(family) ? keepPreviousData(previous) : undefined,
     ...refresh,

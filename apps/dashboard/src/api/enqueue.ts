@@ -1,17 +1,17 @@
-import type { EnqueueAnswer, EnqueueBody, EnqueueQueuesAnswer } from '@holdfast/contract';
+import type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { askAgain } from './acts.js';
 import { getJson, postJson } from './http.js';
 
 export const enqueueQueuesQuery = queryOptions({
   queryKey: ['enqueue-queues'],
-  queryFn: ({ signal }) => getJson<EnqueueQueuesAnswer>(['enqueue', 'queues'], {}, signal),
+  queryFn: ({ signal }) => getJson<EnqueueQueuesResponse>(['enqueue', 'queues'], {}, signal),
 });
 
 export function useEnqueue() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: EnqueueBody) => postJson<EnqueueAnswer>(['enqueue'], body),
+    mutationFn: (body: EnqueueBody) => postJson<EnqueueResponse>(['enqueue'], body),
     onSettled: () => askAgain(client),
   });
 }

@@ -1,4 +1,4 @@
-import type { ImportAnswer } from '@holdfast/contract';
+import type { ImportResponse } from '@holdfast/contract';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { askAgain } from './acts.js';
 import { postJobFile } from './http.js';
@@ -11,7 +11,7 @@ export function useImportPreview() {
   return useMutation({
     mutationFn: async (file: File) => {
       const bytes = await file.arrayBuffer();
-      return { bytes, report: await postJobFile<ImportAnswer>(['import'], { preview: 'true' }, bytes) };
+      return { bytes, report: await postJobFile<ImportResponse>(['import'], { preview: 'true' }, bytes) };
     },
   });
 }
@@ -20,7 +20,7 @@ export function useImport() {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ bytes, reason }: { readonly bytes: ArrayBuffer; readonly reason: string }) =>
-      postJobFile<ImportAnswer>(['import'], { reason }, bytes),
+      postJobFile<ImportResponse>(['import'], { reason }, bytes),
     onSettled: () => askAgain(client),
   });
 }

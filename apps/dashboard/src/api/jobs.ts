@@ -1,4 +1,4 @@
-import type { JobAnswer, JobsAnswer, JobsQuery } from '@holdfast/contract';
+import type { JobResponse, JobsQuery, JobsResponse } from '@holdfast/contract';
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import type { QueryParameters } from '../mount.js';
@@ -38,19 +38,19 @@ export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, r
 }
 
 /** Whether the server stopped before it had filled the page or checked every job. */
-export function isUnfinished(answer: JobsAnswer | undefined): boolean {
+export function isUnfinished(answer: JobsResponse | undefined): boolean {
   if (answer?.next === undefined) return false;
   return answer.rows.length < (answer.scan === undefined ? 1 : PAGE_ROWS);
 }
 
-function getJobs(parameters: QueryParameters, signal: AbortSignal): Promise<JobsAnswer> {
-  return getJson<JobsAnswer>(['jobs'], { ...parameters, preview: 'true' }, signal);
+function getJobs(parameters: QueryParameters, signal: AbortSignal): Promise<JobsResponse> {
+  return getJson<JobsResponse>(['jobs'], { ...parameters, preview: 'true' }, signal);
 }
 
 export function jobQuery(id: string, refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['job', id],
-    queryFn: ({ signal }) => getJson<JobAnswer>(['jobs', id], {}, signal),
+    queryFn: ({ signal }) => getJson<JobResponse>(['jobs', id], {}, signal),
     ...refresh,
     refetchInterval: ({ state }) => {
       const { refetchInterval } = refresh;
@@ -60,7 +60,7 @@ export function jobQuery(id: string, refresh: RefreshOptions) {
 }
 
 /** What a handler does after a cancel changes no counter, so the server does not tell it by itself. */
-function isStopping(answer: JobAnswer | undefined): boolean {
+function isStopping(answer: JobResponse | undefined): boolean {
   const run = answer?.cancelledRun;
   return run?.known === true && run.endedAtMs === undefined;
 }

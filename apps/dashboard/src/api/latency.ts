@@ -1,4 +1,4 @@
-import type { LatencyAnswer, LatencyQuery } from '@holdfast/contract';
+import type { LatencyQuery, LatencyResponse } from '@holdfast/contract';
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -12,7 +12,7 @@ export function latencyQuery(
 ) {
   return queryOptions({
     queryKey: ['latency', measure, stepMs],
-    queryFn: ({ signal }) => getJson<LatencyAnswer>(['latency'], { measure, stepMs, fromMs: fromMs() }, signal),
+    queryFn: ({ signal }) => getJson<LatencyResponse>(['latency'], { measure, stepMs, fromMs: fromMs() }, signal),
     placeholderData: keepPreviousData,
     ...refresh,
   });

@@ -1,4 +1,4 @@
-import type { AdminRole, MetaAnswer } from '@holdfast/contract';
+import type { AdminRole, MetaResponse } from '@holdfast/contract';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getJson } from './http.js';
 
@@ -7,7 +7,7 @@ const ROLES: readonly AdminRole[] = ['viewer', 'operator', 'admin'];
 
 export const metaQuery = queryOptions({
   queryKey: ['meta'],
-  queryFn: ({ signal }) => getJson<MetaAnswer>(['meta'], {}, signal),
+  queryFn: ({ signal }) => getJson<MetaResponse>(['meta'], {}, signal),
   refetchInterval: META_REFRESH_MS,
 });
 
@@ -23,7 +23,7 @@ export function useRole(): AdminRole | undefined {
 }
 
 /** Present where the store only shows jobs. Undefined, too, until the server has said so. */
-export function useReadOnly(): MetaAnswer['readOnly'] {
+export function useReadOnly(): MetaResponse['readOnly'] {
   return useQuery(metaQuery).data?.readOnly;
 }
 
@@ -37,7 +37,7 @@ export function useActs(): boolean {
   return useQuery(metaQuery).data?.features !== undefined;
 }
 
-type Feature = keyof NonNullable<MetaAnswer['features']>;
+type Feature = keyof NonNullable<MetaResponse['features']>;
 
 /** Whether this server and its store can do something. Nothing, until it has said so. */
 export function useFeature(feature: Feature): boolean {

@@ -1,4 +1,4 @@
-import type { QueueStatisticsAnswer } from '@holdfast/contract';
+import type { QueueStatisticsResponse } from '@holdfast/contract';
 import { queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -6,7 +6,7 @@ import { getJson } from './http.js';
 export function queueStatisticsQuery(queue: string, refresh: RefreshOptions) {
   return queryOptions({
     queryKey: ['queueStatistics', queue],
-    queryFn: ({ signal }) => getJson<QueueStatisticsAnswer>(['queues', 'statistics'], { queue }, signal),
+    queryFn: ({ signal }) => getJson<QueueStatisticsResponse>(['queues', 'statistics'], { queue }, signal),
     ...refresh,
   });
 }

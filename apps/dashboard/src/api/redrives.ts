@@ -1,4 +1,4 @@
-import type { RedrivesAnswer, RedrivesBody } from '@holdfast/contract';
+import type { RedrivesBody, RedrivesResponse } from '@holdfast/contract';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { askAgain } from './acts.js';
 import { postJson } from './http.js';
@@ -7,7 +7,7 @@ import { postJson } from './http.js';
 export function useRedrive() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: RedrivesBody) => postJson<RedrivesAnswer>(['redrives'], body),
+    mutationFn: (body: RedrivesBody) => postJson<RedrivesResponse>(['redrives'], body),
     onSettled: () => askAgain(client),
   });
 }

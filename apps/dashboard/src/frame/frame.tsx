@@ -1,4 +1,4 @@
-import type { MetaAnswer } from '@holdfast/contract';
+import type { MetaResponse } from '@holdfast/contract';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
@@ -69,7 +69,7 @@ export function Frame({ children, notices, palette, onCommands }: FrameProps) {
 }
 
 /** Stays while the server is asked again, although the query forgets it then: else every page would come back for a moment, to be refused for itself. */
-function useRefusal({ isPending, error }: UseQueryResult<MetaAnswer, Error>): ApiProblem | undefined {
+function useRefusal({ isPending, error }: UseQueryResult<MetaResponse, Error>): ApiProblem | undefined {
   const refusal = useRef<ApiProblem>(undefined);
   if (!isPending) refusal.current = isRefusal(error) ? error : undefined;
   return refusal.current;

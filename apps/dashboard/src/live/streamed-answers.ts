@@ -1,4 +1,4 @@
-import type { BulkOperationAnswer, OverviewAnswer, ServerSentEvent } from '@holdfast/contract';
+import type { BulkOperationResponse, OverviewResponse, ServerSentEvent } from '@holdfast/contract';
 import { type QueryClient, type QueryFilters, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { useFeature } from '../api/meta.js';
@@ -37,11 +37,11 @@ export function receiverOf(client: QueryClient): (event: ServerSentEvent) => voi
     // Paused means that nothing moves, whoever moves it.
     if (isPaused()) return;
     if (event.event === 'counts') {
-      void put<OverviewAnswer>(client, ['overview'], event.data);
+      void put<OverviewResponse>(client, ['overview'], event.data);
       nudgeFast();
       nudgeCalm();
     } else if (event.event === 'operation') {
-      void put<BulkOperationAnswer>(client, ['operation', event.data.operation.id], event.data);
+      void put<BulkOperationResponse>(client, ['operation', event.data.operation.id], event.data);
       askInTurn(client, { queryKey: ['operations'] });
     } else if (event.event === 'resync' || !event.data.resumed) {
       void client.invalidateQueries({ predicate: ({ meta }) => meta?.live === true });

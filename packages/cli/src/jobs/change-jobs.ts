@@ -1,5 +1,5 @@
 import {
-  type ActOutcome,
+  type ActionOutcome,
   JOB_STATES,
   type JobFilter,
   type JobState,
@@ -90,7 +90,7 @@ async function applyAll(
   target: PlanRequest,
   asOf: string,
   states: readonly JobState[],
-  apply: (selection: Selection) => Promise<ActOutcome>,
+  apply: (selection: Selection) => Promise<ActionOutcome>,
 ): Promise<number> {
   if ('ids' in target) return (await apply({ ids: target.ids })).done;
   let done = 0;

@@ -1,4 +1,4 @@
-import type { JobError, OperatorAct } from '@holdfast/contract';
+import type { JobError, OperatorAction } from '@holdfast/contract';
 import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
 import {
   ACK_HEAD_BYTES,
@@ -129,7 +129,7 @@ const ACT_KINDS = {
   transfer: RECORD.transfer,
 } as const;
 
-function actEntry(job: WholeJob, act: OperatorAct): HistoryEntry[] {
+function actEntry(job: WholeJob, act: OperatorAction): HistoryEntry[] {
   if (act.act === 'clone') return [];
   if (act.act !== 'redrive') return [manyEntry(ACT_KINDS[act.act], job, act)];
   const texts = actBytes(act.actor, act.reason);
@@ -146,7 +146,7 @@ const PARTS = {
 } as const;
 
 /** A record that could speak of many jobs, for this one. */
-function manyEntry(kind: keyof typeof PARTS, { number }: WholeJob, act: Omit<OperatorAct, 'act'>): HistoryEntry {
+function manyEntry(kind: keyof typeof PARTS, { number }: WholeJob, act: Omit<OperatorAction, 'act'>): HistoryEntry {
   const parts = PARTS[kind];
   const texts = actBytes(act.actor, act.reason);
   const queues = queueBytes(act.fromQueue ?? '', act.toQueue ?? '');

@@ -1,15 +1,15 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { JobId, Payload } from '../job.js';
-import type { ActedBy } from '../job-selection.js';
+import type { ActionOrigin } from '../job-selection.js';
 import type { PauseOptions } from '../job-store.js';
-import { checkedActor, checkedMs, checkText, checkWhole } from './call-checks.js';
+import { checkedActor, checkedMs, checkInteger, checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { payloadProblem, storablePayload } from './text-problem.js';
 
 /** Checks of what operators do, beside those of selections and actors. */
 
 export function checkedPriority(priority: number): number {
-  checkWhole('priority', priority, 0, LIMITS.priorityMax);
+  checkInteger('priority', priority, 0, LIMITS.priorityMax);
   return priority;
 }
 
@@ -21,11 +21,11 @@ export function checkedTarget(queue: string): string {
 
 export interface CheckedClone {
   readonly id: JobId;
-  readonly by: ActedBy;
+  readonly by: ActionOrigin;
   readonly payload?: Payload;
 }
 
-export function checkedClone(id: JobId, by: ActedBy, payload: Payload | undefined): CheckedClone {
+export function checkedClone(id: JobId, by: ActionOrigin, payload: Payload | undefined): CheckedClone {
   if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
   if (payload !== undefined && payloadProblem(payload) !== undefined) {
     throw new InvalidArgumentError('clone.payload', payload, storablePayload(LIMITS.payloadBytesMax));
@@ -37,11 +37,11 @@ export function checkedClone(id: JobId, by: ActedBy, payload: Payload | undefine
 
 export interface CheckedPause {
   readonly queue: string;
-  readonly by: ActedBy;
+  readonly by: ActionOrigin;
   readonly forMs?: number;
 }
 
-export function checkedPause(queue: string, by: ActedBy, options: PauseOptions = {}): CheckedPause {
+export function checkedPause(queue: string, by: ActionOrigin, options: PauseOptions = {}): CheckedPause {
   checkText('queue', queue, LIMITS.queueNameBytesMax);
   const { forMs } = options;
   const end = forMs === undefined ? {} : { forMs: checkedMs('pause.forMs', forMs, 1, LIMITS.delayMsMax) };

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '../errors.js';
-import type { ActedBy } from '../job-selection.js';
+import type { ActionOrigin } from '../job-selection.js';
 import type { ClaimRequest, WorkerName } from '../job-store.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { textProblem } from './text-problem.js';
@@ -21,9 +21,9 @@ export interface CheckedClaim {
 export function checkedClaim(request: ClaimRequest): CheckedClaim {
   checkNames('claim.queues', request.queues, LIMITS.queueNameBytesMax);
   if (request.names !== undefined) checkNames('claim.names', request.names, LIMITS.jobNameBytesMax);
-  checkWhole('claim.limit', request.limit, 1, LIMITS.claimJobsMax);
+  checkInteger('claim.limit', request.limit, 1, LIMITS.claimJobsMax);
   const { concurrency } = request;
-  if (concurrency !== undefined) checkWhole('claim.concurrency', concurrency, 1, Number.MAX_SAFE_INTEGER);
+  if (concurrency !== undefined) checkInteger('claim.concurrency', concurrency, 1, Number.MAX_SAFE_INTEGER);
   checkText('claim.worker', request.worker, LIMITS.workerNameBytesMax);
   if (request.signal !== undefined && !(request.signal instanceof AbortSignal)) {
     throw new InvalidArgumentError('claim.signal', request.signal, 'an AbortSignal');
@@ -66,7 +66,7 @@ export function checkKeys(argument: string, given: object, allowed?: readonly st
   }
 }
 
-export function checkWhole(argument: string, value: number, min: number, max: number): void {
+export function checkInteger(argument: string, value: number, min: number, max: number): void {
   if (!Number.isInteger(value) || value < min || value > max) {
     throw new InvalidArgumentError(argument, value, `a whole number from ${min} to ${max}`);
   }
@@ -79,7 +79,7 @@ export function checkText(argument: string, text: string, bytesMax: number): voi
   }
 }
 
-export function checkedActor(by: ActedBy): ActedBy {
+export function checkedActor(by: ActionOrigin): ActionOrigin {
   if (typeof by !== 'object' || by === null) throw new InvalidArgumentError('by', by, 'an object such as { actor }');
   checkText('by.actor', by.actor, LIMITS.actorBytesMax);
   if (by.reason === undefined || by.reason === '') return { actor: by.actor };

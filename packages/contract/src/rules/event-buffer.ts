@@ -1,5 +1,5 @@
 import { CursorInvalidError, InvalidArgumentError } from '../errors.js';
-import type { EventsRequest, StoreEvent, StoreEventKind, StoreHappening } from '../store-event.js';
+import type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from '../store-event.js';
 
 /** Without `gap`: every kind that can be asked for. */
 const KINDS: ReadonlySet<string> = new Set<Exclude<StoreEventKind, 'gap'>>([
@@ -61,7 +61,7 @@ export class EventBuffer {
     return this.#cursorOf(this.#number);
   }
 
-  record(happening: StoreHappening, atMs: number): void {
+  record(happening: StoreEventData, atMs: number): void {
     const number = ++this.#number;
     this.#events[number % this.#kept] = { ...happening, cursor: this.#cursorOf(number), atMs };
     this.#gone = Math.max(this.#gone, number - this.#kept);

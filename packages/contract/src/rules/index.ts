@@ -14,10 +14,10 @@ export {
   checkedClaim,
   checkedMs,
   checkedQueueNames,
+  checkInteger,
   checkItems,
   checkKeys,
   checkText,
-  checkWhole,
 } from './call-checks.js';
 export { cutBytes, cutText } from './cut-text.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
@@ -56,7 +56,7 @@ export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
 export { Listening } from './listening.js';
 export { type CheckedNote, checkedNote, LineAllowance } from './note-rules.js';
-export { checkedRequestId, refuseTransaction, requestFingerprint } from './request-rules.js';
+export { checkedRequestId, rejectTransaction, requestFingerprint } from './request-rules.js';
 export { boundsOf, checkedRetention, DEFAULT_RETENTION, keptUntilMs, retentionOf } from './retention.js';
 export {
   checkedDeadGroupFilter,

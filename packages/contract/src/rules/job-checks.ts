@@ -76,8 +76,8 @@ function headerBytes(jobs: readonly NewJob[]): number {
 export function checkedShape(shape: JobShapeOptions, index: number): JobShape {
   checkName(index, 'queue', shape.queue, LIMITS.queueNameBytesMax);
   checkName(index, 'name', shape.name, LIMITS.jobNameBytesMax);
-  checkWhole(index, 'priority', shape.priority, 0, LIMITS.priorityMax);
-  if (shape.maxAttempts !== null) checkWhole(index, 'maxAttempts', shape.maxAttempts, 1, LIMITS.maxAttemptsMax);
+  checkInteger(index, 'priority', shape.priority, 0, LIMITS.priorityMax);
+  if (shape.maxAttempts !== null) checkInteger(index, 'maxAttempts', shape.maxAttempts, 1, LIMITS.maxAttemptsMax);
   return { ...shape, backoff: checkedBackoff(index, shape.backoff) };
 }
 
@@ -204,8 +204,8 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
   }
   const baseMs = kind === 'named' ? (given.baseMs ?? DEFAULT_BACKOFF.baseMs) : (given.baseMs as number);
   const maxMs = given.maxMs ?? (kind === 'fixed' ? baseMs : DEFAULT_BACKOFF.maxMs);
-  checkWhole(index, 'backoff.baseMs', baseMs, 0, LIMITS.backoffMsMax);
-  checkWhole(index, 'backoff.maxMs', maxMs, 0, LIMITS.backoffMsMax);
+  checkInteger(index, 'backoff.baseMs', baseMs, 0, LIMITS.backoffMsMax);
+  checkInteger(index, 'backoff.maxMs', maxMs, 0, LIMITS.backoffMsMax);
   if (kind !== 'named') return { kind, baseMs, maxMs, jitter };
   checkName(index, 'backoff.name', name as string, LIMITS.backoffNameBytesMax);
   return { kind, baseMs, maxMs, jitter, name: name as string };
@@ -227,7 +227,7 @@ function checkName(index: number, field: string, name: string, bytesMax: number)
   if (problem !== undefined) throw new InvalidJobError(index, field, problem);
 }
 
-function checkWhole(index: number, field: string, value: number, min: number, max: number): void {
+function checkInteger(index: number, field: string, value: number, min: number, max: number): void {
   if (!Number.isInteger(value) || value < min || value > max) {
     throw new InvalidJobError(
       index,

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { LogLine } from '../job.js';
 import type { NoteItem } from '../job-store.js';
-import { checkWhole } from './call-checks.js';
+import { checkInteger } from './call-checks.js';
 import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { storableText, textProblem } from './text-problem.js';
@@ -27,7 +27,7 @@ export function checkedNote(index: number, { progress, lines = [], droppedLines 
   const argument = `note[${index}]`;
   if (progress !== undefined) checkProgress(`${argument}.progress`, progress);
   if (!Array.isArray(lines)) throw new InvalidArgumentError(`${argument}.lines`, lines, 'an array of lines');
-  checkWhole(`${argument}.droppedLines`, droppedLines, 0, DROPPED_MAX);
+  checkInteger(`${argument}.droppedLines`, droppedLines, 0, DROPPED_MAX);
   const last = lines.slice(-LIMITS.logLinesMax).map((line, at) => checkedLine(`${argument}.lines[${at}]`, line));
   const kept = new LineAllowance().take(last);
   const dropped = droppedLines + lines.length - kept.length;

@@ -13,7 +13,7 @@ const TRACE_HEADER =
   /^(traceparent|tracestate|baggage|b3|x-b3-.+|uber-trace-id|uberctx-.+|x-amzn-trace-id|sentry-trace)$/i;
 
 /** For stores that share no database with their callers. @throws InvalidArgumentError */
-export function refuseTransaction(call: 'enqueue' | 'ack', options: AckOptions<unknown> | undefined): void {
+export function rejectTransaction(call: 'enqueue' | 'ack', options: AckOptions<unknown> | undefined): void {
   if (options?.transaction === undefined) return;
   throw new InvalidArgumentError(
     `${call}.transaction`,

@@ -6,7 +6,7 @@ import type {
   RetentionBounds,
   RetentionOptions,
 } from '../retention.js';
-import { checkKeys, checkText, checkWhole } from './call-checks.js';
+import { checkInteger, checkKeys, checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 
 const HOUR_MS = 3_600_000;
@@ -76,8 +76,8 @@ function checkedBounds(
   if (given === undefined) return defaults;
   checkKeys(argument, given, BOUNDS);
   const { count = defaults.count, ageMs = defaults.ageMs, bytes = defaults.bytes } = given;
-  checkWhole(`${argument}.count`, count, 0, LIMITS.retentionCountMax);
-  if (ageMs !== null) checkWhole(`${argument}.ageMs`, ageMs, 1, LIMITS.retentionAgeMsMax);
-  if (bytes !== null) checkWhole(`${argument}.bytes`, bytes, 0, Number.MAX_SAFE_INTEGER);
+  checkInteger(`${argument}.count`, count, 0, LIMITS.retentionCountMax);
+  if (ageMs !== null) checkInteger(`${argument}.ageMs`, ageMs, 1, LIMITS.retentionAgeMsMax);
+  if (bytes !== null) checkInteger(`${argument}.bytes`, bytes, 0, Number.MAX_SAFE_INTEGER);
   return { count, ageMs, bytes };
 }

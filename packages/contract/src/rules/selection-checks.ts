@@ -6,11 +6,11 @@ import type {
   NamedJobs,
   PageRequest,
   PayloadField,
-  PlannedPiece,
+  PlannedBatch,
   PlanRequest,
   Selection,
 } from '../job-selection.js';
-import { checkItems, checkText, checkWhole } from './call-checks.js';
+import { checkInteger, checkItems, checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 
 /** Checks of what operators look for and select: each throws an InvalidArgumentError that names the argument. */
@@ -28,11 +28,11 @@ const TEXTS = {
 const TIMES = ['enqueuedFromMs', 'enqueuedBeforeMs', 'updatedFromMs', 'updatedBeforeMs'] as const;
 
 export function checkedPage(page: PageRequest): PageRequest {
-  checkWhole('page.limit', page.limit, 1, LIMITS.pageRowsMax);
+  checkInteger('page.limit', page.limit, 1, LIMITS.pageRowsMax);
   if (page.cursor !== undefined && typeof page.cursor !== 'string') {
     throw new InvalidArgumentError('page.cursor', page.cursor, 'a cursor of a page');
   }
-  if (page.scanMax !== undefined) checkWhole('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
+  if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
   if (page.withPayload !== undefined && typeof page.withPayload !== 'boolean') {
     throw new InvalidArgumentError('page.withPayload', page.withPayload, 'true or false');
   }
@@ -57,9 +57,9 @@ export function checkedFilter(filter: JobFilter, argument = 'filter'): JobFilter
 
 function checkField(argument: string, field: string, value: unknown): void {
   if (Object.hasOwn(TEXTS, field)) checkText(argument, value as string, TEXTS[field as keyof typeof TEXTS]);
-  else if ((TIMES as readonly string[]).includes(field)) checkWhole(argument, value as number, 0, LIMITS.runAtMsMax);
+  else if ((TIMES as readonly string[]).includes(field)) checkInteger(argument, value as number, 0, LIMITS.runAtMsMax);
   else if (field === 'state') checkState(argument, value);
-  else if (field === 'attemptsMin') checkWhole(argument, value as number, 0, LIMITS.maxAttemptsMax);
+  else if (field === 'attemptsMin') checkInteger(argument, value as number, 0, LIMITS.maxAttemptsMax);
   else if (field === 'payload') checkPayloadField(argument, value as PayloadField);
   // A field that nobody looks at would show, or change, more jobs than were meant.
   else throw new InvalidArgumentError(argument, value, 'absent: no store knows it');
@@ -106,10 +106,10 @@ function checkedNamed({ ids, asOf }: NamedJobs): NamedJobs {
   return { ids: checkedIds(ids), asOf };
 }
 
-function checkedPiece({ all, asOf, limit, cursor }: PlannedPiece): PlannedPiece {
+function checkedPiece({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch {
   const { state, ...more } = checkedFilter(all, 'selection.all');
   checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
-  checkWhole('selection.limit', limit, 1, LIMITS.pieceJobsMax);
+  checkInteger('selection.limit', limit, 1, LIMITS.pieceJobsMax);
   if (cursor !== undefined) checkText('selection.cursor', cursor, LIMITS.searchTextBytesMax);
   return { all: { state: stateOf(state), ...more }, asOf, limit, ...(cursor === undefined ? {} : { cursor }) };
 }
@@ -139,7 +139,7 @@ export function checkedDeadGroupFilter(filter: DeadGroupFilter): DeadGroupFilter
   const { queue, name, errorClass, text, firstDeadFromMs, ...more } = filter;
   for (const [field, value] of Object.entries(more)) checkField(`filter.${field}`, 'unknown', value);
   if (text !== undefined) checkText('filter.text', text, LIMITS.searchTextBytesMax);
-  if (firstDeadFromMs !== undefined) checkWhole('filter.firstDeadFromMs', firstDeadFromMs, 0, LIMITS.runAtMsMax);
+  if (firstDeadFromMs !== undefined) checkInteger('filter.firstDeadFromMs', firstDeadFromMs, 0, LIMITS.runAtMsMax);
   return {
     ...checkedFilter({
       ...(queue === undefined ? {} : { queue }),

@@ -1,8 +1,8 @@
 import {
   type AckItem,
   type AckOptions,
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type CallOutcome,
   type ClaimRequest,
   type Clock,
@@ -38,7 +38,7 @@ import {
   type ReleaseItem,
   type Selection,
   type SelectionPlan,
-  type SettleAnswer,
+  type SettleResult,
   type SnapshotReport,
   type StorageReport,
   type StoreEvent,
@@ -63,10 +63,10 @@ import {
   checkedRequestId,
   checkedSelection,
   checkedTarget,
-  checkWhole,
+  checkInteger,
   type EventsPage,
   Listeners,
-  refuseTransaction,
+  rejectTransaction,
 } from '@holdfast/contract/rules';
 import type { JobAct } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
@@ -116,11 +116,11 @@ export class LogStoreClient implements LogStore {
   readonly #keeper: EngineKeeper<JobCalls>;
   readonly #enqueues: MergedCalls<JobCalls, 'enqueue', NewJob, Enqueued>;
   readonly #repeatable: RepeatableEnqueues;
-  readonly #acks: MergedCalls<JobCalls, 'ack', AckItem, SettleAnswer>;
-  readonly #fails: MergedCalls<JobCalls, 'fail', FailItem, SettleAnswer>;
-  readonly #releases: MergedCalls<JobCalls, 'release', ReleaseItem, SettleAnswer>;
-  readonly #extends: MergedCalls<JobCalls, 'extend', ExtendItem, SettleAnswer>;
-  readonly #notes: MergedCalls<JobCalls, 'note', NoteItem, SettleAnswer>;
+  readonly #acks: MergedCalls<JobCalls, 'ack', AckItem, SettleResult>;
+  readonly #fails: MergedCalls<JobCalls, 'fail', FailItem, SettleResult>;
+  readonly #releases: MergedCalls<JobCalls, 'release', ReleaseItem, SettleResult>;
+  readonly #extends: MergedCalls<JobCalls, 'extend', ExtendItem, SettleResult>;
+  readonly #notes: MergedCalls<JobCalls, 'note', NoteItem, SettleResult>;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
   readonly #searches: Searches;
   readonly #clock: Clock;
@@ -166,23 +166,23 @@ export class LogStoreClient implements LogStore {
     return options === undefined ? this.#merge(this.#enqueues, jobs) : this.#enqueueOnce(jobs, options);
   }
 
-  ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleAnswer[]> {
+  ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleResult[]> {
     return options === undefined ? this.#merge(this.#acks, items) : this.#ackWith(items, options);
   }
 
-  fail(items: readonly FailItem[]): Promise<SettleAnswer[]> {
+  fail(items: readonly FailItem[]): Promise<SettleResult[]> {
     return this.#merge(this.#fails, items);
   }
 
-  release(items: readonly ReleaseItem[]): Promise<SettleAnswer[]> {
+  release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
     return this.#merge(this.#releases, items);
   }
 
-  extend(items: readonly ExtendItem[]): Promise<SettleAnswer[]> {
+  extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
     return this.#merge(this.#extends, items);
   }
 
-  note(items: readonly NoteItem[]): Promise<SettleAnswer[]> {
+  note(items: readonly NoteItem[]): Promise<SettleResult[]> {
     return this.#merge(this.#notes, items);
   }
 
@@ -244,11 +244,11 @@ export class LogStoreClient implements LogStore {
     return this.#ask('workers', undefined);
   }
 
-  async redrive(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'redrive' }, selection, by);
   }
 
-  async cancel(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'cancel' }, selection, by);
   }
 
@@ -256,39 +256,39 @@ export class LogStoreClient implements LogStore {
     return this.#cancelled.add(listener);
   }
 
-  async remove(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'remove' }, selection, by);
   }
 
-  async runNow(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'runNow' }, selection, by);
   }
 
-  async reprioritise(selection: Selection, priority: number, by: ActedBy): Promise<ActOutcome> {
+  async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'reprioritise', priority: checkedPriority(priority) }, selection, by);
   }
 
-  async transfer(selection: Selection, queue: string, by: ActedBy): Promise<ActOutcome> {
+  async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
   }
 
-  async clone(id: JobId, by: ActedBy, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
+  async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     const cloned = await this.#ask('clone', checkedClone(id, by, changes?.payload), 'unknown');
     return cloned.id === undefined
       ? undefined
       : { id: formatId(this.#storeTag, cloned.id), state: 'ready', outcome: 'created' };
   }
 
-  async pause(queue: string, by: ActedBy, options?: PauseOptions): Promise<QueuePause> {
+  async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
     return this.#ask('pause', checkedPause(queue, by, options), 'unknown');
   }
 
-  async resume(queue: string, by: ActedBy): Promise<boolean> {
+  async resume(queue: string, by: ActionOrigin): Promise<boolean> {
     return this.#ask('resume', checkedPause(queue, by), 'unknown');
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
-    checkWhole('limit', limit, 1, LIMITS.settleItemsMax);
+    checkInteger('limit', limit, 1, LIMITS.settleItemsMax);
     return this.#ask('leases', { limit });
   }
 
@@ -358,18 +358,18 @@ export class LogStoreClient implements LogStore {
 
   async #enqueueOnce(jobs: readonly NewJob[], options: EnqueueOptions): Promise<Enqueued[]> {
     const requestId = checkedRequestId(options);
-    refuseTransaction('enqueue', options);
+    rejectTransaction('enqueue', options);
     if (requestId === undefined) return this.#merge(this.#enqueues, jobs);
     this.#refuseIfGone();
     return this.#repeatable.add(jobs, requestId);
   }
 
-  async #ackWith(items: readonly AckItem[], options: AckOptions): Promise<SettleAnswer[]> {
-    refuseTransaction('ack', options);
+  async #ackWith(items: readonly AckItem[], options: AckOptions): Promise<SettleResult[]> {
+    rejectTransaction('ack', options);
     return this.#merge(this.#acks, items);
   }
 
-  #act(act: JobAct, selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  #act(act: JobAct, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const args = { act, selection: checkedSelection(selection), by: checkedActor(by) };
     return this.#ask('act', args, 'unknown');
   }

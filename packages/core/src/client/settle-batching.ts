@@ -1,4 +1,4 @@
-import type { AckItem, ExtendItem, FailItem, LeaseRef, NoteItem, ReleaseItem, SettleAnswer } from '@holdfast/contract';
+import type { AckItem, ExtendItem, FailItem, LeaseRef, NoteItem, ReleaseItem, SettleResult } from '@holdfast/contract';
 import {
   checkAck,
   checkedMs,
@@ -31,7 +31,7 @@ interface LeaseWriter {
 
 /** Collects the items of a turn's calls that settle leases. Foreign ids become 0, which the engine answers as missing. */
 abstract class SettleBatching<Item extends LeaseRef, Writer extends LeaseWriter, Batch>
-  implements Batching<Item, Batch, SettledBatch, SettleAnswer>
+  implements Batching<Item, Batch, SettledBatch, SettleResult>
 {
   protected readonly writer: Writer;
   protected readonly method: string;
@@ -66,7 +66,7 @@ abstract class SettleBatching<Item extends LeaseRef, Writer extends LeaseWriter,
 
   abstract take(): { args: Batch; transfer: readonly ArrayBuffer[] };
 
-  result(answer: SettledBatch, index: number): SettleAnswer {
+  result(answer: SettledBatch, index: number): SettleResult {
     return settleAnswerAt(answer, index);
   }
 

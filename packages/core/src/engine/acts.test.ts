@@ -1,4 +1,4 @@
-import { type ActOutcome, LogCorruptError } from '@holdfast/contract';
+import { type ActionOutcome, LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { EngineRig, newAnswer, noteIn, SHAPE } from '../../test/model/engine-rig.js';
 import { ACT_SLICE_JOBS } from './acts.js';
@@ -75,7 +75,7 @@ describe('cancel', () => {
   it('is durable when it is answered', () => {
     const rig = new EngineRig();
     const [id] = rig.enqueue({});
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, rig.ids(id!), { actor: 'olga' }, noteIn(answer));
     rig.engine.endTurn();
     expect(answer.called).toBe(0);
@@ -241,7 +241,7 @@ describe('a selection', () => {
     const count = 6 * ACT_SLICE_JOBS;
     const many = Array.from({ length: count }, () => ({}));
     rig.enqueue(...many);
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
     rig.settle();
     expect(answer.called).toBe(0);
@@ -259,7 +259,7 @@ describe('a selection', () => {
     // The last one in the selection is the first one to be claimed.
     const many = Array.from({ length: 6 * ACT_SLICE_JOBS - 1 }, () => ({ shape: { ...SHAPE, priority: 1 } }));
     rig.enqueue(...many, {});
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
     rig.settle();
     const [claimed] = rig.claim({ limit: 1 });
@@ -272,7 +272,7 @@ describe('a selection', () => {
   it('is worked off before a close ends', () => {
     const rig = new EngineRig({ completedKept: 1e6 });
     rig.enqueue(...Array.from({ length: 3 * ACT_SLICE_JOBS }, () => ({})));
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
     let closed = 0;
     rig.engine.close(() => closed++);
@@ -284,7 +284,7 @@ describe('a selection', () => {
   it('that a failing store could not finish is answered as unknown', () => {
     const rig = new EngineRig();
     rig.enqueue(...Array.from({ length: 2 * ACT_SLICE_JOBS }, () => ({})));
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
     rig.settle();

@@ -1,11 +1,11 @@
 import {
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type Clock,
   HoldfastError,
   type JobState,
   type NamedJobs,
-  type PlannedPiece,
+  type PlannedBatch,
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../identity.js';
@@ -76,14 +76,14 @@ class ActCall implements DurableCall {
   next = 0;
   done = 0;
   readonly skipped: Partial<Record<JobState | 'missing', number>> = {};
-  readonly #done: Done<ActOutcome>;
+  readonly #done: Done<ActionOutcome>;
 
   constructor(
     act: JobAct,
-    by: ActedBy,
+    by: ActionOrigin,
     ids: readonly number[] | Float64Array,
     state: number | undefined,
-    done: Done<ActOutcome>,
+    done: Done<ActionOutcome>,
   ) {
     this.act = act;
     this.by = actBytes(by.actor, by.reason);
@@ -125,7 +125,7 @@ export class Acts {
     return this.#pending.length > 0;
   }
 
-  start(act: JobAct, selection: Selection, by: ActedBy, done: Done<ActOutcome>): void {
+  start(act: JobAct, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
     if ('ids' in selection) this.#admit(() => this.#byId(act, selection, by, done), done);
     else if ('asOf' in selection) this.#admit(() => this.#piece(act, selection, by, done), done);
     else this.#pending.push(this.#all(act, selection.all, by, done));
@@ -149,14 +149,14 @@ export class Acts {
     return this.#pending.splice(0);
   }
 
-  #byId(act: JobAct, { ids: texts, asOf }: NamedJobs, by: ActedBy, done: Done<ActOutcome>): ActCall {
+  #byId(act: JobAct, { ids: texts, asOf }: NamedJobs, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
     const ids = [...new Set(texts)].map((text) => parseId(this.#parts.storeTag, text) ?? 0);
     const call = new ActCall(act, by, ids, undefined, done);
     if (asOf !== undefined) call.asOf = this.#parts.search.asOf(asOf);
     return call;
   }
 
-  #piece(act: JobAct, piece: PlannedPiece, by: ActedBy, done: Done<ActOutcome>): ActCall {
+  #piece(act: JobAct, piece: PlannedBatch, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
     const { ids, next } = this.#parts.search.piece(piece);
     const call = new ActCall(act, by, ids, stateNumber(piece.all.state), done);
     call.nextPiece = next;
@@ -164,7 +164,7 @@ export class Acts {
   }
 
   /** A cursor or a plan that is none concerns its caller alone. */
-  #admit(makeCall: () => ActCall, done: Done<ActOutcome>): void {
+  #admit(makeCall: () => ActCall, done: Done<ActionOutcome>): void {
     try {
       this.#pending.push(makeCall());
     } catch (error) {
@@ -176,8 +176,8 @@ export class Acts {
   #all(
     act: JobAct,
     all: { state: JobState; queue?: string; name?: string },
-    by: ActedBy,
-    done: Done<ActOutcome>,
+    by: ActionOrigin,
+    done: Done<ActionOutcome>,
   ): ActCall {
     const { table } = this.#parts;
     const state = stateNumber(all.state);

@@ -1,4 +1,4 @@
-import { type ActedBy, HoldfastError, type Payload, StoreFailedError } from '@holdfast/contract';
+import { type ActionOrigin, HoldfastError, type Payload, StoreFailedError } from '@holdfast/contract';
 import { parseId } from '../identity.js';
 import { InvariantError } from '../invariant.js';
 import { actBytes } from '../state/act-records.js';
@@ -46,7 +46,7 @@ function copyOf(
   slot: number,
   number: number,
   payload: Payload | undefined,
-  by: ActedBy,
+  by: ActionOrigin,
 ): EngineJob {
   const { queue, name, maxAttempts, backoff } = table.shapeOf(slot);
   const shape = { queue, name, maxAttempts, backoff, priority: table.columns.priority[slot]! };

@@ -1,12 +1,12 @@
 import type {
-  ActedBy,
+  ActionOrigin,
   FailItem,
   HoldfastError,
   JobError,
   Payload,
   PlanRequest,
   SelectionPlan,
-  SettleAnswer,
+  SettleResult,
   WorkerName,
 } from '@holdfast/contract';
 import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } from '@holdfast/contract/rules';
@@ -138,7 +138,7 @@ export interface EngineNote extends EngineLeaseRef {
   readonly note: CheckedNote;
 }
 
-export type SettleDone = Done<readonly SettleAnswer[]>;
+export type SettleDone = Done<readonly SettleResult[]>;
 
 /** What an operator does to many jobs. The kinds are named like the events of LIFECYCLE. */
 export type JobAct =
@@ -151,7 +151,7 @@ export interface EngineClone {
   readonly id: string;
   /** Without one, that of the cloned job. */
   readonly payload?: Payload | undefined;
-  readonly by: ActedBy;
+  readonly by: ActionOrigin;
 }
 
 /** `undefined`: the store does not know the job that was to be cloned. */
@@ -162,7 +162,7 @@ export interface CloneResult {
 export interface EnginePause {
   readonly queue: string;
   readonly forMs?: number | undefined;
-  readonly by: ActedBy;
+  readonly by: ActionOrigin;
 }
 
 /** A part of a plan: what one slice of work counts. */

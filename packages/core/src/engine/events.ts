@@ -1,4 +1,4 @@
-import type { Clock, HoldfastError, JobError, StoreHappening } from '@holdfast/contract';
+import type { Clock, HoldfastError, JobError, StoreEventData } from '@holdfast/contract';
 import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/contract/rules';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
@@ -85,7 +85,7 @@ export class Events {
     this.#parts.commits.answerWritten(call);
   }
 
-  record(happening: StoreHappening): void {
+  record(happening: StoreEventData): void {
     this.#buffer.record(happening, this.#parts.clock.now());
   }
 

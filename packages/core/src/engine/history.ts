@@ -1,4 +1,4 @@
-import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAct, Payload } from '@holdfast/contract';
+import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAction, Payload } from '@holdfast/contract';
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { RecordSource } from '../log/log-record.js';
 import { ACT_PARTS, type ActParts, decodeActOf } from '../state/act-records.js';
@@ -21,7 +21,7 @@ import { decodingAt } from './corrupt-record.js';
 /** Everything that happened to a job after it was enqueued, oldest first. */
 export interface JobHistory {
   readonly attempts: Attempt[];
-  readonly acts: OperatorAct[];
+  readonly acts: OperatorAction[];
   readonly result: Payload | undefined;
   readonly resultLost: boolean;
   /** Why the job is cancelled, if it is. */
@@ -94,7 +94,7 @@ export class HistoryWalk {
   lastError: JobError | undefined;
   readonly #id: number;
   readonly #attempts: Attempt[] = [];
-  readonly #acts: OperatorAct[] = [];
+  readonly #acts: OperatorAction[] = [];
   #result: Payload | undefined;
   #resultLost = false;
   #cancelCause: JobHistory['cancelCause'] = 'operator';

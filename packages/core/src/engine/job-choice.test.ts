@@ -1,4 +1,4 @@
-import type { ActOutcome } from '@holdfast/contract';
+import type { ActionOutcome } from '@holdfast/contract';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EngineRig, newAnswer, noteIn, SHAPE } from '../../test/model/engine-rig.js';
@@ -75,7 +75,7 @@ describe('a choice of jobs', () => {
     const count = 2 * ACT_SLICE_LOOKS + 200;
     const many = Array.from({ length: count / 4 }, () => ({}));
     for (let batch = 0; batch < 4; batch++) rig.enqueue(...many);
-    const answer = newAnswer<ActOutcome>();
+    const answer = newAnswer<ActionOutcome>();
     rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
     rig.engine.endTurn();
     expect(rig.engine.queues()[0]!.counts).toMatchObject({ ready: count, cancelled: 0 });
@@ -91,7 +91,7 @@ describe('a choice of jobs', () => {
     const rig = new EngineRig({ completedKept: 10 });
     const count = ACT_SLICE_LOOKS + 2;
     for (let batch = 0; batch < 2; batch++) rig.enqueue(...Array.from({ length: count / 2 }, () => ({})));
-    const [removed, cancelled] = [newAnswer<ActOutcome>(), newAnswer<ActOutcome>()];
+    const [removed, cancelled] = [newAnswer<ActionOutcome>(), newAnswer<ActionOutcome>()];
     const all = { all: { state: 'ready' as const } };
     rig.engine.act({ kind: 'remove' }, all, { actor: 'olga' }, noteIn(removed));
     rig.engine.act({ kind: 'cancel' }, all, { actor: 'olga' }, noteIn(cancelled));

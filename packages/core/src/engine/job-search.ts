@@ -8,7 +8,7 @@ import {
   type JobState,
   type Page,
   type PageRequest,
-  type PlannedPiece,
+  type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
 import { isSearch } from '@holdfast/contract/rules';
@@ -106,7 +106,7 @@ export class JobSearch {
   }
 
   /** Jobs that match and have not changed since the plan. @throws InvalidArgumentError, CursorInvalidError */
-  piece({ all, asOf, limit, cursor }: PlannedPiece): FoundPiece {
+  piece({ all, asOf, limit, cursor }: PlannedBatch): FoundPiece {
     const { table, storeTag } = this.#parts;
     const wanted = this.#matcher.scanFilter(all, { asOf: this.asOf(asOf) });
     const { slots, nextBelowId } = scanJobs(

@@ -1,6 +1,6 @@
 import {
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type DeadGroupFilter,
   type DeadGroupPage,
   type HistogramSeries,
@@ -176,7 +176,7 @@ export class LogEngine {
   }
 
   /** What an operator does to jobs; many are worked off over several turns. Durable when answered, as the next three. */
-  act(act: JobAct, selection: Selection, by: ActedBy, done: Done<ActOutcome>): void {
+  act(act: JobAct, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
     this.#run(done, (reply) => this.#parts.acts.start(act, selection, by, reply));
   }
 

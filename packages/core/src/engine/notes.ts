@@ -1,4 +1,4 @@
-import type { Clock, HoldfastError, SettleAnswer } from '@holdfast/contract';
+import type { Clock, HoldfastError, SettleResult } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/job-table.js';
 import { encodeNote, noteBodyBytes } from '../state/note-record.js';
@@ -29,7 +29,7 @@ export class Notes {
   /** What the disk has no room for is refused: the reserve is for the ends of jobs. */
   note(items: readonly EngineNote[], done: SettleDone): void {
     const { commits, settling, log } = this.#parts;
-    const answers: SettleAnswer[] = [];
+    const answers: SettleResult[] = [];
     let refusal: HoldfastError | undefined;
     for (const item of items) {
       const answer = settling.check(item.id, item.token);

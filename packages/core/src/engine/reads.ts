@@ -5,7 +5,7 @@ import type {
   JobRow,
   LeaseFacts,
   LeaseRow,
-  OperatorAct,
+  OperatorAction,
   Payload,
   QueueSummary,
   Total,
@@ -226,6 +226,6 @@ function firstLineOf({ class: name, message }: JobError): NonNullable<JobRow['la
   return { class: name, message: message.split('\n', 1)[0]! };
 }
 
-function cloneAct({ actor, reason }: CloneOrigin, atMs: number): OperatorAct {
+function cloneAct({ actor, reason }: CloneOrigin, atMs: number): OperatorAction {
   return { act: 'clone', atMs, actor, ...(reason === '' ? {} : { reason }) };
 }

@@ -1,4 +1,4 @@
-import type { SettleAnswer } from '@holdfast/contract';
+import type { SettleResult } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { EngineRig, newAnswer, noteIn, SHAPE } from '../../test/model/engine-rig.js';
 
@@ -62,12 +62,12 @@ describe('settling', () => {
     const rig = new EngineRig();
     rig.enqueue({}, {});
     const [first, second] = rig.claim();
-    const written = newAnswer<readonly SettleAnswer[]>();
+    const written = newAnswer<readonly SettleResult[]>();
     rig.engine.ack([first!], noteIn(written));
     expect(written.called).toBe(0);
     rig.engine.endTurn();
     expect(written).toMatchObject({ called: 1, value: ['ok'] });
-    const lost = newAnswer<readonly SettleAnswer[]>();
+    const lost = newAnswer<readonly SettleResult[]>();
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
     rig.engine.ack([second!], noteIn(lost));
     rig.engine.endTurn();

@@ -1,4 +1,4 @@
-import type { Clock, HoldfastError, JobError, Random, SettleAnswer } from '@holdfast/contract';
+import type { Clock, HoldfastError, JobError, Random, SettleResult } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import { NONE } from '../state/job-columns.js';
@@ -44,10 +44,10 @@ export interface SettlingParts {
 
 /** Answers a call with a token when all it led to is written. */
 export class SettleCall implements Call {
-  readonly #answers: readonly SettleAnswer[];
+  readonly #answers: readonly SettleResult[];
   readonly #done: SettleDone;
 
-  constructor(answers: readonly SettleAnswer[], done: SettleDone) {
+  constructor(answers: readonly SettleResult[], done: SettleDone) {
     this.#answers = answers;
     this.#done = done;
   }
@@ -71,7 +71,7 @@ export class Settling {
 
   ack(given: readonly EngineAck[], done: SettleDone): void {
     const items = this.#parts.room.fittingAcks(given);
-    const answers: SettleAnswer[] = [];
+    const answers: SettleResult[] = [];
     for (let from = 0; from < items.length; from = answers.length) this.#ackSome(items, answers);
     this.#parts.commits.answerWritten(new SettleCall(answers, done));
   }
@@ -180,7 +180,7 @@ export class Settling {
   }
 
   /** What a call with this token is answered; `ok` only for the live lease. */
-  check(id: number, token: number): SettleAnswer {
+  check(id: number, token: number): SettleResult {
     const { table } = this.#parts;
     const slot = table.ids.find(id);
     if (slot === NONE) return 'missing';
@@ -208,7 +208,7 @@ export class Settling {
   }
 
   /** Answers items from `answers.length` on: as many as fit into one record. */
-  #ackSome(items: readonly FittingAck[], answers: SettleAnswer[]): void {
+  #ackSome(items: readonly FittingAck[], answers: SettleResult[]): void {
     const { table } = this.#parts;
     let count = 0;
     let bodyBytes = ACK_HEAD_BYTES;

@@ -1,5 +1,5 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
-import { checkedMs, checkWhole } from '@holdfast/contract/rules';
+import { checkedMs, checkInteger } from '@holdfast/contract/rules';
 import { warn } from '../queue/emitter.js';
 import type { JobOptions } from '../queue/job-options.js';
 import { pause, retryPauseMs } from '../queue/retry-pause.js';
@@ -66,7 +66,7 @@ export class OutboxRelay {
     if (typeof options.onError !== 'function') {
       throw new InvalidArgumentError('onError', options.onError, 'a function: nobody else hears of failures');
     }
-    checkWhole('rowsMax', rowsMax, 1, ROWS_MAX);
+    checkInteger('rowsMax', rowsMax, 1, ROWS_MAX);
     this.#lookEveryMs = checkedMs('lookEveryMs', lookEveryMs, 1, EVERY_MS_MAX);
     this.#retryRefusedEveryMs = checkedMs('retryRefusedEveryMs', retryRefusedEveryMs, 1, EVERY_MS_MAX);
     this.#rowsMax = rowsMax;

@@ -1,6 +1,6 @@
 import type {
-  ActedBy,
-  ActOutcome,
+  ActionOrigin,
+  ActionOutcome,
   DeadGroupFilter,
   DeadGroupPage,
   HistogramSeries,
@@ -56,7 +56,10 @@ export type JobCalls = {
   release: { args: ReleaseBatch; answer: SettledBatch };
   extend: { args: ExtendBatch; answer: SettledBatch };
   note: { args: NoteBatch; answer: SettledBatch };
-  act: { args: { readonly act: JobAct; readonly selection: Selection; readonly by: ActedBy }; answer: ActOutcome };
+  act: {
+    args: { readonly act: JobAct; readonly selection: Selection; readonly by: ActionOrigin };
+    answer: ActionOutcome;
+  };
   clone: { args: EngineClone; answer: CloneResult };
   pause: { args: EnginePause; answer: QueuePause };
   resume: { args: Omit<EnginePause, 'forMs'>; answer: boolean };

@@ -1,4 +1,4 @@
-import type { JobError, Payload, SettleAnswer } from '@holdfast/contract';
+import type { JobError, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type { EngineAck, EngineExtend, EngineFail, EngineNote, EngineRelease } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
@@ -205,13 +205,13 @@ function eachLease<Item>(batch: LeaseColumns, read: (id: number, token: number, 
 }
 
 /** By code. */
-const SETTLE_ANSWERS: readonly SettleAnswer[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
+const SETTLE_ANSWERS: readonly SettleResult[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
 
-export function writeSettled(answers: readonly SettleAnswer[]): SettledBatch {
+export function writeSettled(answers: readonly SettleResult[]): SettledBatch {
   if (answers.every((answer) => answer === 'ok')) return {};
   return { codes: Uint8Array.from(answers, (answer) => SETTLE_ANSWERS.indexOf(answer)) };
 }
 
-export function settleAnswerAt(batch: SettledBatch, index: number): SettleAnswer {
+export function settleAnswerAt(batch: SettledBatch, index: number): SettleResult {
   return SETTLE_ANSWERS[batch.codes?.[index] ?? 0] ?? 'missing';
 }

@@ -4,7 +4,7 @@ import {
   type LeasedJob,
   type LogLine,
   type NoteItem,
-  type SettleAnswer,
+  type SettleResult,
   StoreFullError,
   type TimerHandle,
 } from '@holdfast/contract';
@@ -22,7 +22,7 @@ export interface JobNotesOptions {
   readonly clock: Clock;
   readonly events: Emitter<WorkerEvents>;
   /** The lease is over: the answer says why. */
-  readonly onLost: (run: RunningJob, answer: SettleAnswer) => void;
+  readonly onLost: (run: RunningJob, answer: SettleResult) => void;
   readonly onError: (error: unknown, job?: LeasedJob) => void;
 }
 

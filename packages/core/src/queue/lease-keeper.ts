@@ -2,7 +2,7 @@ import {
   type Clock,
   InvalidArgumentError,
   type JobStore,
-  type SettleAnswer,
+  type SettleResult,
   StoreClosedError,
   StoreFailedError,
 } from '@holdfast/contract';
@@ -63,7 +63,7 @@ export class LeaseKeeper {
   }
 
   /** The lease is over. @param answer of the store, if it gave one */
-  lost(run: RunningJob, answer: SettleAnswer | undefined): void {
+  lost(run: RunningJob, answer: SettleResult | undefined): void {
     const why = answer === 'cancelled' ? 'cancelled' : 'leaseLost';
     if (run.loseLease(why)) this.#options.onLost(run, why);
   }
@@ -121,7 +121,7 @@ export class LeaseKeeper {
       const { id, token } = run.leased;
       return { id, token, leaseMs: this.#lastingMs(run, askedAtMs) };
     });
-    let answers: SettleAnswer[];
+    let answers: SettleResult[];
     try {
       answers = await store.extend(items);
     } catch (error) {
@@ -152,7 +152,7 @@ export class LeaseKeeper {
     return Math.min(Math.max(this.#options.leaseMs, keptUntilMs - nowMs), LIMITS.leaseMsMax);
   }
 
-  #note(run: RunningJob, answer: SettleAnswer | undefined, endsAtMs: number): void {
+  #note(run: RunningJob, answer: SettleResult | undefined, endsAtMs: number): void {
     if (answer === 'ok') run.leaseEndsAtMs = endsAtMs;
     else this.lost(run, answer);
   }

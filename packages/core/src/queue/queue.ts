@@ -1,6 +1,6 @@
 import {
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type Enqueued,
   type EnqueueOptions,
   InvalidArgumentError,
@@ -181,22 +181,22 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    */
 
   /** Dead jobs become ready again with all their attempts: those with the ids, or all of this queue. */
-  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActedBy>): Promise<ActOutcome> {
+  redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.redrive(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
   }
 
   /** Jobs that wait or run will not run any more: those with the ids, or all of this queue that wait for their time or are ready. */
-  cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActedBy>): Promise<ActOutcome> {
+  cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.cancel(this.#waiting(jobs), actedBy(by));
   }
 
   /** The store forgets jobs that are not leased. */
-  remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActedBy>): Promise<ActOutcome> {
+  remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.remove(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
   }
 
   /** Jobs that wait for their time are ready at once. */
-  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActedBy>): Promise<ActOutcome> {
+  runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.runNow(this.#waiting(jobs), actedBy(by));
   }
 
@@ -204,8 +204,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   reprioritise(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     priority: number,
-    by?: Partial<ActedBy>,
-  ): Promise<ActOutcome> {
+    by?: Partial<ActionOrigin>,
+  ): Promise<ActionOutcome> {
     return this.store.reprioritise(this.#waiting(jobs), priority, actedBy(by));
   }
 
@@ -213,20 +213,20 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   async transfer(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     queue: string,
-    by?: Partial<ActedBy>,
-  ): Promise<ActOutcome> {
+    by?: Partial<ActionOrigin>,
+  ): Promise<ActionOutcome> {
     const { store } = this;
     if (store.transfer === undefined) throw new InvalidArgumentError('store', 'one without `transfer`', 'one that can');
     return store.transfer(this.#waiting(jobs), queue, actedBy(by));
   }
 
   /** No job of the queue starts from now on, until `resume` or for `forMs`; those that run go on. Holds across restarts. */
-  pause(by?: Partial<ActedBy> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
+  pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
     return this.store.pause(this.name, actedBy(by), options ?? by);
   }
 
   /** Jobs of the queue start again. Answers whether it was paused. */
-  resume(by?: Partial<ActedBy>): Promise<boolean> {
+  resume(by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.store.resume(this.name, actedBy(by));
   }
 
@@ -287,8 +287,8 @@ function pathOf(index: number): string {
 }
 
 /** Anything that is not an object is left for the store to reject. */
-function actedBy(by: Partial<ActedBy> = {}): ActedBy {
-  return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActedBy);
+function actedBy(by: Partial<ActionOrigin> = {}): ActionOrigin {
+  return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
 }
 
 function first(enqueued: readonly Enqueued[]): Enqueued {

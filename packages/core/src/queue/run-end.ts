@@ -1,4 +1,4 @@
-import { type Clock, type LeasedJob, ResultLostError, type SettleAnswer } from '@holdfast/contract';
+import { type Clock, type LeasedJob, ResultLostError, type SettleResult } from '@holdfast/contract';
 import type { CancelledRuns } from './cancelled-runs.js';
 import type { Emitter } from './emitter.js';
 import type { Outcome } from './outcome.js';
@@ -28,7 +28,7 @@ export class RunEnd implements SettleListener {
     this.#parts = parts;
   }
 
-  answered(answer: SettleAnswer): void {
+  answered(answer: SettleResult): void {
     const run = this.#run;
     const outcome = this.#outcome;
     const { cancelledRuns, clock, events, onEnded, tellError } = this.#parts;
@@ -48,7 +48,7 @@ export class RunEnd implements SettleListener {
 function report(
   job: LeasedJob,
   outcome: Outcome,
-  answer: SettleAnswer,
+  answer: SettleResult,
   durationMs: number,
   events: Emitter<WorkerEvents>,
 ): void {

@@ -1,10 +1,10 @@
-import { type Clock, type SettleAnswer, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
+import { type Clock, type SettleResult, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
 import { invariant } from '../invariant.js';
 import { LIMITS } from '../limits.js';
 import { pause, retryPauseMs } from './retry-pause.js';
 
 export interface SettleBatchOptions<Item> {
-  readonly settle: (items: readonly Item[]) => Promise<SettleAnswer[]>;
+  readonly settle: (items: readonly Item[]) => Promise<SettleResult[]>;
   /** Bytes of an item that count against what one call may carry, or more. Default: none. */
   readonly bytesOf?: (item: Item) => number;
   readonly clock: Clock;
@@ -18,7 +18,7 @@ export interface SettleBatchOptions<Item> {
 
 /** Told once what came of an item; must not throw. Not a promise, which each job would pay for. */
 export interface SettleListener {
-  answered(answer: SettleAnswer): void;
+  answered(answer: SettleResult): void;
   /** What the store threw, but for a failed store: that is waited out until the worker stops (WorkerClosedError). */
   refused(error: unknown): void;
 }
@@ -69,7 +69,7 @@ export class SettleBatch<Item> {
   }
 
   async #send(items: readonly Item[], listeners: readonly SettleListener[]): Promise<void> {
-    let answers: readonly SettleAnswer[];
+    let answers: readonly SettleResult[];
     try {
       answers = await this.#untilAnswered(items);
       invariant(answers.length === items.length, 'a store answers each item of a batch');
@@ -80,7 +80,7 @@ export class SettleBatch<Item> {
     for (let index = 0; index < listeners.length; index++) listeners[index]!.answered(answers[index]!);
   }
 
-  async #untilAnswered(items: readonly Item[]): Promise<SettleAnswer[]> {
+  async #untilAnswered(items: readonly Item[]): Promise<SettleResult[]> {
     const { settle, clock, stopped, onRetry, workerName } = this.#options;
     for (let failures = 1; ; failures++) {
       if (stopped.aborted) throw new WorkerClosedError(workerName);

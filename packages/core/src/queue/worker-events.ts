@@ -1,4 +1,4 @@
-import type { LeasedJob, SettleAnswer } from '@holdfast/contract';
+import type { LeasedJob, SettleResult } from '@holdfast/contract';
 import type { Outcome } from './outcome.js';
 
 /** What a worker tells about a job: everything but its payload. */
@@ -30,7 +30,7 @@ export interface WorkerEvents {
    */
   blocked: { readonly blockedMs: number; readonly job?: JobFacts };
   /** The store refused the end of an attempt: the lease had ended before. The job runs again, or has already. */
-  stale: { readonly job: JobFacts; readonly outcome: Outcome['kind']; readonly answer: SettleAnswer };
+  stale: { readonly job: JobFacts; readonly outcome: Outcome['kind']; readonly answer: SettleResult };
   /** Something failed that is no job's fault. The worker goes on unless the store is closed. */
   error: { readonly error: unknown; readonly during: WorkerStep; readonly job?: JobFacts };
 }

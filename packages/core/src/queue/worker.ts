@@ -1,4 +1,4 @@
-import { type LeasedJob, type LeaseRef, type SettleAnswer, WorkerClosedError } from '@holdfast/contract';
+import { type LeasedJob, type LeaseRef, type SettleResult, WorkerClosedError } from '@holdfast/contract';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { claimUntilStopped } from './claim-loop.js';
 import { Emitter, warn } from './emitter.js';
@@ -200,7 +200,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #handBackOne(job: LeasedJob): Promise<void> {
     try {
-      const answer = await new Promise<SettleAnswer>((answered, refused) =>
+      const answer = await new Promise<SettleResult>((answered, refused) =>
         this.#settlement.settle(job, { kind: 'released' }, { answered, refused }),
       );
       if (answer === 'ok') this.#events.emit('released', { job });

@@ -1,4 +1,4 @@
-import type { SettleAnswer } from '@holdfast/contract';
+import type { SettleResult } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import type { ClaimedJob } from '../../src/engine/engine-calls.js';
 import { chooseSeed } from '../sim/seeded-random.js';
@@ -55,7 +55,7 @@ class Race {
 
   #settle(job: ClaimedJob): () => void {
     const { rig } = this;
-    const answer = newAnswer<readonly SettleAnswer[]>();
+    const answer = newAnswer<readonly SettleResult[]>();
     const which = rig.random.below(4);
     if (which < 2) {
       rig.engine.ack([job], noteIn(answer));

@@ -1,4 +1,4 @@
-import { JOB_STATES, type JobDetail, type SettleAnswer, StoreFailedError, StoreOpenError } from '@holdfast/contract';
+import { JOB_STATES, type JobDetail, type SettleResult, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { expect } from 'vitest';
 import type { ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
@@ -181,7 +181,7 @@ export class CrashLife {
       };
     }
     const job = random.pick(this.#held);
-    const answer = newAnswer<readonly SettleAnswer[]>();
+    const answer = newAnswer<readonly SettleResult[]>();
     if (which === 3) {
       rig.engine.ack([job], noteIn(answer));
       return () => {

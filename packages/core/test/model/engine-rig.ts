@@ -1,13 +1,13 @@
 import type {
-  ActedBy,
-  ActOutcome,
+  ActionOrigin,
+  ActionOutcome,
   HoldfastError,
   JobError,
   Payload,
   QueuePause,
   RetentionOptions,
   Selection,
-  SettleAnswer,
+  SettleResult,
 } from '@holdfast/contract';
 import { checkedRetention } from '@holdfast/contract/rules';
 import { VirtualClock } from '@holdfast/testing';
@@ -163,7 +163,7 @@ export class EngineRig {
     return { answer, pending: this.engine.claim(whole, noteIn(answer)) };
   }
 
-  ack(...items: EngineAck[]): readonly SettleAnswer[] {
+  ack(...items: EngineAck[]): readonly SettleResult[] {
     return this.#now((answer) => this.engine.ack(items, noteIn(answer)));
   }
 
@@ -171,26 +171,26 @@ export class EngineRig {
     refs: EngineLeaseRef | readonly EngineLeaseRef[],
     ending: EngineFail['then'] = 'backoff',
     error: JobError = { class: 'TypeError', message: 'no such thing' },
-  ): readonly SettleAnswer[] {
+  ): readonly SettleResult[] {
     const list = 'id' in refs ? [refs] : refs;
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
     const items = list.map(({ id, token }) => ({ id, token, error, then: ending }));
     return this.#now((answer) => this.engine.fail(items, noteIn(answer)));
   }
 
-  release(...items: EngineRelease[]): readonly SettleAnswer[] {
+  release(...items: EngineRelease[]): readonly SettleResult[] {
     return this.#now((answer) => this.engine.release(items, noteIn(answer)));
   }
 
-  extend(...items: EngineExtend[]): readonly SettleAnswer[] {
+  extend(...items: EngineExtend[]): readonly SettleResult[] {
     return this.#now((answer) => this.engine.extend(items, noteIn(answer)));
   }
 
-  note(...items: EngineNote[]): readonly SettleAnswer[] {
+  note(...items: EngineNote[]): readonly SettleResult[] {
     return this.#now((answer) => this.engine.note(items, noteIn(answer)));
   }
 
-  act(act: JobAct | SimpleAct, selection: Selection, by: ActedBy = { actor: 'olga' }): ActOutcome {
+  act(act: JobAct | SimpleAct, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
     const whole: JobAct = typeof act === 'string' ? { kind: act } : act;
     return this.#now((answer) => this.engine.act(whole, selection, by, noteIn(answer)));
   }
@@ -199,15 +199,15 @@ export class EngineRig {
     return { ids: ids.map((id) => this.text(id)) };
   }
 
-  clone(id: number, payload?: Payload, by: ActedBy = { actor: 'olga' }): number | undefined {
+  clone(id: number, payload?: Payload, by: ActionOrigin = { actor: 'olga' }): number | undefined {
     return this.#now<CloneResult>((answer) => this.engine.clone({ id: this.text(id), payload, by }, noteIn(answer))).id;
   }
 
-  pause(queue: string, forMs?: number, by: ActedBy = { actor: 'olga' }): QueuePause {
+  pause(queue: string, forMs?: number, by: ActionOrigin = { actor: 'olga' }): QueuePause {
     return this.#now((answer) => this.engine.pause({ queue, forMs, by }, noteIn(answer)));
   }
 
-  resume(queue: string, by: ActedBy = { actor: 'olga' }): boolean {
+  resume(queue: string, by: ActionOrigin = { actor: 'olga' }): boolean {
     return this.#now((answer) => this.engine.resume({ queue, by }, noteIn(answer)));
   }
 

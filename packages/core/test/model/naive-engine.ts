@@ -1,4 +1,4 @@
-import { type ActOutcome, type JobState, LIFECYCLE, type Retention, type SettleAnswer } from '@holdfast/contract';
+import { type ActionOutcome, type JobState, LIFECYCLE, type Retention, type SettleResult } from '@holdfast/contract';
 import { boundsOf, type CheckedDedupe, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { NaiveNotes, type NaiveTold } from './naive-notes.js';
 
@@ -162,8 +162,8 @@ export class NaiveEngine {
   }
 
   /** All items are answered by what was before the call; the same ack twice is `ok` twice. */
-  ack(refs: readonly { readonly id: number; readonly token: number }[], { wallMs }: NaiveTime): SettleAnswer[] {
-    const answers = refs.map(({ id, token }): SettleAnswer => {
+  ack(refs: readonly { readonly id: number; readonly token: number }[], { wallMs }: NaiveTime): SettleResult[] {
+    const answers = refs.map(({ id, token }): SettleResult => {
       const job = this.#find(id);
       return job?.state === 'completed' && job.token === token ? 'ok' : this.#check(job, token);
     });
@@ -174,7 +174,7 @@ export class NaiveEngine {
     return answers;
   }
 
-  fail(id: number, token: number, ending: 'backoff' | 'dead' | 'cancel' | number, { wallMs }: NaiveTime): SettleAnswer {
+  fail(id: number, token: number, ending: 'backoff' | 'dead' | 'cancel' | number, { wallMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
     const answer = this.#check(job, token);
     if (answer !== 'ok' || job === undefined) return answer;
@@ -183,7 +183,7 @@ export class NaiveEngine {
     return answer;
   }
 
-  release(id: number, token: number, delayMs: number, { wallMs }: NaiveTime): SettleAnswer {
+  release(id: number, token: number, delayMs: number, { wallMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
     const answer = this.#check(job, token);
     if (answer !== 'ok' || job === undefined) return answer;
@@ -194,14 +194,14 @@ export class NaiveEngine {
     return answer;
   }
 
-  extend(id: number, token: number, leaseMs: number, { monotonicMs }: NaiveTime): SettleAnswer {
+  extend(id: number, token: number, leaseMs: number, { monotonicMs }: NaiveTime): SettleResult {
     const job = this.#find(id);
     const answer = this.#check(job, token);
     if (answer === 'ok' && job !== undefined) job.deadlineMs = monotonicMs + leaseMs;
     return answer;
   }
 
-  note(id: number, token: number, told: NaiveTold): SettleAnswer {
+  note(id: number, token: number, told: NaiveTold): SettleResult {
     const job = this.#find(id);
     const answer = this.#check(job, token);
     if (answer === 'ok') job?.notes.add(told);
@@ -220,7 +220,7 @@ export class NaiveEngine {
     return dead.length;
   }
 
-  act(kind: NaiveAct, priority: number, jobs: readonly NaiveJob[], { wallMs }: NaiveTime): ActOutcome {
+  act(kind: NaiveAct, priority: number, jobs: readonly NaiveJob[], { wallMs }: NaiveTime): ActionOutcome {
     const skipped: Partial<Record<JobState, number>> = {};
     let done = 0;
     for (const job of jobs) {
@@ -381,7 +381,7 @@ export class NaiveEngine {
     return this.jobs.find((job) => job.id === id);
   }
 
-  #check(job: NaiveJob | undefined, token: number): SettleAnswer {
+  #check(job: NaiveJob | undefined, token: number): SettleResult {
     if (job === undefined) return 'missing';
     if (job.state === 'cancelled') return 'cancelled';
     return job.state === 'leased' && job.token === token ? 'ok' : 'stale';

@@ -1,6 +1,6 @@
 import {
   type AckItem,
-  type ActOutcome,
+  type ActionOutcome,
   type ClaimRequest,
   type Clock,
   type Enqueued,
@@ -18,7 +18,7 @@ import {
   type QueueSummary,
   type ReleaseItem,
   type Selection,
-  type SettleAnswer,
+  type SettleResult,
 } from '@holdfast/contract';
 import type { QueueStore } from '../../src/queue/queue.js';
 import type { WorkerStore } from '../../src/queue/worker-options.js';
@@ -75,14 +75,14 @@ export class MemoryStore implements QueueStore, WorkerStore {
     }
   }
 
-  ack(items: readonly AckItem[]): Promise<SettleAnswer[]> {
+  ack(items: readonly AckItem[]): Promise<SettleResult[]> {
     return this.#settle('ack', items, (job, { result }) => {
       job.state = 'completed';
       if (result !== undefined) job.result = result;
     });
   }
 
-  fail(items: readonly FailItem[]): Promise<SettleAnswer[]> {
+  fail(items: readonly FailItem[]): Promise<SettleResult[]> {
     return this.#settle('fail', items, (job, item) => {
       job.errors.push(item.error);
       if (item.then === 'cancel') {
@@ -96,7 +96,7 @@ export class MemoryStore implements QueueStore, WorkerStore {
     });
   }
 
-  release(items: readonly ReleaseItem[]): Promise<SettleAnswer[]> {
+  release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
     return this.#settle('release', items, (job, { delayMs = 0 }) => {
       job.attempts--;
       job.state = delayMs > 0 ? 'scheduled' : 'ready';
@@ -104,7 +104,7 @@ export class MemoryStore implements QueueStore, WorkerStore {
     });
   }
 
-  extend(items: readonly ExtendItem[]): Promise<SettleAnswer[]> {
+  extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
     return this.#settle('extend', items, (job, { leaseMs }) => {
       job.leaseEndsAtMs = this.#clock.monotonicMs() + leaseMs;
     });
@@ -121,7 +121,7 @@ export class MemoryStore implements QueueStore, WorkerStore {
     return found === undefined ? undefined : toDetail(found);
   }
 
-  async redrive(selection: Selection): Promise<ActOutcome> {
+  async redrive(selection: Selection): Promise<ActionOutcome> {
     const chosen = this.jobs.filter(({ id, job, state }) =>
       'ids' in selection
         ? selection.ids.includes(id)
@@ -215,7 +215,7 @@ export class MemoryStore implements QueueStore, WorkerStore {
     call: Call,
     items: readonly Item[],
     apply: (job: MemoryJob, item: Item) => void,
-  ): Promise<SettleAnswer[]> {
+  ): Promise<SettleResult[]> {
     await this.#begin(call, items.length);
     return items.map((item) => {
       const job = this.jobs.find(({ id }) => id === item.id);

@@ -1,4 +1,4 @@
-import type { ActOutcome, SettleAnswer } from '@holdfast/contract';
+import type { ActionOutcome, SettleResult } from '@holdfast/contract';
 import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
@@ -105,7 +105,7 @@ export class KeyedClients {
       how === 'release' || how === 'backoff'
         ? () => ledger.keys.waitsAgain(lease.id)
         : ledger.keys.endAsked(lease.id, how === 'ack' ? 'ack' : 'drop');
-    const done = process.answer<readonly SettleAnswer[]>(([answer]) => {
+    const done = process.answer<readonly SettleResult[]>(([answer]) => {
       if (answer === 'ok') confirm();
     });
     if (how === 'ack') engine.ack([lease], done);
@@ -117,7 +117,7 @@ export class KeyedClients {
   #act(process: SimProcess, id: number, act: JobAct): void {
     const { engine, ledger } = process;
     const confirm = act.kind === 'cancel' || act.kind === 'remove' ? ledger.keys.endAsked(id, 'drop') : undefined;
-    const done = process.answer<ActOutcome>((outcome) => {
+    const done = process.answer<ActionOutcome>((outcome) => {
       if (outcome.done > 0) confirm?.();
     });
     engine.act(act, { ids: [formatId(engine.storeTag, id)] }, { actor: 'olga' }, done);

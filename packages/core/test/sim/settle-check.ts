@@ -1,4 +1,4 @@
-import type { JobDetail, SettleAnswer } from '@holdfast/contract';
+import type { JobDetail, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type { Moment } from './delivery-check.js';
 import type { KnownJob, OpenCall } from './known-job.js';
@@ -22,7 +22,7 @@ export function settled(
   id: number,
   token: number,
   call: SettleCall,
-  answer: SettleAnswer,
+  answer: SettleResult,
   at: Moment,
 ): void {
   const { checks } = ledger;

@@ -1,4 +1,4 @@
-import type { ActOutcome, QueuePause, SettleAnswer } from '@holdfast/contract';
+import type { ActionOutcome, QueuePause, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
   ClaimedJob,
@@ -190,7 +190,7 @@ export class SimClients {
     const end = () => {
       if (job !== undefined && ending !== undefined) ledger.end(job, ending);
     };
-    const done = process.answer<readonly SettleAnswer[]>(
+    const done = process.answer<readonly SettleResult[]>(
       ([answer]) => {
         end();
         settled(ledger, id, token, call, answer!, process.moment);
@@ -242,7 +242,7 @@ export class SimClients {
     const { kind } = act;
     ledger.begin(job, kind);
     const text = `${process.engine.storeTag}-${job.id.toString(36)}`;
-    const done = process.answer<ActOutcome>(
+    const done = process.answer<ActionOutcome>(
       (outcome) => {
         // What has become of it is seen by the next open.
         if (process.isClosing) return;

@@ -1,4 +1,4 @@
-import type { ActedBy } from '@holdfast/contract';
+import type { ActionOrigin } from '@holdfast/contract';
 import type { ActingPerson } from './activity-log.js';
 import type { AdminIdentity } from './admin-options.js';
 
@@ -8,6 +8,6 @@ export function actingPerson({ actor, role }: AdminIdentity, reason = ''): Actin
 }
 
 /** As the store notes it. */
-export function actedBy({ actor, reason }: ActingPerson): ActedBy {
+export function actedBy({ actor, reason }: ActingPerson): ActionOrigin {
   return reason === undefined ? { actor } : { actor, reason };
 }

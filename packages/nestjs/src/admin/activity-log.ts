@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { ActivityEntry, ActOutcome, AdminRole, Clock, Enqueued, JobDetail, JobStore } from '@holdfast/contract';
+import type { ActionOutcome, ActivityEntry, AdminRole, Clock, Enqueued, JobDetail, JobStore } from '@holdfast/contract';
 import { HoldfastError } from '@holdfast/contract';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
@@ -63,7 +63,7 @@ export class ActivityLog {
     act: string,
     target: ActivityEntry['target'],
     run: () => Promise<Answer>,
-    outcomeOf: (answer: Answer) => ActOutcome | undefined,
+    outcomeOf: (answer: Answer) => ActionOutcome | undefined,
   ): Promise<Answer> {
     const begun = await this.begin(by, act, target);
     return this.carryOut(begun, run, (answer) => {
@@ -113,7 +113,7 @@ export class ActivityLog {
     return before === undefined ? { begun } : { begun, before: contents(before) };
   }
 
-  async end(begun: BegunEntry, outcome: ActOutcome | undefined, error?: string): Promise<void> {
+  async end(begun: BegunEntry, outcome: ActionOutcome | undefined, error?: string): Promise<void> {
     const ended = error === undefined ? { status: 'done' as const } : { status: 'failed' as const, error };
     await this.#end(begun, { ...ended, ...(outcome === undefined ? {} : { outcome }) });
   }

@@ -1,4 +1,4 @@
-import type { ActivityAnswer } from '@holdfast/contract';
+import type { ActivityResponse } from '@holdfast/contract';
 import { Get, Req, Res } from '@nestjs/common';
 import { ACTIVITY_KEPT, ActivityLog } from './activity-log.js';
 import { ApiController } from './admin-controller.decorator.js';
@@ -22,6 +22,6 @@ export class ActivityController {
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { limit = ENTRIES_DEFAULT, cursor } = validate(PAGE_QUERY, request.query, 'query');
     const page = await this.#log.list(limit, cursor);
-    this.#reply.json<ActivityAnswer>(response, { ...page, kept: ACTIVITY_KEPT });
+    this.#reply.json<ActivityResponse>(response, { ...page, kept: ACTIVITY_KEPT });
   }
 }

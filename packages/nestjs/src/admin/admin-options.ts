@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { type AdminRole, InvalidArgumentError, type JobDetail, type MetaAnswer } from '@holdfast/contract';
+import { type AdminRole, InvalidArgumentError, type JobDetail, type MetaResponse } from '@holdfast/contract';
 import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '@nestjs/common';
 import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../checked-options.js';
 import { type AdminUser, checkUsers } from './login/admin-users.js';
@@ -21,7 +21,7 @@ export interface AdminIdentity {
   readonly actor: string;
 }
 
-export type AdminEnvironment = NonNullable<MetaAnswer['environment']>;
+export type AdminEnvironment = NonNullable<MetaResponse['environment']>;
 
 /** Everything but the path: what a factory of `forRootAsync` gives. */
 export interface HoldfastAdminSettings {

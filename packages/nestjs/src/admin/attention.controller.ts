@@ -1,4 +1,4 @@
-import type { AttentionAnswer, AttentionItem, Clock, JobStore } from '@holdfast/contract';
+import type { AttentionItem, AttentionResponse, Clock, JobStore } from '@holdfast/contract';
 import { Get, Inject, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
@@ -59,7 +59,7 @@ export class AttentionController {
     };
     const items = attentionOf(facts);
     const total = items.length + notShown;
-    this.#reply.json<AttentionAnswer>(response, { items: firstOfEachKind(items), total });
+    this.#reply.json<AttentionResponse>(response, { items: firstOfEachKind(items), total });
   }
 }
 

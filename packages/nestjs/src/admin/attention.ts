@@ -3,7 +3,7 @@ import type {
   AttentionItem,
   DeadGroup,
   LeaseExpiry,
-  OverviewAnswer,
+  OverviewResponse,
   StoreHealth,
   WorkerSummary,
 } from '@holdfast/contract';
@@ -13,7 +13,7 @@ import { isInternalQueue } from '@holdfast/contract/rules';
 export interface AttentionFacts {
   readonly nowMs: number;
   readonly health: StoreHealth;
-  readonly queues: OverviewAnswer['queues'];
+  readonly queues: OverviewResponse['queues'];
   readonly expiries: readonly LeaseExpiry[];
   readonly workers: readonly WorkerSummary[];
   /** Those that are new. */

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import {
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   HoldfastError,
   type JobId,
   type JobStore,
@@ -31,7 +31,7 @@ const BATCH_JOBS_MAX = 1000;
 const CONCURRENCY = 4;
 /** How often an idle process checks for operations that another one left: the length of a lease. */
 const POLL_MS = 30_000;
-const NOTHING: ActOutcome = { matched: 0, done: 0, skipped: {} };
+const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 
 /**
  * Runs bulk operations, including those that another process or an earlier run left unfinished. It runs no handlers of
@@ -170,7 +170,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** Whoever looks next sees it, also where it failed midway. */
-  async #actSeen(note: OperationNote, selection: Selection): Promise<ActOutcome> {
+  async #actSeen(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
     try {
       return await this.#act(note, selection);
     } finally {
@@ -178,8 +178,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
-  #act(note: OperationNote, selection: Selection): Promise<ActOutcome> {
-    const by: ActedBy = actedBy(actingPerson(note, note.reason));
+  #act(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
+    const by: ActionOrigin = actedBy(actingPerson(note, note.reason));
     if (note.act.kind === 'transfer') return this.#transfer(selection, note.act.queue, by);
     if (note.act.kind === 'reprioritise') return this.#store.reprioritise(selection, note.act.priority, by);
     const event = eventOf(note);
@@ -189,12 +189,12 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** A plan for it was only made where the store can. */
-  async #transfer(selection: Selection, queue: string, by: ActedBy): Promise<ActOutcome> {
+  async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#store.transfer?.(selection, queue, by) ?? NOTHING;
   }
 }
 
-function added(one: OperationNote['skipped'], other: ActOutcome['skipped']): OperationNote['skipped'] {
+function added(one: OperationNote['skipped'], other: ActionOutcome['skipped']): OperationNote['skipped'] {
   const sum: Record<string, number> = { ...one };
   for (const [why, count] of Object.entries(other)) sum[why] = (sum[why] ?? 0) + count;
   return sum;

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type {
   AdminRole,
-  BulkOperationAnswer,
-  BulkOperationsAnswer,
-  BulkPlanAnswer,
+  BulkOperationResponse,
+  BulkOperationsResponse,
+  BulkPlanResponse,
   BulkTarget,
   Clock,
   JobStore,
@@ -74,7 +74,7 @@ export class BulkController {
     const { asOf: _asOf, ...counts } = selection;
     const { expiresAtMs } = plan;
     const answer = { ...counts, eligible, ineligible, asOfMs: nowMs, expiresAtMs };
-    this.#reply.json<BulkPlanAnswer>(response, { planId: planId(plan), plan: answer });
+    this.#reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: answer });
   }
 
   @Post('operations')
@@ -97,20 +97,20 @@ export class BulkController {
     const start = { ratePerSecond, waitMs, requestId, missing };
     const operation = await this.#operations.create(plan, by, start).catch(explainNoRoom);
     this.#runner.wake();
-    this.#reply.json<BulkOperationAnswer>(response, { operation }, 202);
+    this.#reply.json<BulkOperationResponse>(response, { operation }, 202);
   }
 
   @Get('operations')
   async list(@Res() response: unknown): Promise<void> {
     await this.#runner.wakeIfNeeded();
-    this.#reply.json<BulkOperationsAnswer>(response, { operations: await this.#operations.list() });
+    this.#reply.json<BulkOperationsResponse>(response, { operations: await this.#operations.list() });
   }
 
   @Get('operations/:id')
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const known = await this.#operations.find(String(request.params.id));
     if (known === undefined) throw noSuchOperation();
-    this.#reply.json<BulkOperationAnswer>(response, { operation: shown(known) });
+    this.#reply.json<BulkOperationResponse>(response, { operation: shown(known) });
   }
 
   @Post('operations/:id/pause')
@@ -138,7 +138,7 @@ export class BulkController {
     const by = actingPerson(this.#access.identityOf(request));
     const operation = await this.#operations.wish(String(request.params.id), wish, by);
     this.#runner.wake();
-    this.#reply.json<BulkOperationAnswer>(response, { operation });
+    this.#reply.json<BulkOperationResponse>(response, { operation });
   }
 
   /** Also for a plan that is sent back: anybody can write a plan id. */

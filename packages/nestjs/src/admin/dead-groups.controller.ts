@@ -1,4 +1,4 @@
-import type { DeadGroupsAnswer, JobStore } from '@holdfast/contract';
+import type { DeadGroupsResponse, JobStore } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ApiController } from './admin-controller.decorator.js';
@@ -29,6 +29,6 @@ export class DeadGroupsController {
     if (this.#store.deadGroups === undefined) throw unsupported('groups of dead jobs');
     const page = await this.#store.deadGroups(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
     const groups = await Promise.all(page.groups.map((group) => this.#groups.withExample(group, filter)));
-    this.#reply.json<DeadGroupsAnswer>(response, { ...page, groups });
+    this.#reply.json<DeadGroupsResponse>(response, { ...page, groups });
   }
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
-import type { BulkOperationAnswer, Clock, JobStore, ServerSentEvent } from '@holdfast/contract';
+import type { BulkOperationResponse, Clock, JobStore, ServerSentEvent } from '@holdfast/contract';
 import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
@@ -132,7 +132,7 @@ export class EventStreams implements BeforeApplicationShutdown {
       const text = JSON.stringify(operation);
       const isNews = this.#lastOperations.get(operation.id) !== text;
       if (isNews && (!isOver(operation) || this.#lastOperations.has(operation.id))) {
-        this.#tell('operation', JSON.stringify({ serverTimeMs, operation } satisfies BulkOperationAnswer));
+        this.#tell('operation', JSON.stringify({ serverTimeMs, operation } satisfies BulkOperationResponse));
       }
       if (isOver(operation)) this.#lastOperations.delete(operation.id);
       else this.#lastOperations.set(operation.id, text);

@@ -1,9 +1,9 @@
 import {
-  type ActedBy,
+  type ActionOrigin,
+  type ActionOutcome,
   type ActivityEntry,
-  type ActOutcome,
-  type CloneAnswer,
-  type JobActAnswer,
+  type CloneResponse,
+  type JobActionResponse,
   type JobEvent,
   type JobRow,
   type JobState,
@@ -116,14 +116,14 @@ export class JobActsController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const cloned = await this.#copies.copy({ id, ...asked }, by);
     if (cloned === undefined) throw noSuchJob();
-    this.#reply.json<CloneAnswer>(response, { id: cloned });
+    this.#reply.json<CloneResponse>(response, { id: cloned });
   }
 
   #plain(
     act: Act,
     request: AdminRequest,
     response: unknown,
-    run: (ids: readonly string[], by: ActedBy) => Promise<ActOutcome>,
+    run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
   ): Promise<void> {
     const { reason } = validate(JOB_ACT_BODY, request.body ?? {}, 'body');
     return this.#act(act, request, response, reason, run);
@@ -134,7 +134,7 @@ export class JobActsController {
     request: AdminRequest,
     response: unknown,
     reason: string | undefined,
-    run: (ids: readonly string[], by: ActedBy) => Promise<ActOutcome>,
+    run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
     target: ActivityEntry['target'] = {},
   ): Promise<void> {
     const { id, state } = await this.#known(request);
@@ -149,7 +149,10 @@ export class JobActsController {
     );
     const after = await this.#store.job(id);
     if (outcome.done === 0) throw after === undefined ? noSuchJob() : stateRefuses(act, after.state);
-    this.#reply.json<JobActAnswer>(response, after === undefined ? {} : { job: this.#redaction.row(rowOf(after)) });
+    this.#reply.json<JobActionResponse>(
+      response,
+      after === undefined ? {} : { job: this.#redaction.row(rowOf(after)) },
+    );
   }
 
   async #known(request: AdminRequest) {

@@ -1,4 +1,4 @@
-import type { Clock, JobAnswer, JobDetail, JobStore, JobsAnswer, Payload } from '@holdfast/contract';
+import type { Clock, JobDetail, JobResponse, JobStore, JobsResponse, Payload } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
@@ -58,7 +58,7 @@ export class JobsController {
       ...(withPreview && this.#store.capabilities.listsPayloads === true ? { withPayload: true } : {}),
     });
     const rows = await Promise.all(found.rows.map((row) => this.#rows.shown(row, withPreview)));
-    this.#reply.json<JobsAnswer>(response, { ...found, rows, filter });
+    this.#reply.json<JobsResponse>(response, { ...found, rows, filter });
   }
 
   @Get(':id')
@@ -67,7 +67,7 @@ export class JobsController {
     const redacted = this.#redaction.job(job);
     const why = whyOf(redacted.job, await whyFacts(this.#store, job, this.#clock.now()));
     const cancelledRun = cancelledRunOf(this.#store, job, this.#redaction);
-    this.#reply.json<JobAnswer>(response, { job: shown(redacted), why, ...(cancelledRun && { cancelledRun }) });
+    this.#reply.json<JobResponse>(response, { job: shown(redacted), why, ...(cancelledRun && { cancelledRun }) });
   }
 
   @Get(':id/payload')
@@ -96,7 +96,7 @@ export class JobsController {
   }
 }
 
-function shown({ job, payloadRedacted, resultRedacted }: RedactedJob): JobAnswer['job'] {
+function shown({ job, payloadRedacted, resultRedacted }: RedactedJob): JobResponse['job'] {
   const { payload, result, ...rest } = job;
   const mark = (isRedacted: boolean) => (isRedacted ? { redacted: true } : {});
   return {

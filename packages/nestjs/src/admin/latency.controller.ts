@@ -1,4 +1,4 @@
-import type { HistogramName, JobStore, LatencyAnswer } from '@holdfast/contract';
+import type { HistogramName, JobStore, LatencyResponse } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ApiController } from './admin-controller.decorator.js';
@@ -23,11 +23,11 @@ export class LatencyController {
     if (this.#store.histograms === undefined) throw unsupported('histograms');
     const from = fromMs === undefined ? {} : { fromMs };
     const series = await this.#store.histograms({ name: measure, stepMs, ...from });
-    this.#reply.json<LatencyAnswer>(response, { measure, unit: unitOf(measure), ...series });
+    this.#reply.json<LatencyResponse>(response, { measure, unit: unitOf(measure), ...series });
   }
 }
 
-function unitOf(measure: HistogramName): LatencyAnswer['unit'] {
+function unitOf(measure: HistogramName): LatencyResponse['unit'] {
   if (measure === 'commitRecords') return 'records';
   return measure === 'commitBytes' ? 'bytes' : 'microseconds';
 }

@@ -1,4 +1,4 @@
-import type { JobStore, LeasesAnswer } from '@holdfast/contract';
+import type { JobStore, LeasesResponse } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Get, Inject, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
@@ -24,7 +24,7 @@ export class LeasesController {
   async show(@Res() response: unknown): Promise<void> {
     const [leases, expiries] = await Promise.all([this.#store.leases(LEASES_SHOWN_MAX), this.#store.leaseExpiries()]);
     const shown = ({ queue }: { readonly queue: string }) => !isInternalQueue(queue);
-    this.#reply.json<LeasesAnswer>(response, {
+    this.#reply.json<LeasesResponse>(response, {
       leases: leases.filter(shown).map((lease) => this.#redaction.lease(lease)),
       expiries: expiries.filter(shown),
     });

@@ -1,4 +1,4 @@
-import type { JobStore, MetaAnswer } from '@holdfast/contract';
+import type { JobStore, MetaResponse } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { AdminAccess } from './admin-access.js';
@@ -34,7 +34,7 @@ export class MetaController {
     const store = this.#store;
     const { readOnly } = store.capabilities;
     const has = (part: unknown) => part !== undefined;
-    this.#reply.json<MetaAnswer>(response, {
+    this.#reply.json<MetaResponse>(response, {
       version: PACKAGE_VERSION,
       ...this.#access.identityOf(request),
       ...(environment === undefined ? {} : { environment }),

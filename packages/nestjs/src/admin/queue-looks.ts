@@ -1,4 +1,4 @@
-import type { Clock, JobStore, OverviewAnswer, StoreHealth } from '@holdfast/contract';
+import type { Clock, JobStore, OverviewResponse, StoreHealth } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
@@ -9,11 +9,11 @@ export const LOOK_SHARED_MS = 500;
 
 /** All queues as they were at one time, and the same as text, which is made once for all who are answered with it. */
 export interface QueueLook {
-  readonly shown: Omit<OverviewAnswer, 'serverTimeMs' | 'health'>;
+  readonly shown: Omit<OverviewResponse, 'serverTimeMs' | 'health'>;
   readonly json: string;
 }
 
-/** An `OverviewAnswer`. @param queues `QueueLook.json` */
+/** An `OverviewResponse`. @param queues `QueueLook.json` */
 export function overviewText(serverTimeMs: number, health: StoreHealth, queues: string): string {
   return `{"serverTimeMs":${serverTimeMs},"health":${JSON.stringify(health)},${queues.slice(1)}`;
 }

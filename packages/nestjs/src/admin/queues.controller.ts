@@ -1,4 +1,4 @@
-import type { JobStore, QueuePauseAnswer, QueueResumeAnswer } from '@holdfast/contract';
+import type { JobStore, QueuePauseResponse, QueueResumeResponse } from '@holdfast/contract';
 import { Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { actedBy, actingPerson } from './acting-person.js';
@@ -36,7 +36,7 @@ export class QueuesController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const run = () => this.#store.pause(queue, actedBy(by), forMs === undefined ? {} : { forMs });
     const paused = await this.#activity.record(by, 'pause', { queue }, run, () => undefined);
-    this.#reply.json<QueuePauseAnswer>(response, { paused });
+    this.#reply.json<QueuePauseResponse>(response, { paused });
   }
 
   @Post('resume')
@@ -48,6 +48,6 @@ export class QueuesController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const run = () => this.#store.resume(queue, actedBy(by));
     const resumed = await this.#activity.record(by, 'resume', { queue }, run, () => undefined);
-    this.#reply.json<QueueResumeAnswer>(response, { resumed });
+    this.#reply.json<QueueResumeResponse>(response, { resumed });
   }
 }

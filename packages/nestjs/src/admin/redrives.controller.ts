@@ -1,4 +1,4 @@
-import type { JobStore, RedrivesAnswer, Selection } from '@holdfast/contract';
+import type { JobStore, RedrivesResponse, Selection } from '@holdfast/contract';
 import { Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { actedBy, actingPerson } from './acting-person.js';
@@ -38,7 +38,7 @@ export class RedrivesController {
     const target = ids === undefined ? { filter: { state: 'dead' as const, ...allDead } } : listed(ids);
     const run = () => this.#store.redrive(selection, actedBy(by));
     const outcome = await this.#activity.record(by, 'redrive', target, run, (answer) => answer);
-    this.#reply.json<RedrivesAnswer>(response, { outcome });
+    this.#reply.json<RedrivesResponse>(response, { outcome });
   }
 }
 

@@ -1,7 +1,7 @@
 import {
   JOB_STATES,
   type JobState,
-  type OverviewAnswer,
+  type OverviewResponse,
   type QueueRates,
   type QueueSummary,
   type WorkerSummary,
@@ -9,7 +9,7 @@ import {
 import { isInternalQueue } from '@holdfast/contract/rules';
 
 /** All queues but Holdfast's own, with their rates, and all of them together. */
-export function shownQueues(all: readonly QueueSummary[]): Omit<OverviewAnswer, 'serverTimeMs' | 'health'> {
+export function shownQueues(all: readonly QueueSummary[]): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
   const shown = all.filter(({ name }) => !isInternalQueue(name));
   const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue) }));
   return { queues, totals: totalsOf(queues) };

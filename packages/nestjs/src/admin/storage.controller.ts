@@ -1,4 +1,4 @@
-import type { JobStore, StorageAnswer } from '@holdfast/contract';
+import type { JobStore, StorageResponse } from '@holdfast/contract';
 import { Get, Inject, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ApiController } from './admin-controller.decorator.js';
@@ -17,6 +17,6 @@ export class StorageController {
   @Get()
   async show(@Res() response: unknown): Promise<void> {
     const [report, metrics] = await Promise.all([this.#store.storage(), this.#store.metrics()]);
-    this.#reply.json<StorageAnswer>(response, { health: this.#store.health(), report, metrics });
+    this.#reply.json<StorageResponse>(response, { health: this.#store.health(), report, metrics });
   }
 }

@@ -1,4 +1,4 @@
-import type { JobStore, WorkersAnswer } from '@holdfast/contract';
+import type { JobStore, WorkersResponse } from '@holdfast/contract';
 import { Get, Inject, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ApiController } from './admin-controller.decorator.js';
@@ -19,6 +19,6 @@ export class WorkersController {
   @Get()
   async list(@Res() response: unknown): Promise<void> {
     if (this.#store.workers === undefined) throw unsupported('a list of workers');
-    this.#reply.json<WorkersAnswer>(response, { workers: shownWorkers(await this.#store.workers()) });
+    this.#reply.json<WorkersResponse>(response, { workers: shownWorkers(await this.#store.workers()) });
   }
 }

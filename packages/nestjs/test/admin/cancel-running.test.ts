@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JobAnswer, JobStore } from '@holdfast/contract';
+import type { JobResponse, JobStore } from '@holdfast/contract';
 import { openLogStore, startWorker } from '@holdfast/core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
@@ -111,7 +111,7 @@ describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard,
     expect(await heard.promise).toMatchObject({ reason: 'cancelled' });
     await worker.close();
     const { body } = await app.http.get(`${API}/jobs/${id}`).expect(200);
-    expect((body as JobAnswer).job).toMatchObject({
+    expect((body as JobResponse).job).toMatchObject({
       state: 'cancelled',
       cancelCause: 'operator',
       attempts: 1,

@@ -1,6 +1,6 @@
 import {
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type Enqueued,
   type JobDetail,
   type JobFilter,
@@ -48,7 +48,7 @@ export class FakeJobStore implements JobStore {
   capabilities: StoreCapabilities = { kind: 'fake', payloadBytesMax: 1e6, enqueueJobsMax: 1, claimJobsMax: 1 };
   readonly jobs = new Map<JobId, JobDetail>();
   readonly browsed: { filter: JobFilter; page: PageRequest }[] = [];
-  readonly redriven: { selection: Selection; by: ActedBy }[] = [];
+  readonly redriven: { selection: Selection; by: ActionOrigin }[] = [];
   readonly asked: JobId[] = [];
   readonly enqueued: NewJob[] = [];
   failure: Error | undefined;
@@ -70,7 +70,7 @@ export class FakeJobStore implements JobStore {
     return this.jobs.get(id);
   }
 
-  async redrive(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     this.#failIfTold();
     this.redriven.push({ selection, by });
     return { matched: 1, done: 1, skipped: {} };

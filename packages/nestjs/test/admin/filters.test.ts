@@ -1,4 +1,4 @@
-import type { BulkOperation, JobsAnswer } from '@holdfast/contract';
+import type { BulkOperation, JobsResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
@@ -17,7 +17,7 @@ async function start(payloads: readonly object[], settings: HoldfastAdminSetting
   const jobs = payloads.map((payload) => ({ queue: 'webhooks', name: 'fetch-user', payload: JSON.stringify(payload) }));
   const ids = (await store.enqueue(jobs)).map(({ id }) => id);
   const get = (query: Record<string, string | number>) => app.http.get(`${API}/jobs`).query(query);
-  const list = async (query: Record<string, string | number>): Promise<JobsAnswer> =>
+  const list = async (query: Record<string, string | number>): Promise<JobsResponse> =>
     (await get(query).expect(200)).body;
   const post = (path: string, body: object) => app.http.post(`${API}/${path}`).set(OWN).send(body);
   const run = async (planId: string): Promise<BulkOperation> => {
@@ -31,7 +31,7 @@ async function start(payloads: readonly object[], settings: HoldfastAdminSetting
   return { store, ids, get, list, post, run };
 }
 
-const idsOf = ({ rows }: JobsAnswer) => rows.map(({ id }) => id);
+const idsOf = ({ rows }: JobsResponse) => rows.map(({ id }) => id);
 
 describe('GET jobs', () => {
   it('reads filters as they are typed, in q and in the other parameters', async () => {

@@ -1,4 +1,4 @@
-import type { ActivityAnswer } from '@holdfast/contract';
+import type { ActivityResponse } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
@@ -31,7 +31,7 @@ describe.each(['express', 'fastify'] as const)('on %s', (platform) => {
     expect(await store.queues(['mail'])).toEqual([]);
     expect(await upload(file, '?reason=replay')).toMatchObject({ http: 200, status: 'imported', created: 600 });
     expect(await upload(file)).toMatchObject({ created: 0, duplicates: 600 });
-    const { entries } = (await get('activity')).body as ActivityAnswer;
+    const { entries } = (await get('activity')).body as ActivityResponse;
     expect(entries.at(-1)).toMatchObject({ act: 'import', actor: 'ada', reason: 'replay', outcome: { done: 600 } });
   });
 

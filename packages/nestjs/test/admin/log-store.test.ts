@@ -1,7 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JobAnswer, JobStore, JobsAnswer, LeasesAnswer, OverviewAnswer, StorageAnswer } from '@holdfast/contract';
+import type {
+  JobResponse,
+  JobStore,
+  JobsResponse,
+  LeasesResponse,
+  OverviewResponse,
+  StorageResponse,
+} from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
@@ -44,15 +51,15 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     const queue = 'mail/ö?#';
     const id = await killOne(queue);
 
-    const overview = await get<OverviewAnswer>('overview');
+    const overview = await get<OverviewResponse>('overview');
     expect(overview.health.status).toBe('open');
     expect(overview.queues).toMatchObject([{ name: queue, counts: { dead: 1, ready: 0 } }]);
-    const dead = await get<JobsAnswer>(`jobs?state=dead&queue=${encodeURIComponent(queue)}`);
+    const dead = await get<JobsResponse>(`jobs?state=dead&queue=${encodeURIComponent(queue)}`);
     expect(dead.rows).toMatchObject([{ id, state: 'dead', lastError: { class: 'TypeError', message: 'no mailbox' } }]);
     expect(dead.total).toEqual({ value: 1, relation: 'exact' });
     expect(JSON.stringify(dead)).not.toContain('xxx');
 
-    const { job } = await get<JobAnswer>(`jobs/${id}`);
+    const { job } = await get<JobResponse>(`jobs/${id}`);
     expect(job.payload).toMatchObject({ encoding: 'text', truncated: true, bytes: Buffer.byteLength(PAYLOAD) });
     expect(PAYLOAD.startsWith(job.payload.text)).toBe(true);
     expect(job.attemptLog).toMatchObject([
@@ -62,14 +69,14 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     const body = { ids: [id, 'zzzzz-1'], reason: 'mailbox is back' };
     const redriven = await app.http.post(`${API}/redrives`).set(OWN).send(body).expect(200);
     expect(redriven.body.outcome).toEqual({ matched: 2, done: 1, skipped: { missing: 1 } });
-    const after = await get<JobAnswer>(`jobs/${id}`);
+    const after = await get<JobResponse>(`jobs/${id}`);
     expect(after.job).toMatchObject({ state: 'ready', attempts: 0 });
     expect(after.job.acts).toMatchObject([
       { act: 'redrive', actor: 'olga@example.org', reason: 'mailbox is back', atMs: expect.any(Number) },
     ]);
 
     const [leased] = await store.claim({ queues: [queue], limit: 1, leaseMs: 30_000, waitMs: 5000, worker: 'w2' });
-    const { leases } = await get<LeasesAnswer>('leases');
+    const { leases } = await get<LeasesResponse>('leases');
     expect(leases).toMatchObject([{ id, worker: 'w2', attempt: 1, token: leased?.token }]);
     expect(leases[0]?.remainingMs).toBeGreaterThan(20_000);
   });
@@ -82,8 +89,8 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
       .send({ allDead: { queue: 'mail' } })
       .expect(200);
     expect(redriven.body.outcome).toEqual({ matched: 1, done: 1, skipped: {} });
-    expect((await get<JobAnswer>(`jobs/${mail}`)).job.state).toBe('ready');
-    expect((await get<JobAnswer>(`jobs/${bulk}`)).job.state).toBe('dead');
+    expect((await get<JobResponse>(`jobs/${mail}`)).job.state).toBe('ready');
+    expect((await get<JobResponse>(`jobs/${bulk}`)).job.state).toBe('dead');
   });
 
   it('pages through jobs, and refuses a cursor that is none', async () => {
@@ -91,7 +98,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     const seen: string[] = [];
     let cursor: string | undefined;
     do {
-      const page = await get<JobsAnswer>(
+      const page = await get<JobsResponse>(
         `jobs?limit=2${cursor === undefined ? '' : `&cursor=${encodeURIComponent(cursor)}`}`,
       );
       seen.push(...page.rows.map((row) => row.name));
@@ -104,7 +111,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
 
   it('shows where the jobs are kept', async () => {
     await killOne('mail');
-    const { report, metrics, health } = await get<StorageAnswer>('storage');
+    const { report, metrics, health } = await get<StorageResponse>('storage');
     expect(health.status).toBe('open');
     expect(report).toMatchObject({ kind: 'log', location: directory, recovery: { kind: 'new' } });
     expect(report.segments).toMatchObject([{ state: 'active', firstSeq: expect.any(String) }]);

@@ -2,20 +2,20 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type {
-  ActivityAnswer,
+  ActivityResponse,
   BulkOperation,
-  BulkOperationAnswer,
-  BulkOperationsAnswer,
-  BulkPlanAnswer,
+  BulkOperationResponse,
+  BulkOperationsResponse,
+  BulkPlanResponse,
   BulkTarget,
-  CloneAnswer,
-  DeadGroupsAnswer,
-  JobAnswer,
+  CloneResponse,
+  DeadGroupsResponse,
+  JobResponse,
   JobStore,
-  JobsAnswer,
+  JobsResponse,
   NewJob,
-  OverviewAnswer,
-  WorkersAnswer,
+  OverviewResponse,
+  WorkersResponse,
 } from '@holdfast/contract';
 import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
@@ -70,7 +70,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   async function ended(id: string): Promise<BulkOperation> {
     return vi.waitFor(
       async () => {
-        const { operation } = await get<BulkOperationAnswer>(`bulk/operations/${id}`);
+        const { operation } = await get<BulkOperationResponse>(`bulk/operations/${id}`);
         expect(['done', 'aborted', 'failed']).toContain(operation.status);
         return operation;
       },
@@ -78,32 +78,32 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     );
   }
 
-  const count = async (state: string) => (await get<JobsAnswer>(`jobs?state=${state}`)).total.value;
+  const count = async (state: string) => (await get<JobsResponse>(`jobs?state=${state}`)).total.value;
 
   it('finds dead jobs by what killed them, and says why a job waits', async () => {
     await start(viewer);
     await dead(2);
     await dead(1, 'mailbox 2 is full');
     await dead(1, 'other');
-    const { groups } = await get<DeadGroupsAnswer>('dead/groups?text=MAILBOX');
+    const { groups } = await get<DeadGroupsResponse>('dead/groups?text=MAILBOX');
     expect(groups).toMatchObject([
       { count: 3, message: 'mailbox <number> is full', queues: [{ queue: 'mail', count: 3 }] },
     ]);
-    const listed = await get<JobsAnswer>(`jobs?errorFingerprint=${groups[0]?.fingerprint}`);
+    const listed = await get<JobsResponse>(`jobs?errorFingerprint=${groups[0]?.fingerprint}`);
     expect(listed.total).toEqual({ value: 3, relation: 'exact' });
-    expect(await get<JobsAnswer>('jobs?payloadPath=to&payloadValue=x')).toMatchObject({
+    expect(await get<JobsResponse>('jobs?payloadPath=to&payloadValue=x')).toMatchObject({
       scan: { scanned: 4, exhausted: true },
     });
     const [job] = await store.enqueue([{ queue: 'print', name: 'page', payload: '{}' }]);
-    const { why } = await get<JobAnswer>(`jobs/${job?.id}`);
+    const { why } = await get<JobResponse>(`jobs/${job?.id}`);
     expect(why).toEqual([{ kind: 'noHandler', queueWorkers: 0 }]);
     await store.pause('print', { actor: 'ann', reason: 'paper' });
-    expect((await get<JobAnswer>(`jobs/${job?.id}`)).why).toMatchObject([
+    expect((await get<JobResponse>(`jobs/${job?.id}`)).why).toMatchObject([
       { kind: 'queuePaused', actor: 'ann', reason: 'paper' },
       { kind: 'noHandler' },
     ]);
-    expect((await get<WorkersAnswer>('workers')).workers).toMatchObject([{ name: 'w1', queues: ['mail'] }]);
-    const overview = await get<OverviewAnswer>('overview');
+    expect((await get<WorkersResponse>('workers')).workers).toMatchObject([{ name: 'w1', queues: ['mail'] }]);
+    const overview = await get<OverviewResponse>('overview');
     expect(overview.totals).toMatchObject({ counts: { dead: 4, ready: 1 } });
     await app.http.get(`${API}/latency?measure=append&stepMs=1000`).expect(200);
     await app.http.get(`${API}/latency?measure=nothing&stepMs=1000`).expect(400);
@@ -113,12 +113,12 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   it('makes one copy of a job for one request, however often and however much at once it comes', async () => {
     await start({ ...admin, allowClone: true });
     const [id] = await dead(1);
-    const clone = async (body: object) => (await posted<CloneAnswer>(`jobs/${id}/acts/clone`, body)).id;
+    const clone = async (body: object) => (await posted<CloneResponse>(`jobs/${id}/acts/clone`, body)).id;
     const body = { payload: '{"to":"y"}', reason: 'typed', requestId: 'r-1' };
     const [first, ...others] = await Promise.all([clone(body), clone(body), clone(body)]);
     expect([...others, await clone(body)]).toEqual([first, first, first]);
     expect(await count('ready')).toBe(1);
-    const { entries } = await get<ActivityAnswer>('activity');
+    const { entries } = await get<ActivityResponse>('activity');
     expect(entries).toMatchObject([{ act: 'clone', status: 'done', target: { ids: [id] }, cloned: first }]);
     // Another payload, reason, id or none makes another copy.
     await clone({ ...body, payload: '{"to":"z"}' });
@@ -137,8 +137,8 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const body = { requestId: 'r-1' };
     clone.mockRejectedValueOnce(new StoreFullError('data/queue', 0));
     await posted(`jobs/${id}/acts/clone`, body, 507);
-    const { id: copy } = await posted<CloneAnswer>(`jobs/${id}/acts/clone`, body);
-    expect((await posted<CloneAnswer>(`jobs/${id}/acts/clone`, body)).id).toBe(copy);
+    const { id: copy } = await posted<CloneResponse>(`jobs/${id}/acts/clone`, body);
+    expect((await posted<CloneResponse>(`jobs/${id}/acts/clone`, body)).id).toBe(copy);
     clone.mockRejectedValueOnce(new StoreFailedError('unknown', 'The connection was lost.'));
     const unknown = { requestId: 'r-2' };
     await posted(`jobs/${id}/acts/clone`, unknown, 503);
@@ -155,7 +155,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await posted(`jobs/${id}/acts/redrive`, {});
     const [queue] = await store.queues(['holdfast.activity']);
     expect(queue?.counts.scheduled).toBe(10_000);
-    expect((await get<ActivityAnswer>('activity?limit=1')).entries).toMatchObject([{ target: { ids: [id] } }]);
+    expect((await get<ActivityResponse>('activity?limit=1')).entries).toMatchObject([{ target: { ids: [id] } }]);
   });
 
   it('does an act although what is too old cannot be removed', async () => {
@@ -180,7 +180,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
       paused: { actor: 'ada@example.org' },
     });
     expect(await posted('queues/resume', { queue: 'mail/ö' })).toMatchObject({ resumed: true });
-    const { entries } = await get<ActivityAnswer>('activity');
+    const { entries } = await get<ActivityResponse>('activity');
     expect(entries.map(({ act, status }) => `${act} ${status}`)).toEqual([
       'resume done',
       'pause done',
@@ -195,7 +195,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
       target: { ids: [id] },
       outcome: { matched: 1, done: 1 },
     });
-    expect((await get<OverviewAnswer>('overview')).queues.map(({ name }) => name)).toEqual(['mail', 'mail/ö']);
+    expect((await get<OverviewResponse>('overview')).queues.map(({ name }) => name)).toEqual(['mail', 'mail/ö']);
   });
 
   it('takes one job, or all that match, to another queue', async () => {
@@ -214,19 +214,19 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
 
     const act = { kind: 'transfer', queue: 'slow' } as const;
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
-    const { planId, plan } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId, plan } = await posted<BulkPlanResponse>('bulk/plans', target);
     expect(plan).toMatchObject({ eligible: 3, ineligible: { dead: 1 } });
     await store.cancel({ ids: [second ?? ''] }, { actor: 'somebody else' });
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 3, done: 2, skipped: { changed: 1 } });
-    expect((await get<JobsAnswer>('jobs?queue=slow')).rows.map(({ state }) => state)).toEqual([
+    expect((await get<JobsResponse>('jobs?queue=slow')).rows.map(({ state }) => state)).toEqual([
       'scheduled',
       'scheduled',
       'ready',
     ]);
     const own = { act: { ...act, queue: 'holdfast.activity' }, selection: target.selection };
     await posted('bulk/plans', own, 403);
-    const { entries } = await get<ActivityAnswer>('activity');
+    const { entries } = await get<ActivityResponse>('activity');
     expect(entries.map(({ act: did, target: of }) => [did, of.toQueue])).toEqual([
       ['bulk transfer', 'slow'],
       ['transfer', 'slow'],
@@ -239,11 +239,11 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const [id] = await dead(1);
     await posted(`jobs/${id}/acts/remove`, {}, 403);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     await posted('bulk/operations', { planId, reason: 'r' }, 403);
     await app.close();
     await start(viewer);
-    const plan = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const plan = await posted<BulkPlanResponse>('bulk/plans', target);
     expect(plan.plan).toMatchObject({ matched: { value: 1, relation: 'exact' }, eligible: 1, ineligible: {} });
     await posted('bulk/operations', { planId: plan.planId, reason: 'r' }, 403);
     await posted('queues/pause', { queue: 'mail' }, 403);
@@ -255,15 +255,15 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await dead(3);
     await dead(7, 'other', { queue: 'bulk' });
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead', queue: 'mail' } } };
-    const { planId, plan } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId, plan } = await posted<BulkPlanResponse>('bulk/plans', target);
     expect(plan).toMatchObject({ matched: { value: 3 }, eligible: 3, queues: [{ queue: 'mail', count: 3 }] });
     await dead(2);
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId, ratePerSecond: 1000 }, 202);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId, ratePerSecond: 1000 }, 202);
     expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 3, done: 3, skipped: {} });
     expect(await count('dead')).toBe(9);
     // Written right after the end of the operation.
     await vi.waitFor(async () =>
-      expect((await get<ActivityAnswer>('activity')).entries).toMatchObject([
+      expect((await get<ActivityResponse>('activity')).entries).toMatchObject([
         {
           act: 'bulk redrive',
           status: 'done',
@@ -278,15 +278,15 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await start(admin);
     const ids = await dead(30);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
-    const created = await posted<BulkOperationAnswer>('bulk/operations', { planId, ratePerSecond: 10 }, 202);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
+    const created = await posted<BulkOperationResponse>('bulk/operations', { planId, ratePerSecond: 10 }, 202);
     const path = `bulk/operations/${created.operation.id}`;
     await vi.waitFor(async () => expect(await count('ready')).toBeGreaterThan(2), { timeout: 20_000 });
     await posted(`${path}/pause`, {});
-    await vi.waitFor(async () => expect((await get<BulkOperationAnswer>(path)).operation.status).toBe('paused'), {
+    await vi.waitFor(async () => expect((await get<BulkOperationResponse>(path)).operation.status).toBe('paused'), {
       timeout: 20_000,
     });
-    const { operation } = await get<BulkOperationAnswer>(path);
+    const { operation } = await get<BulkOperationResponse>(path);
     expect(operation.done).toBe(await count('ready'));
     await store.remove({ ids: ids.slice(0, 2) }, { actor: 'somebody else' });
     await posted(`${path}/resume`, {});
@@ -301,7 +301,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   it('lets nobody touch what it keeps for itself', async () => {
     await start(admin);
     await posted('queues/pause', { queue: 'mail' });
-    const [entry] = (await get<ActivityAnswer>('activity')).entries;
+    const [entry] = (await get<ActivityResponse>('activity')).entries;
     const own = [{ ids: [entry?.id ?? ''] }, { filter: { queue: 'holdfast.activity' } }];
     for (const selection of own) await posted('bulk/plans', { act: { kind: 'remove' }, selection }, 403);
     // A plan that was never made.
@@ -312,8 +312,8 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
       await posted('bulk/operations', { planId, reason: 'r' }, 403);
     }
     // By its name or id it can be looked at.
-    expect((await get<JobsAnswer>('jobs?queue=holdfast.activity')).rows.map(({ id }) => id)).toEqual([entry?.id]);
-    expect((await get<JobAnswer>(`jobs/${entry?.id}`)).job).toMatchObject({
+    expect((await get<JobsResponse>('jobs?queue=holdfast.activity')).rows.map(({ id }) => id)).toEqual([entry?.id]);
+    expect((await get<JobResponse>(`jobs/${entry?.id}`)).job).toMatchObject({
       id: entry?.id,
       queue: 'holdfast.activity',
     });
@@ -322,17 +322,17 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
       expect(refused.body).toMatchObject({ code: 'OWN_QUEUE', field: 'id' });
     }
     await posted('queues/pause', { queue: 'holdfast.operation-runs' }, 403);
-    expect((await get<ActivityAnswer>('activity')).entries).toHaveLength(1);
-    expect((await get<JobsAnswer>('jobs')).rows).toEqual([]);
+    expect((await get<ActivityResponse>('activity')).entries).toHaveLength(1);
+    expect((await get<JobsResponse>('jobs')).rows).toEqual([]);
   });
 
   it('begins one operation however often it is asked for under a request id, also at the same time', async () => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     const body = { planId, reason: 'old', requestId: 'r-1' };
-    const asked = () => posted<BulkOperationAnswer>('bulk/operations', body, 202);
+    const asked = () => posted<BulkOperationResponse>('bulk/operations', body, 202);
     const [first, ...others] = await Promise.all([asked(), asked(), asked()]);
     for (const { operation } of others) expect(operation).toEqual(first.operation);
     const refused = await post('bulk/operations', { ...body, reason: 'another' }).expect(409);
@@ -343,13 +343,13 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     // Late, and at another server: it does not begin again what was taken back.
     expect((await asked()).operation).toMatchObject({ id: first.operation.id, status: 'aborted' });
-    const { operations } = await get<BulkOperationsAnswer>('bulk/operations');
+    const { operations } = await get<BulkOperationsResponse>('bulk/operations');
     expect(operations.map(({ id }) => id)).toEqual([first.operation.id]);
-    const { entries } = await get<ActivityAnswer>('activity');
+    const { entries } = await get<ActivityResponse>('activity');
     expect(entries.map(({ act }) => act)).toEqual(['bulk abort', 'bulk remove']);
     expect(await count('dead')).toBe(2);
 
-    const other = await posted<BulkOperationAnswer>('bulk/operations', { ...body, requestId: 'r-2' }, 202);
+    const other = await posted<BulkOperationResponse>('bulk/operations', { ...body, requestId: 'r-2' }, 202);
     expect(other.operation.id).not.toBe(first.operation.id);
   });
 
@@ -357,12 +357,12 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     app = await startAdminApp(platform, { settings: admin, store: losingOnce(store, 'holdfast.operation-runs') });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     const body = { planId, requestId: 'r-1' };
     await posted('bulk/operations', body, 503);
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', body, 202);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', body, 202);
     expect(await ended(operation.id)).toMatchObject({ status: 'done', done: 2 });
-    expect((await get<BulkOperationsAnswer>('bulk/operations')).operations).toHaveLength(1);
+    expect((await get<BulkOperationsResponse>('bulk/operations')).operations).toHaveLength(1);
   });
 
   it('touches no job that comes after its start, such as its own entry of the audit', async () => {
@@ -370,8 +370,8 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     // Ids are counted up, so the next ones can be guessed.
     const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     const { done, skipped } = await ended(operation.id);
     expect(await store.job(ids[2] ?? '')).toMatchObject({ queue: 'holdfast.activity', state: 'scheduled' });
     expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
@@ -381,14 +381,14 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await start(operator);
     await dead(2);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     let endStep = () => {};
     const step = vi.spyOn(store, 'redrive').mockReturnValueOnce(
       new Promise((resolve) => {
         endStep = () => resolve({ matched: 0, done: 0, skipped: {} });
       }),
     );
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     await vi.waitFor(() => expect(step).toHaveBeenCalled(), { timeout: 20_000 });
     const statuses: number[] = [];
     for (const wish of ['abort', 'abort', 'pause', 'resume']) {
@@ -403,11 +403,11 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     await posted('bulk/operations', { planId }, 400);
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId, reason: 'old' }, 202);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId, reason: 'old' }, 202);
     expect(operation.startsAtMs - operation.createdAtMs).toBe(3_600_000);
-    const aborted = await posted<BulkOperationAnswer>(`bulk/operations/${operation.id}/abort`, {});
+    const aborted = await posted<BulkOperationResponse>(`bulk/operations/${operation.id}/abort`, {});
     expect(aborted.operation).toMatchObject({ status: 'aborted', done: 0 });
     await posted(`bulk/operations/${operation.id}/resume`, {}, 409);
     expect(await count('dead')).toBe(2);
@@ -417,8 +417,8 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     let role: 'admin' | 'operator' = 'admin';
     await start({ ...admin, authorize: () => ({ actor: 'ada', role }), undoWindowMs: 3_600_000 });
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { ids: await dead(1) } };
-    const { planId } = await posted<BulkPlanAnswer>('bulk/plans', target);
-    const { operation } = await posted<BulkOperationAnswer>('bulk/operations', { planId, reason: 'old' }, 202);
+    const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
+    const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId, reason: 'old' }, 202);
     role = 'operator';
     await posted(`bulk/operations/${operation.id}/pause`, {});
     await posted(`bulk/operations/${operation.id}/resume`, {}, 403);
@@ -429,30 +429,30 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   it('acts on ids, drains a queue, and refuses what is no plan', async () => {
     await start(admin);
     const ids = await dead(3);
-    const byId = await posted<BulkPlanAnswer>('bulk/plans', {
+    const byId = await posted<BulkPlanResponse>('bulk/plans', {
       act: { kind: 'remove' },
       selection: { ids: [...ids, 'zzzzz-1'] },
     });
     expect(byId.plan).toMatchObject({ matched: { value: 4 }, eligible: 3, ineligible: { missing: 1 } });
-    const removal = await posted<BulkOperationAnswer>('bulk/operations', { planId: byId.planId, reason: 'r' }, 202);
+    const removal = await posted<BulkOperationResponse>('bulk/operations', { planId: byId.planId, reason: 'r' }, 202);
     expect(await ended(removal.operation.id)).toMatchObject({ done: 3, skipped: { missing: 1 } });
     await store.enqueue([
       { queue: 'old', name: 'n', payload: '' },
       { queue: 'old', name: 'n', payload: '', delayMs: 60_000 },
       { queue: 'kept', name: 'n', payload: '' },
     ]);
-    const drain = await posted<BulkPlanAnswer>('bulk/plans', {
+    const drain = await posted<BulkPlanResponse>('bulk/plans', {
       act: { kind: 'drain' },
       selection: { filter: { queue: 'old' } },
     });
     expect(drain.plan.eligible).toBe(2);
-    const drained = await posted<BulkOperationAnswer>('bulk/operations', { planId: drain.planId }, 202);
+    const drained = await posted<BulkOperationResponse>('bulk/operations', { planId: drain.planId }, 202);
     expect(await ended(drained.operation.id)).toMatchObject({ done: 2 });
     expect([await count('cancelled'), await count('ready')]).toEqual([2, 1]);
     await posted('bulk/plans', { act: { kind: 'drain' }, selection: { filter: {} } }, 400);
     await posted('bulk/operations', { planId: 'eyJhIjoxfQ' }, 400);
     await posted('bulk/operations', { planId: byId.planId, ratePerSecond: 0, reason: 'r' }, 400);
-    const nothing = await posted<BulkPlanAnswer>('bulk/plans', {
+    const nothing = await posted<BulkPlanResponse>('bulk/plans', {
       act: { kind: 'redrive' },
       selection: { filter: { state: 'dead' } },
     });

@@ -1,4 +1,4 @@
-import type { AttentionAnswer, NewJob, OverviewAnswer } from '@holdfast/contract';
+import type { AttentionResponse, NewJob, OverviewResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LOOK_SHARED_MS } from '../../src/admin/queue-looks.js';
@@ -33,8 +33,8 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
   });
   afterEach(() => app.close());
 
-  const overview = async () => (await app.http.get(`${API}/overview`).expect(200)).body as OverviewAnswer;
-  const attention = async () => (await app.http.get(`${API}/attention`).expect(200)).body as AttentionAnswer;
+  const overview = async () => (await app.http.get(`${API}/overview`).expect(200)).body as OverviewResponse;
+  const attention = async () => (await app.http.get(`${API}/attention`).expect(200)).body as AttentionResponse;
   const enqueue = (job: Partial<NewJob> = {}) =>
     store.enqueue([{ queue: 'mail', name: 'send', payload: '{}', ...job }]);
 

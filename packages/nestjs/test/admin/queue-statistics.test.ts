@@ -1,4 +1,4 @@
-import type { JobError, NewJob, QueueStatisticsAnswer } from '@holdfast/contract';
+import type { JobError, NewJob, QueueStatisticsResponse } from '@holdfast/contract';
 import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type AdminApp, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
@@ -22,7 +22,7 @@ describe.each(PLATFORMS)('GET queues/statistics on %s', (platform) => {
   });
 
   const get = (queue = QUEUE) => app.http.get(ROUTE).query({ queue });
-  const statistics = async (): Promise<QueueStatisticsAnswer> => (await get().expect(200)).body;
+  const statistics = async (): Promise<QueueStatisticsResponse> => (await get().expect(200)).body;
   const enqueue = (count: number, job: Partial<NewJob> = {}) =>
     store.enqueue(Array.from({ length: count }, () => ({ queue: QUEUE, name: 'send', payload: '{}', ...job })));
   const claim = (limit: number) => store.claim({ queues: [QUEUE], limit, leaseMs: 600_000, worker: 'w1' });

@@ -1,4 +1,4 @@
-import type { MetaAnswer, OverviewAnswer } from '@holdfast/contract';
+import type { MetaResponse, OverviewResponse } from '@holdfast/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { API_ROUTES } from '../../src/admin/api-routes.js';
 import { type AdminApp, PLATFORMS, startAdminApp } from './admin-app.js';
@@ -21,10 +21,10 @@ describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) 
   afterEach(() => app.close());
 
   it('says so, and why', async () => {
-    const meta: MetaAnswer = (await app.http.get(`${API}/meta`).expect(200)).body;
+    const meta: MetaResponse = (await app.http.get(`${API}/meta`).expect(200)).body;
     expect(meta).toMatchObject({ role: 'admin', readOnly: { because: BECAUSE } });
     store.health = () => ({ status: 'open', reopened: 0, asOfMs: 42 });
-    const overview: OverviewAnswer = (await app.http.get(`${API}/overview`).expect(200)).body;
+    const overview: OverviewResponse = (await app.http.get(`${API}/overview`).expect(200)).body;
     expect(overview.health.asOfMs).toBe(42);
   });
 

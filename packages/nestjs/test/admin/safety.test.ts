@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
-import type { JobAnswer, JobsAnswer, LeaseRow, LeasesAnswer } from '@holdfast/contract';
+import type { JobResponse, JobsResponse, LeaseRow, LeasesResponse } from '@holdfast/contract';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { API_CONTROLLERS } from '../../src/admin/admin.module.js';
@@ -47,7 +47,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     store.leases = async () => [leaseThatTells(`{"token":"${SECRET}","done":0.5}`)];
     const detail = await app.http.get(`${API}/jobs/abcde-1`).expect(200);
     expect(detail.text).not.toContain(SECRET);
-    const { job } = detail.body as JobAnswer;
+    const { job } = detail.body as JobResponse;
     expect(job.payload.text).toBe('{"user":{"email":"[redacted]","id":1970670598291982290},"apiKey":"[redacted]"}');
     expect([job.payload.redacted, job.result?.redacted]).toEqual([true, true]);
     expect((await app.http.get(`${API}/jobs`)).text).not.toContain(SECRET);
@@ -59,7 +59,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     const [attempt] = job.attemptLog;
     expect(attempt?.progress).toBe('{"token":"[redacted]","user":{"email":"[redacted]"},"done":0.5}');
     expect(attempt?.lines).toEqual([{ atMs: 1, text: 'login failed: password=[redacted]' }]);
-    const { leases } = (await app.http.get(`${API}/leases`).expect(200)).body as LeasesAnswer;
+    const { leases } = (await app.http.get(`${API}/leases`).expect(200)).body as LeasesResponse;
     expect(leases.map(({ progress }) => progress)).toEqual(['{"token":"[redacted]","done":0.5}']);
   });
 
@@ -88,7 +88,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     const query =
       'state=dead&id=ab&errorClass=E&errorText=t&errorFingerprint=1-0&attemptsMin=2&enqueuedFromMs=1&updatedBeforeMs=9&payloadPath=a.b&payloadValue=&scanMax=7&limit=3';
     const { body } = await app.http.get(`${API}/jobs?${query}`).expect(200);
-    expect((body as JobsAnswer).rows).toEqual([]);
+    expect((body as JobsResponse).rows).toEqual([]);
     expect(store.browsed).toEqual([
       {
         filter: {

@@ -1,4 +1,4 @@
-import type { OperatorAct } from '@holdfast/contract';
+import type { OperatorAction } from '@holdfast/contract';
 import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns } from '../backoff-columns.js';
@@ -139,7 +139,7 @@ function noteRow(number: number, { token, progress, lines, droppedLines }: Whole
   return [{ number, token, ...told }];
 }
 
-function actRow(number: number, act: OperatorAct, queueId: (queue: string) => number): TableRow {
+function actRow(number: number, act: OperatorAction, queueId: (queue: string) => number): TableRow {
   return {
     number,
     act: act.act,

@@ -1,11 +1,11 @@
 import type {
-  ActivityAnswer,
-  BulkOperationAnswer,
-  BulkOperationsAnswer,
-  BulkPlanAnswer,
-  DeadGroupsAnswer,
+  ActivityResponse,
+  BulkOperationResponse,
+  BulkOperationsResponse,
+  BulkPlanResponse,
+  DeadGroupsResponse,
   JobStore,
-  JobsAnswer,
+  JobsResponse,
 } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
 import type { AbusedServer } from './abused-server.js';
@@ -28,12 +28,12 @@ export async function restock(server: AbusedServer): Promise<Known> {
   const ids = await fill(store);
   const plans = [{ ids }, { filter: { queue: 'mail' } }].map((selection) => ({ act: { kind: 'cancel' }, selection }));
   const planIds: string[] = [];
-  for (const plan of plans) planIds.push((await server.askWell<BulkPlanAnswer>('/bulk/plans', plan)).planId);
+  for (const plan of plans) planIds.push((await server.askWell<BulkPlanResponse>('/bulk/plans', plan)).planId);
   const start = { planId: planIds[0], ratePerSecond: QUICK };
-  const { operation } = await server.askWell<BulkOperationAnswer>('/bulk/operations', start);
-  const jobs = await server.askWell<JobsAnswer>('/jobs?limit=1');
-  const groups = await server.askWell<DeadGroupsAnswer>('/dead/groups?limit=1');
-  const { entries } = await server.askWell<ActivityAnswer>('/activity?limit=1');
+  const { operation } = await server.askWell<BulkOperationResponse>('/bulk/operations', start);
+  const jobs = await server.askWell<JobsResponse>('/jobs?limit=1');
+  const groups = await server.askWell<DeadGroupsResponse>('/dead/groups?limit=1');
+  const { entries } = await server.askWell<ActivityResponse>('/activity?limit=1');
   return new Map([
     ['id', [...ids, operation.id, ...entries.map(({ id }) => id)]],
     ['cursor', [jobs.next ?? '', groups.next ?? '']],
@@ -81,7 +81,7 @@ export async function stockOf(store: JobStore) {
 
 /** Lets the operations run that were taken. One with a forged plan may fail, but not by the store, and none goes on for ever. */
 export async function workOffOperations(server: AbusedServer): Promise<void> {
-  const listed = async () => (await server.askWell<BulkOperationsAnswer>('/bulk/operations')).operations;
+  const listed = async () => (await server.askWell<BulkOperationsResponse>('/bulk/operations')).operations;
   for (const { id, status, ratePerSecond } of await listed()) {
     if (status === 'waiting' && ratePerSecond < QUICK) await server.askWell(`/bulk/operations/${id}/abort`, {});
   }

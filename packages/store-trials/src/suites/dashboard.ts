@@ -1,19 +1,19 @@
 import 'reflect-metadata';
 import type { AddressInfo } from 'node:net';
 import type {
-  ActivityAnswer,
+  ActivityResponse,
   BulkOperation,
-  BulkOperationAnswer,
-  BulkPlanAnswer,
-  DeadGroupsAnswer,
-  JobActAnswer,
-  JobAnswer,
-  JobsAnswer,
-  MetaAnswer,
-  OverviewAnswer,
-  QueueStatisticsAnswer,
-  StorageAnswer,
-  WorkersAnswer,
+  BulkOperationResponse,
+  BulkPlanResponse,
+  DeadGroupsResponse,
+  JobActionResponse,
+  JobResponse,
+  JobsResponse,
+  MetaResponse,
+  OverviewResponse,
+  QueueStatisticsResponse,
+  StorageResponse,
+  WorkersResponse,
 } from '@holdfast/contract';
 import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import type { SqlStore } from '@holdfast/sql-store';
@@ -72,7 +72,7 @@ async function die<Transaction>(
 
 function ended(server: Server, id: string): Promise<BulkOperation> {
   return vi.waitFor(async () => {
-    const { operation } = await server.get<BulkOperationAnswer>(`bulk/operations/${id}`);
+    const { operation } = await server.get<BulkOperationResponse>(`bulk/operations/${id}`);
     expect(['done', 'aborted', 'failed']).toContain(operation.status);
     return operation;
   }, WITHIN);
@@ -87,7 +87,7 @@ interface Around {
 /** By what they show. */
 const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>, around: Around) => Promise<void>>> = {
   async 'the dashboard has everything but latencies, and shows what another process does'(server, store, { kind }) {
-    expect((await server.get<MetaAnswer>('meta')).features).toMatchObject({
+    expect((await server.get<MetaResponse>('meta')).features).toMatchObject({
       search: true,
       deadGroups: true,
       bulk: true,
@@ -100,7 +100,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
     await die(store, 2, 'mailbox 1 is full');
     await die(store, 1, 'mailbox 2 is full', 'print');
     await die(store, 1, 'other');
-    const { groups, total } = await server.get<DeadGroupsAnswer>('dead/groups?text=MAILBOX');
+    const { groups, total } = await server.get<DeadGroupsResponse>('dead/groups?text=MAILBOX');
     expect(total).toEqual({ value: 1, relation: 'exact' });
     expect(groups).toMatchObject([
       {
@@ -112,26 +112,26 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
         ],
       },
     ]);
-    const listed = await server.get<JobsAnswer>(`jobs?errorFingerprint=${groups[0]?.fingerprint}`);
+    const listed = await server.get<JobsResponse>(`jobs?errorFingerprint=${groups[0]?.fingerprint}`);
     expect(listed).toMatchObject({ total: { value: 3, relation: 'exact' }, scan: { scanned: 3, exhausted: true } });
-    expect((await server.get<JobsAnswer>('jobs?payloadPath=to&payloadValue=x')).total.value).toBe(4);
+    expect((await server.get<JobsResponse>('jobs?payloadPath=to&payloadValue=x')).total.value).toBe(4);
     const waiting = store.claim({ queues: ['mail'], limit: 7, leaseMs: 30_000, waitMs: 30_000, worker: 'w2' });
     const [job] = await store.enqueue([{ queue: 'print', name: 'page', payload: '{}' }]);
     await server.post('queues/pause', { queue: 'print', reason: 'paper' });
-    const { why } = await server.get<JobAnswer>(`jobs/${job?.id}`);
+    const { why } = await server.get<JobResponse>(`jobs/${job?.id}`);
     expect(why?.[0]).toMatchObject({ kind: 'queuePaused', actor: 'ada', reason: 'paper' });
-    expect((await server.get<OverviewAnswer>('overview')).totals?.counts).toMatchObject({ dead: 4, ready: 1 });
-    const statistics = await server.get<QueueStatisticsAnswer>('queues/statistics?queue=mail');
+    expect((await server.get<OverviewResponse>('overview')).totals?.counts).toMatchObject({ dead: 4, ready: 1 });
+    const statistics = await server.get<QueueStatisticsResponse>('queues/statistics?queue=mail');
     expect(statistics).toMatchObject({ sample: { newest: 3, dead: 3 }, names: [{ name: 'send', newest: 3 }] });
     expect(statistics.errors.map(({ dead }) => dead).sort()).toEqual([1, 2]);
-    expect((await server.get<StorageAnswer>('storage')).report.kind).toBe(kind);
+    expect((await server.get<StorageResponse>('storage')).report.kind).toBe(kind);
     await server.post('queues/resume', { queue: 'print' });
-    expect((await server.get<ActivityAnswer>('activity')).entries).toMatchObject([
+    expect((await server.get<ActivityResponse>('activity')).entries).toMatchObject([
       { act: 'resume', status: 'done', actor: 'ada' },
       { act: 'pause', status: 'done', actor: 'ada', reason: 'paper' },
     ]);
     await vi.waitFor(async () => {
-      const { workers } = await server.get<WorkersAnswer>('workers');
+      const { workers } = await server.get<WorkersResponse>('workers');
       expect(workers).toMatchObject([
         { name: 'w1', queues: ['mail', 'print'], busy: 0 },
         { name: 'w2', queues: ['mail'], free: 7, waiting: true },
@@ -144,11 +144,15 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
   async 'a bulk operation does what was planned, also where its server ends on the way'(first, store, { rig }) {
     const ids = await die(store, 30, 'full');
     const target = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead', errorText: 'FULL' } } };
-    const { planId, plan } = await first.post<BulkPlanAnswer>('bulk/plans', target);
+    const { planId, plan } = await first.post<BulkPlanResponse>('bulk/plans', target);
     expect(plan).toMatchObject({ matched: { value: 30, relation: 'exact' }, eligible: 30 });
     const late = await die(store, 2, 'full');
-    const { operation } = await first.post<BulkOperationAnswer>('bulk/operations', { planId, ratePerSecond: 10 }, 202);
-    const ready = async () => (await first.get<JobsAnswer>('jobs?state=ready')).total.value;
+    const { operation } = await first.post<BulkOperationResponse>(
+      'bulk/operations',
+      { planId, ratePerSecond: 10 },
+      202,
+    );
+    const ready = async () => (await first.get<JobsResponse>('jobs?state=ready')).total.value;
     await vi.waitFor(async () => expect(await ready()).toBeGreaterThan(2), WITHIN);
     await store.remove({ ids: ids.slice(0, 2) }, { actor: 'somebody else' });
     await first.close();
@@ -161,9 +165,9 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
         all: 30,
       });
       expect(skipped.changed).toBe(2);
-      const left = await second.get<JobsAnswer>('jobs?state=dead');
+      const left = await second.get<JobsResponse>('jobs?state=dead');
       expect(left.rows.map(({ id }) => id)).toEqual(late.toReversed());
-      expect((await second.get<ActivityAnswer>('activity')).entries).toMatchObject([
+      expect((await second.get<ActivityResponse>('activity')).entries).toMatchObject([
         { act: 'bulk redrive', status: 'done', outcome: { matched: 30 } },
       ]);
     } finally {
@@ -173,18 +177,18 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
 
   async 'jobs go to another queue, one or all that match'(server, store) {
     const [first, second] = await store.enqueue(Array.from({ length: 3 }, () => ({ ...JOB, queue: 'mail' })));
-    const { job } = await server.post<JobActAnswer>(`jobs/${first?.id}/acts/transfer`, { queue: 'slow' });
+    const { job } = await server.post<JobActionResponse>(`jobs/${first?.id}/acts/transfer`, { queue: 'slow' });
     expect(job).toMatchObject({ id: first?.id, queue: 'slow', state: 'ready' });
     const act = { kind: 'transfer', queue: 'slow' };
     const target = { act, selection: { filter: { state: 'ready', queue: 'mail' } } };
-    const { planId, plan } = await server.post<BulkPlanAnswer>('bulk/plans', target);
+    const { planId, plan } = await server.post<BulkPlanResponse>('bulk/plans', target);
     expect(plan).toMatchObject({ matched: { value: 2, relation: 'exact' }, eligible: 2 });
     await store.enqueue([{ ...JOB, queue: 'mail' }]);
-    const { operation } = await server.post<BulkOperationAnswer>('bulk/operations', { planId }, 202);
+    const { operation } = await server.post<BulkOperationResponse>('bulk/operations', { planId }, 202);
     expect(await ended(server, operation.id)).toMatchObject({ status: 'done', done: 2 });
-    expect((await server.get<JobsAnswer>('jobs?queue=slow')).total.value).toBe(3);
-    expect((await server.get<JobsAnswer>('jobs?queue=mail')).total.value).toBe(1);
-    const moved = await server.get<JobAnswer>(`jobs/${second?.id}`);
+    expect((await server.get<JobsResponse>('jobs?queue=slow')).total.value).toBe(3);
+    expect((await server.get<JobsResponse>('jobs?queue=mail')).total.value).toBe(1);
+    const moved = await server.get<JobResponse>(`jobs/${second?.id}`);
     expect(moved.job.acts).toMatchObject([{ act: 'transfer', actor: 'ada', fromQueue: 'mail', toQueue: 'slow' }]);
   },
 

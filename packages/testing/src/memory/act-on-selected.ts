@@ -1,4 +1,4 @@
-import { type ActOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
+import { type ActionOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
 import type { JobAct } from './job-act.js';
 import type { MemoryJob } from './memory-job.js';
 import type { SelectedJobs } from './selected-jobs.js';
@@ -8,7 +8,7 @@ export function actOnSelected(
   { jobs, next, changeMax }: SelectedJobs,
   wanted: JobAct,
   act: (job: MemoryJob) => void,
-): ActOutcome {
+): ActionOutcome {
   const skipped: Partial<Record<JobState | 'missing', number>> = {};
   const skip = (why: JobState | 'missing') => {
     skipped[why] = (skipped[why] ?? 0) + 1;

@@ -1,4 +1,4 @@
-import { type JobEnd, type JobId, StoreClosedError, type StoreHappening } from '@holdfast/contract';
+import { type JobEnd, type JobId, StoreClosedError, type StoreEventData } from '@holdfast/contract';
 import { EndWaiters, endOfJob } from '@holdfast/contract/rules';
 import type { JobBook } from './job-book.js';
 import type { MemoryJob } from './memory-job.js';
@@ -19,7 +19,7 @@ export class EndWaits {
   }
 
   /** Call before the job is changed. */
-  notice(event: StoreHappening): void {
+  notice(event: StoreEventData): void {
     if (!('id' in event) || !this.#waiters.has(event.id)) return;
     this.#changed.set(event.id, event.kind === 'removed' ? undefined : this.#book.find(event.id));
   }

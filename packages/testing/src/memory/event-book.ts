@@ -1,4 +1,4 @@
-import type { StoreEvent, StoreHappening } from '@holdfast/contract';
+import type { StoreEvent, StoreEventData } from '@holdfast/contract';
 import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
 
 const PAGE_EVENTS_MAX = 500;
@@ -16,7 +16,7 @@ export class EventBook {
     this.#now = now;
   }
 
-  readonly record = (happening: StoreHappening): void => {
+  readonly record = (happening: StoreEventData): void => {
     this.#buffer.record(happening, this.#now());
     this.#wake();
   };

@@ -1,4 +1,4 @@
-import type { AttemptOutcome, FailItem, OperatorAct } from '@holdfast/contract';
+import type { AttemptOutcome, FailItem, OperatorAction } from '@holdfast/contract';
 import type { MemoryJob } from './memory-job.js';
 
 /** What an operator wants to be done to a job. */
@@ -14,7 +14,10 @@ export type Ending = Extract<AttemptOutcome, 'failed' | 'leaseExpired' | 'proces
 export type Retried = Exclude<FailItem['then'], 'cancel'>;
 
 /** What an act notes of its own with the job. */
-export function changesBy({ shape }: MemoryJob, act: JobAct): Pick<OperatorAct, 'priority' | 'fromQueue' | 'toQueue'> {
+export function changesBy(
+  { shape }: MemoryJob,
+  act: JobAct,
+): Pick<OperatorAction, 'priority' | 'fromQueue' | 'toQueue'> {
   if (act.kind === 'reprioritise') return { priority: act.priority };
   return act.kind === 'transfer' ? { fromQueue: shape.queue, toQueue: act.queue } : {};
 }

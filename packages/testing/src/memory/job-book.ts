@@ -1,6 +1,6 @@
 import type {
   AckItem,
-  ActedBy,
+  ActionOrigin,
   AttemptOutcome,
   Enqueued,
   FailItem,
@@ -11,8 +11,8 @@ import type {
   Payload,
   Random,
   Retention,
-  SettleAnswer,
-  StoreHappening,
+  SettleResult,
+  StoreEventData,
 } from '@holdfast/contract';
 import {
   backoffMs,
@@ -52,7 +52,7 @@ export class JobBook {
   readonly #random: Random;
   retention: Retention;
   /** Told what happens. */
-  tell: (happening: StoreHappening) => void = () => {};
+  tell: (happening: StoreEventData) => void = () => {};
   changes = 0;
   #ends = 0;
   #lastNumber = 0;
@@ -98,20 +98,20 @@ export class JobBook {
   }
 
   /** Every item is answered by what was before the call, so that an ack that stands twice in it is `ok` twice. */
-  ack(items: readonly AckItem[], { wallMs }: Moment): SettleAnswer[] {
+  ack(items: readonly AckItem[], { wallMs }: Moment): SettleResult[] {
     const answers = items.map((item) => (this.#isRepeated(item) ? 'ok' : this.#settle(item, () => {})));
     for (const item of items) this.#settle(item, (job) => this.#complete(job, item, wallMs));
     return answers;
   }
 
-  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], moment: Moment): SettleAnswer {
+  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], moment: Moment): SettleResult {
     return this.#settle(ref, (job) => {
       if (then === 'cancel') this.#cancel(job, 'handler', moment.wallMs, error);
       else this.endAttempt(job, 'failed', error, then, moment);
     });
   }
 
-  release(ref: LeaseRef, delayMs: number, { wallMs }: Moment): SettleAnswer {
+  release(ref: LeaseRef, delayMs: number, { wallMs }: Moment): SettleResult {
     return this.#settle(ref, (job) => {
       job.attempts--;
       job.runAtMs = wallMs + delayMs;
@@ -121,7 +121,7 @@ export class JobBook {
     });
   }
 
-  extend(ref: LeaseRef, leaseMs: number, { monotonicMs }: Moment): SettleAnswer {
+  extend(ref: LeaseRef, leaseMs: number, { monotonicMs }: Moment): SettleResult {
     return this.#settle(ref, ({ lease }) => {
       lease.leaseMs = leaseMs;
       lease.deadlineMs = monotonicMs + leaseMs;
@@ -129,7 +129,7 @@ export class JobBook {
     });
   }
 
-  note(ref: LeaseRef, note: CheckedNote): SettleAnswer {
+  note(ref: LeaseRef, note: CheckedNote): SettleResult {
     return this.#settle(ref, (job) => {
       job.attemptLog = withNote(job.attemptLog, note);
     });
@@ -159,7 +159,7 @@ export class JobBook {
   }
 
   /** Does to a job what an operator wants. The caller has looked whether its state allows it. */
-  act(job: MemoryJob, act: JobAct, { actor, reason }: ActedBy, { wallMs }: Moment): void {
+  act(job: MemoryJob, act: JobAct, { actor, reason }: ActionOrigin, { wallMs }: Moment): void {
     const { kind } = act;
     if (kind === 'remove') {
       this.keys.free(job);
@@ -186,7 +186,7 @@ export class JobBook {
   }
 
   /** A new job like another one; that one is not changed. */
-  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActedBy, moment: Moment): Enqueued {
+  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, moment: Moment): Enqueued {
     const { wallMs } = moment;
     const job: MemoryJob = {
       ...this.#newJob({ ...origin.shape, ...origin.extras, payload: payload ?? origin.payload }, wallMs),
@@ -357,7 +357,7 @@ export class JobBook {
   }
 
   /** A token that is not the live lease's changes nothing. */
-  #settle({ id, token }: LeaseRef, settle: (job: LiveJob) => void): SettleAnswer {
+  #settle({ id, token }: LeaseRef, settle: (job: LiveJob) => void): SettleResult {
     const job = this.find(id);
     if (job === undefined) return 'missing';
     if (job.state === 'cancelled') return 'cancelled';

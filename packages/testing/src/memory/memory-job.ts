@@ -1,4 +1,4 @@
-import type { Attempt, JobId, JobState, LeaseToken, OperatorAct, Payload } from '@holdfast/contract';
+import type { Attempt, JobId, JobState, LeaseToken, OperatorAction, Payload } from '@holdfast/contract';
 import type { JobExtras, JobShape } from '@holdfast/contract/rules';
 
 /** The two times of one moment: what the wall clock shows, and what has passed. */
@@ -56,7 +56,7 @@ export interface MemoryJob {
   /** Its place among all ends; absent on a job that has not come to one. */
   endedNumber?: number;
   attemptLog: Attempt[];
-  acts: OperatorAct[];
+  acts: OperatorAction[];
 }
 
 export function isLeased(job: MemoryJob): job is MemoryJob & { lease: MemoryLease } {

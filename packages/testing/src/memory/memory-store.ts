@@ -1,8 +1,8 @@
 import {
   type AckItem,
   type AckOptions,
-  type ActedBy,
-  type ActOutcome,
+  type ActionOrigin,
+  type ActionOutcome,
   type ClaimRequest,
   type Clock,
   type DeadGroupFilter,
@@ -36,7 +36,7 @@ import {
   type RetentionOptions,
   type Selection,
   type SelectionPlan,
-  type SettleAnswer,
+  type SettleResult,
   type StorageReport,
   type StoreCapabilities,
   StoreClosedError,
@@ -66,12 +66,12 @@ import {
   checkedSelection,
   checkedTarget,
   checkedThen,
+  checkInteger,
   checkItems,
   checkLease,
   checkResult,
-  checkWhole,
   Listeners,
-  refuseTransaction,
+  rejectTransaction,
   requestFingerprint,
   STORE_LIMITS,
   shortened,
@@ -131,7 +131,7 @@ export class MemoryStore implements JobStore {
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions): Promise<Enqueued[]> {
     this.#refuseIfClosed();
     const requestId = checkedRequestId(options);
-    if (!this.#ignoresTransactions) refuseTransaction('enqueue', options);
+    if (!this.#ignoresTransactions) rejectTransaction('enqueue', options);
     checkNewJobs(jobs);
     return this.#run.change((moment) => {
       const enqueue = () => this.#book.enqueue(jobs, moment);
@@ -152,9 +152,9 @@ export class MemoryStore implements JobStore {
     return [];
   }
 
-  async ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleAnswer[]> {
+  async ack(items: readonly AckItem[], options?: AckOptions): Promise<SettleResult[]> {
     this.#refuseIfClosed();
-    if (!this.#ignoresTransactions) refuseTransaction('ack', options);
+    if (!this.#ignoresTransactions) rejectTransaction('ack', options);
     checkAck(items);
     for (const [index, item] of items.entries()) {
       checkLease('ack', index, item);
@@ -163,37 +163,37 @@ export class MemoryStore implements JobStore {
     return this.#run.change((moment) => this.#book.ack(items, moment));
   }
 
-  async fail(items: readonly FailItem[]): Promise<SettleAnswer[]> {
+  async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('fail', items, (item, index) => checkedThen(item.then, index));
     return this.#run.change((moment) =>
       checked.map(([item, then]) => this.#book.fail(item, shortened(item.error), then, moment)),
     );
   }
 
-  async release(items: readonly ReleaseItem[]): Promise<SettleAnswer[]> {
+  async release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('release', items, ({ delayMs = 0 }, index) =>
       checkedMs(`release[${index}].delayMs`, delayMs, 0, STORE_LIMITS.delayMsMax),
     );
     return this.#run.change((moment) => checked.map(([item, delayMs]) => this.#book.release(item, delayMs, moment)));
   }
 
-  async extend(items: readonly ExtendItem[]): Promise<SettleAnswer[]> {
+  async extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('extend', items, ({ leaseMs }, index) =>
       checkedMs(`extend[${index}].leaseMs`, leaseMs, STORE_LIMITS.leaseMsMin, STORE_LIMITS.leaseMsMax),
     );
     return this.#run.change((moment) => checked.map(([item, leaseMs]) => this.#run.extend(item, leaseMs, moment)));
   }
 
-  async note(items: readonly NoteItem[]): Promise<SettleAnswer[]> {
+  async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
     const checked = this.#checked('note', items, (item, index) => checkedNote(index, item));
     return this.#run.change(() => checked.map(([item, note]) => this.#book.note(item, note)));
   }
 
-  async redrive(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'redrive' }, selection, by);
   }
 
-  async cancel(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'cancel' }, selection, by);
   }
 
@@ -201,23 +201,23 @@ export class MemoryStore implements JobStore {
     return this.#cancelled.add(listener);
   }
 
-  async remove(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'remove' }, selection, by);
   }
 
-  async runNow(selection: Selection, by: ActedBy): Promise<ActOutcome> {
+  async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'runNow' }, selection, by);
   }
 
-  async reprioritise(selection: Selection, priority: number, by: ActedBy): Promise<ActOutcome> {
+  async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'reprioritise', priority: checkedPriority(priority) }, selection, by);
   }
 
-  async transfer(selection: Selection, queue: string, by: ActedBy): Promise<ActOutcome> {
+  async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#act({ kind: 'transfer', queue: checkedTarget(queue) }, selection, by);
   }
 
-  async clone(id: JobId, by: ActedBy, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
+  async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     this.#refuseIfClosed();
     const checked = checkedClone(id, by, changes?.payload);
     return this.#run.change((moment) => {
@@ -226,7 +226,7 @@ export class MemoryStore implements JobStore {
     });
   }
 
-  async pause(queue: string, by: ActedBy, options?: PauseOptions): Promise<QueuePause> {
+  async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by, options);
     return this.#run.change(({ wallMs }) => {
@@ -236,7 +236,7 @@ export class MemoryStore implements JobStore {
     });
   }
 
-  async resume(queue: string, by: ActedBy): Promise<boolean> {
+  async resume(queue: string, by: ActionOrigin): Promise<boolean> {
     this.#refuseIfClosed();
     const checked = checkedPause(queue, by);
     return this.#run.change(() => {
@@ -298,7 +298,7 @@ export class MemoryStore implements JobStore {
 
   async leases(limit: number): Promise<LeaseRow[]> {
     this.#refuseIfClosed();
-    checkWhole('limit', limit, 1, STORE_LIMITS.settleItemsMax);
+    checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
     return this.#run.read(({ monotonicMs }) =>
       this.#book
         .leased()
@@ -361,7 +361,7 @@ export class MemoryStore implements JobStore {
     this.#requests = new RequestBook();
   }
 
-  #act(act: JobAct, selection: Selection, by: ActedBy): ActOutcome {
+  #act(act: JobAct, selection: Selection, by: ActionOrigin): ActionOutcome {
     this.#refuseIfClosed();
     const checked = checkedSelection(selection);
     const actedBy = checkedActor(by);

@@ -1,4 +1,4 @@
-import type { ActedBy, QueuePause } from '@holdfast/contract';
+import type { ActionOrigin, QueuePause } from '@holdfast/contract';
 
 /** Which queues are paused. That a pause ended by itself is not kept: it follows from the clock, also after a restart. */
 export class PauseBook {
@@ -7,7 +7,7 @@ export class PauseBook {
   /** Queues that were ever paused. */
   readonly names = new Set<string>();
 
-  pause(queue: string, forMs: number | undefined, { actor, reason }: ActedBy, wallMs: number): QueuePause {
+  pause(queue: string, forMs: number | undefined, { actor, reason }: ActionOrigin, wallMs: number): QueuePause {
     const pause = {
       sinceMs: this.of(queue)?.sinceMs ?? wallMs,
       ...(forMs === undefined ? {} : { untilMs: wallMs + Math.ceil(forMs) }),

@@ -2,7 +2,7 @@ import {
   InvalidArgumentError,
   type JobFilter,
   type JobState,
-  type PlannedPiece,
+  type PlannedBatch,
   type PlanRequest,
   type Selection,
   type SelectionPlan,
@@ -56,7 +56,7 @@ export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POS
   };
 }
 
-function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedPiece, tag: string): SelectedJobs {
+function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
   const change = changeAt(book, asOf);
   const unchanged = jobsWithId(book, all).filter(({ changeNumber }) => changeNumber <= change);
   const page = { limit, scanMax: Number.POSITIVE_INFINITY, ...(cursor === undefined ? {} : { cursor }) };

@@ -4,7 +4,7 @@ import type {
   LeasedJob,
   LeaseExpiry,
   RecoveryReport,
-  SettleAnswer,
+  SettleResult,
   TimerHandle,
   WorkerSummary,
 } from '@holdfast/contract';
@@ -101,7 +101,7 @@ export class StoreRun {
     return this.read(({ wallMs }) => this.#workers.list(this.#book.jobs, this.#waiting.workers, wallMs));
   }
 
-  extend(item: ExtendItem, leaseMs: number, moment: Moment): SettleAnswer {
+  extend(item: ExtendItem, leaseMs: number, moment: Moment): SettleResult {
     const answer = this.#book.extend(item, leaseMs, moment);
     const worker = this.#book.find(item.id)?.lease?.worker;
     if (answer === 'ok' && worker !== undefined) this.#workers.extended(worker, moment.wallMs);

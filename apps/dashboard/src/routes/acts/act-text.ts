@@ -1,8 +1,8 @@
-import type { AdminRole, BulkAct } from '@holdfast/contract';
+import type { AdminRole, BulkAction } from '@holdfast/contract';
 import type { JobActKind } from '../../api/acts.js';
 import { formatNoun } from '../../format/number.js';
 
-type Act = BulkAct['kind'];
+type Act = BulkAction['kind'];
 
 interface ActWords {
   /** On buttons. */

@@ -1,4 +1,4 @@
-import type { BulkOperation, JobAnswer } from '@holdfast/contract';
+import type { BulkOperation, JobResponse } from '@holdfast/contract';
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -155,7 +155,7 @@ it('makes one copy of a job, however often its dialog tries, and another one in 
     return Promise.reject(new TypeError('failed to fetch'));
   });
   const payload = { text: '{}', encoding: 'text', bytes: 2, truncated: false } as const;
-  const job = { ...deadJob(), payload } as unknown as JobAnswer['job']; // only what is shown of it
+  const job = { ...deadJob(), payload } as unknown as JobResponse['job']; // only what is shown of it
   renderInPage(<Ask label="Clone it" request={{ kind: 'clone', job }} />);
   const open = () => userEvent.click(screen.getByRole('button', { name: 'Clone it' }));
   const confirm = async () => userEvent.click(await screen.findByRole('button', { name: 'Enqueue the copy' }));

@@ -1,4 +1,4 @@
-import type { JobAnswer } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { useClone } from '../../api/acts.js';
 import { newRequestId } from '../../api/request-id.js';
@@ -11,7 +11,7 @@ import { useAnsweredAct } from './answered-act.js';
 
 export interface CloneRequest {
   readonly kind: 'clone';
-  readonly job: JobAnswer['job'];
+  readonly job: JobResponse['job'];
   readonly onDone?: (id: string) => void;
 }
 
@@ -81,7 +81,7 @@ export function CloneDialog({ request: { job, onDone }, onClose }: CloneDialogPr
 }
 
 /** What the page does not hold as a whole, or not as it is, cannot be edited without destroying the rest. */
-function isEditable({ payload }: JobAnswer['job']): boolean {
+function isEditable({ payload }: JobResponse['job']): boolean {
   return payload.encoding === 'text' && !payload.truncated && payload.redacted !== true;
 }
 

@@ -1,4 +1,4 @@
-import type { BulkOperation, BulkPlanAnswer } from '@holdfast/contract';
+import type { BulkOperation, BulkPlanResponse } from '@holdfast/contract';
 import { cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const plan = (change: Partial<BulkPlanAnswer['plan']> = {}): BulkPlanAnswer['plan'] => ({
+const plan = (change: Partial<BulkPlanResponse['plan']> = {}): BulkPlanResponse['plan'] => ({
   matched: { value: 40, relation: 'exact' },
   states: { dead: 37, leased: 3 },
   queues: [{ queue: 'mail', count: 40 }],

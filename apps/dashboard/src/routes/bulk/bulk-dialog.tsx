@@ -1,4 +1,4 @@
-import type { BulkAct, BulkPlanAnswer, BulkTarget } from '@holdfast/contract';
+import type { BulkAction, BulkPlanResponse, BulkTarget } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { planQuery, useStartOperation } from '../../api/bulk.js';
@@ -27,7 +27,7 @@ const AT_ONCE_MAX = 200;
 
 export interface BulkRequest {
   readonly kind: 'bulk';
-  readonly target: Pick<BulkTarget, 'selection'> & { readonly act: BulkAct | OpenAct };
+  readonly target: Pick<BulkTarget, 'selection'> & { readonly act: BulkAction | OpenAct };
   /** Describes the selection in words, in place of a fingerprint. */
   readonly about?: string;
   readonly onDone?: () => void;
@@ -81,7 +81,7 @@ function Planned({ request, target, onClose }: PlannedProps) {
 }
 
 interface PlannedFormProps extends PlannedProps {
-  readonly answer: BulkPlanAnswer;
+  readonly answer: BulkPlanResponse;
 }
 
 function PlannedForm({ request, target, answer, onClose }: PlannedFormProps) {

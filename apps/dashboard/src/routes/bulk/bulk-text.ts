@@ -1,10 +1,10 @@
-import type { BulkOperation, BulkPlanAnswer, JobFilter } from '@holdfast/contract';
+import type { BulkOperation, BulkPlanResponse, JobFilter } from '@holdfast/contract';
 import { visibleText } from '../../format/hostile-text.js';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatClock, formatDateTime, formatDuration } from '../../format/time.js';
 import { actWords } from '../acts/act-text.js';
 
-type Plan = BulkPlanAnswer['plan'];
+type Plan = BulkPlanResponse['plan'];
 
 /** Where the verb alone would not read well. */
 const titles: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import type { BulkAct } from '@holdfast/contract';
+import type { BulkAction } from '@holdfast/contract';
 import { useState } from 'react';
 import { ActForm } from '../acts/act-form.js';
 import { actText } from '../acts/act-text.js';
@@ -8,7 +8,7 @@ import { bulkText } from './bulk-text.js';
 import type { OpenAct } from './open-act.js';
 
 interface ChoiceFormProps extends OpenAct {
-  readonly onChoose: (act: BulkAct) => void;
+  readonly onChoose: (act: BulkAction) => void;
   readonly onClose: () => void;
 }
 

@@ -1,4 +1,4 @@
-import type { BulkAct, BulkPlanAnswer, BulkTarget, JobFilter } from '@holdfast/contract';
+import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdfast/contract';
 import { VisibleText } from '../../components/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { bulkText, filterWords } from './bulk-text.js';
@@ -36,7 +36,7 @@ function shownFilter({ errorFingerprint, ...filter }: JobFilter, named: boolean)
 }
 
 /** The number, its split, where the jobs are, and a few of them. */
-export function PlanView({ plan, act }: { readonly plan: BulkPlanAnswer['plan']; readonly act: BulkAct }) {
+export function PlanView({ plan, act }: { readonly plan: BulkPlanResponse['plan']; readonly act: BulkAction }) {
   const ineligible = bulkText.ineligible(plan);
   return (
     <div className={styles.plan}>

@@ -1,4 +1,4 @@
-import type { DeadGroup, DeadGroupsAnswer } from '@holdfast/contract';
+import type { DeadGroup, DeadGroupsResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { useLocation, useSearch } from 'wouter';
@@ -91,7 +91,7 @@ function GroupSearch({ text = '' }: { readonly text: string | undefined }) {
 }
 
 interface GroupTableProps {
-  readonly answer: DeadGroupsAnswer;
+  readonly answer: DeadGroupsResponse;
   readonly pages: CursorPages;
   readonly queue: string | undefined;
   readonly text: string | undefined;

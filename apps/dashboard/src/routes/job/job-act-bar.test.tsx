@@ -1,4 +1,4 @@
-import type { JobAnswer } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { answerRequests } from '../../testing/answering.js';
@@ -14,7 +14,7 @@ afterEach(() => {
 function showBar(queue: string): void {
   answerRequests({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
   const payload = { encoding: 'text', text: '{}', bytes: 2, truncated: false } as const;
-  const job: JobAnswer['job'] = { ...deadJob({ queue }), payload, attemptLog: [], acts: [] };
+  const job: JobResponse['job'] = { ...deadJob({ queue }), payload, attemptLog: [], acts: [] };
   renderInPage(<JobActBar job={job} />);
 }
 

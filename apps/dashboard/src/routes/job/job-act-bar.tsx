@@ -1,4 +1,4 @@
-import type { JobAnswer } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import { useLocation } from 'wouter';
 import { useActs, useFeature } from '../../api/meta.js';
 import { useShortcuts } from '../../keyboard/shortcuts.js';
@@ -14,7 +14,7 @@ import { jobText } from './job-text.js';
 import { useOpenJob } from './open-job.js';
 
 /** What can be done to this job in its state. A server that cannot plan knows only how to redrive. */
-export function JobActBar({ job }: { readonly job: JobAnswer['job'] }) {
+export function JobActBar({ job }: { readonly job: JobResponse['job'] }) {
   const ask = useAskToAct();
   const acting = useActs();
   const cloning = useFeature('clone');
@@ -54,7 +54,7 @@ function OnlyRedrive({ id }: { readonly id: string }) {
 }
 
 /** On pages with a selection that has the key; elsewhere `r` means this job. */
-function useRedriveKey({ id, queue, state }: JobAnswer['job']): void {
+function useRedriveKey({ id, queue, state }: JobResponse['job']): void {
   const [path] = useLocation();
   const { redrive } = useRedriveIfAllowed();
   const redrivable = state === 'dead' && !isOwnQueue(queue);

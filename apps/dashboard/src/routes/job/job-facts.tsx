@@ -1,4 +1,4 @@
-import type { JobAnswer } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { VisibleText } from '../../components/visible-text.js';
@@ -13,7 +13,7 @@ import { useOpenJob } from './open-job.js';
 const { facts } = jobText;
 
 interface JobFactsProps {
-  readonly job: JobAnswer['job'];
+  readonly job: JobResponse['job'];
   /** Server time of the answer: `remainingMs` counts from it. */
   readonly nowMs: number;
 }
@@ -64,7 +64,7 @@ function LeaseFacts({ job, nowMs }: JobFactsProps) {
 }
 
 /** What will end the job, has ended it, or will make the store forget it. */
-function EndFacts({ job }: { readonly job: JobAnswer['job'] }) {
+function EndFacts({ job }: { readonly job: JobResponse['job'] }) {
   return (
     <>
       {job.timeoutMs !== undefined && <Fact label={facts.timeout}>{jobText.timeout(job.timeoutMs)}</Fact>}
@@ -84,7 +84,7 @@ function EndFacts({ job }: { readonly job: JobAnswer['job'] }) {
   );
 }
 
-function OriginFacts({ job }: { readonly job: JobAnswer['job'] }) {
+function OriginFacts({ job }: { readonly job: JobResponse['job'] }) {
   const { hrefOf } = useOpenJob();
   return (
     <>

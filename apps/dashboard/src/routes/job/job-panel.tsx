@@ -1,4 +1,4 @@
-import type { JobAnswer } from '@holdfast/contract';
+import type { JobResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { type RefObject, useEffect, useRef } from 'react';
 import { jobQuery } from '../../api/jobs.js';
@@ -53,7 +53,7 @@ export function JobPanel({ id, onClose }: JobPanelProps) {
 }
 
 interface PanelHeaderProps extends JobPanelProps {
-  readonly job: JobAnswer['job'] | undefined;
+  readonly job: JobResponse['job'] | undefined;
   readonly heading: RefObject<HTMLHeadingElement | null>;
 }
 
@@ -80,7 +80,7 @@ function PanelHeader({ id, job, heading, onClose }: PanelHeaderProps) {
   );
 }
 
-function JobDetails({ answer }: { readonly answer: JobAnswer }) {
+function JobDetails({ answer }: { readonly answer: JobResponse }) {
   const { job } = answer;
   const acts = useActs();
   const wholeAt = (part: 'payload' | 'result') =>

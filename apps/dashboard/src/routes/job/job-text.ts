@@ -1,4 +1,4 @@
-import type { AttemptOutcome, JobDetail, OperatorAct } from '@holdfast/contract';
+import type { AttemptOutcome, JobDetail, OperatorAction } from '@holdfast/contract';
 import { formatBytes, formatCount, formatNoun } from '../../format/number.js';
 import { formatAge, formatDuration } from '../../format/time.js';
 
@@ -12,7 +12,7 @@ const outcomes: Readonly<Record<AttemptOutcome, string>> = {
   cancelled: 'cancelled',
 };
 
-const acts: Readonly<Record<OperatorAct['act'], string>> = {
+const acts: Readonly<Record<OperatorAction['act'], string>> = {
   redrive: 'Retried',
   cancel: 'Cancelled',
   runNow: 'Promoted to run now',
@@ -86,7 +86,7 @@ export const jobText = {
   logOf: (attempt: number) => `Log of attempt ${attempt}`,
   log: (lines: number) => `Log, ${formatNoun(lines, 'line')}`,
   droppedLines: (lines: number) => `${formatNoun(lines, 'earlier line')} discarded.`,
-  act: ({ act, actor, priority }: OperatorAct) =>
+  act: ({ act, actor, priority }: OperatorAction) =>
     priority === undefined ? `${acts[act]} by ${actor}` : `Priority set to ${formatCount(priority)} by ${actor}`,
   earlier: (count: number) => `Show ${formatCount(count)} earlier`,
   payload: 'Payload',

@@ -1,4 +1,4 @@
-import type { Attempt, JobAnswer, JobError, OperatorAct } from '@holdfast/contract';
+import type { Attempt, JobError, JobResponse, OperatorAction } from '@holdfast/contract';
 import { type ReactNode, useState } from 'react';
 import { Button } from '../../components/button.js';
 import { classNames } from '../../components/class-names.js';
@@ -14,11 +14,11 @@ import styles from './job-timeline.module.css';
 /** A job can have been tried thousands of times; the latest are what matters first. */
 const SHOWN_FIRST = 20;
 
-type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly act: OperatorAct });
+type Entry = { readonly atMs: number } & ({ readonly attempt: Attempt } | { readonly act: OperatorAction });
 
 interface JobTimelineProps {
-  readonly job: JobAnswer['job'];
-  readonly cancelledRun: JobAnswer['cancelledRun'];
+  readonly job: JobResponse['job'];
+  readonly cancelledRun: JobResponse['cancelledRun'];
 }
 
 /** What happened to the job, the latest on top: attempts, and what operators did between them. */
@@ -55,13 +55,13 @@ export function JobTimeline({ job, cancelledRun }: JobTimelineProps) {
   );
 }
 
-function entriesOf(job: JobAnswer['job']): readonly Entry[] {
+function entriesOf(job: JobResponse['job']): readonly Entry[] {
   const attempts = job.attemptLog.map((attempt) => ({ atMs: attempt.startedAtMs, attempt }));
   const acts = job.acts.map((act) => ({ atMs: act.atMs, act }));
   return [...attempts, ...acts].toSorted((a, b) => a.atMs - b.atMs).toReversed();
 }
 
-function ActEntry({ act }: { readonly act: OperatorAct }) {
+function ActEntry({ act }: { readonly act: OperatorAction }) {
   return (
     <>
       <span className={classNames(styles.dot, styles.act)} aria-hidden="true" />

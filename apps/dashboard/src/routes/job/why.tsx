@@ -1,4 +1,4 @@
-import type { JobAnswer, WhyReason } from '@holdfast/contract';
+import type { JobResponse, WhyReason } from '@holdfast/contract';
 import { useActs, useReadOnly } from '../../api/meta.js';
 import { classNames } from '../../components/class-names.js';
 import { Icon, type IconName } from '../../components/icon.js';
@@ -11,7 +11,7 @@ import styles from './why.module.css';
 import { whySentence, whyText } from './why-text.js';
 
 /** The question that everybody asks first, answered from the store's own facts: the reason that matters most on top. */
-export function Why({ job, why }: { readonly job: JobAnswer['job']; readonly why: readonly WhyReason[] }) {
+export function Why({ job, why }: { readonly job: JobResponse['job']; readonly why: readonly WhyReason[] }) {
   const nowMs = useServerNow();
   const endsKnown = useReadOnly() === undefined;
   return (

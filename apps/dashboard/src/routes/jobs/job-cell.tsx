@@ -1,4 +1,4 @@
-import type { JobRow, JobsAnswer } from '@holdfast/contract';
+import type { JobRow, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { classNames } from '../../components/class-names.js';
 import { EndText } from '../../components/end-text.js';
@@ -23,7 +23,7 @@ export function columnClass(column: JobColumn): string {
 
 interface JobCellProps {
   readonly column: ChosenColumn;
-  readonly row: JobsAnswer['rows'][number];
+  readonly row: JobsResponse['rows'][number];
   /** The list does not have it any more. */
   readonly gone: boolean;
 }
@@ -37,7 +37,7 @@ export function JobCell({ column, row, gone }: JobCellProps) {
   );
 }
 
-function contentOf(column: ChosenColumn, row: JobsAnswer['rows'][number]): ReactNode {
+function contentOf(column: ChosenColumn, row: JobsResponse['rows'][number]): ReactNode {
   switch (column) {
     case 'state':
       return <StateBadge state={shownState(row)} />;

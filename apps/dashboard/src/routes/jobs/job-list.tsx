@@ -1,4 +1,4 @@
-import type { JobsAnswer } from '@holdfast/contract';
+import type { JobsResponse } from '@holdfast/contract';
 import { type ReactNode, type RefObject, useRef, useState } from 'react';
 import { PAGE_ROWS } from '../../api/jobs.js';
 import { EmptyState } from '../../components/empty-state.js';
@@ -18,7 +18,7 @@ import type { JobSelection } from './selection.js';
 import { SelectionBox, SelectPageBox } from './selection-box.js';
 
 interface JobListProps {
-  readonly answer: JobsAnswer;
+  readonly answer: JobsResponse;
   /** Names the rows: they keep their places only among those of one name. Rows that stand in for those of another page are not of that page. */
   readonly family: string;
   readonly label: string;

@@ -1,4 +1,4 @@
-import type { JobsAnswer } from '@holdfast/contract';
+import type { JobsResponse } from '@holdfast/contract';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { isUnfinished, type JobsFilter, jobSearchQuery, jobsQuery } from '../../api/jobs.js';
@@ -8,7 +8,7 @@ import type { RefreshOptions } from '../../live/refresh.js';
 export interface LongSearch {
   readonly status: 'running' | 'stopped' | 'done';
   /** Everything found so far, as one page. */
-  readonly answer: JobsAnswer;
+  readonly answer: JobsResponse;
   readonly error: Error | null;
   stop(): void;
   resume(): void;
@@ -52,7 +52,7 @@ export function useJobSearch(filter: JobsFilter, cursor: string | undefined, ref
   return { first, search };
 }
 
-function joined(batches: readonly JobsAnswer[], isFirstPage: boolean): JobsAnswer {
+function joined(batches: readonly JobsResponse[], isFirstPage: boolean): JobsResponse {
   const last = batches.at(-1)!;
   const rows = batches.flatMap((batch) => batch.rows);
   const scanned = batches.reduce((sum, { scan }) => sum + (scan?.scanned ?? 0), 0);

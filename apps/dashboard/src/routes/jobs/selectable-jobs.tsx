@@ -1,4 +1,4 @@
-import type { JobFilter, JobState, JobsAnswer } from '@holdfast/contract';
+import type { JobFilter, JobState, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import type { CursorPages } from '../cursor-pages.js';
 import { BulkBar } from './bulk-bar.js';
@@ -6,7 +6,7 @@ import { JobList } from './job-list.js';
 import { useJobSelection } from './selection.js';
 
 interface SelectableJobsProps {
-  readonly answer: JobsAnswer;
+  readonly answer: JobsResponse;
   /** Names the filter: a selection holds over its pages. */
   readonly filterName: string;
   readonly state: JobState | undefined;

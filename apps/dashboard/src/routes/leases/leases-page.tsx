@@ -1,4 +1,4 @@
-import type { LeasesAnswer } from '@holdfast/contract';
+import type { LeasesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { leasesQuery } from '../../api/leases.js';
@@ -39,7 +39,7 @@ export function LeasesPage() {
   );
 }
 
-function Leases({ answer }: { readonly answer: LeasesAnswer }) {
+function Leases({ answer }: { readonly answer: LeasesResponse }) {
   const readOnly = useReadOnly();
   const page = useRef<HTMLDivElement>(null);
   const rows = rowFocus(page);
@@ -58,7 +58,7 @@ function Leases({ answer }: { readonly answer: LeasesAnswer }) {
   );
 }
 
-function Expiries({ expiries }: Pick<LeasesAnswer, 'expiries'>) {
+function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
   return (
     <section className={styles.expiries}>
       <h2>{leasesText.expiries}</h2>
@@ -106,7 +106,7 @@ function useReady(): number {
 }
 
 /** Who loses leases is known from the store's figures: asked for calmly, and missing in a store that does not count it. */
-function ExpiryOverview({ expiries }: { readonly expiries: LeasesAnswer['expiries'] }) {
+function ExpiryOverview({ expiries }: { readonly expiries: LeasesResponse['expiries'] }) {
   const by = useQuery(storageQuery(useRefresh(CALM_REFRESH_MS))).data?.metrics.leaseExpiriesBy ?? [];
   return (
     <div className={styles.overview}>

@@ -1,4 +1,4 @@
-import type { AttentionAnswer } from '@holdfast/contract';
+import type { AttentionResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { renderInPage } from '../../testing/in-page.js';
@@ -7,8 +7,8 @@ import { AttentionList } from './attention-list.js';
 afterEach(cleanup);
 
 const UNKNOWN = 'Could not check for problems.';
-const quiet: AttentionAnswer = { serverTimeMs: 0, items: [], total: 0 };
-const dead: AttentionAnswer = {
+const quiet: AttentionResponse = { serverTimeMs: 0, items: [], total: 0 };
+const dead: AttentionResponse = {
   ...quiet,
   items: [{ tone: 'danger', kind: 'deadJobs', jobs: 2, queues: 2 }],
   total: 1,

@@ -1,4 +1,4 @@
-import type { AttentionAnswer } from '@holdfast/contract';
+import type { AttentionResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { Button } from '../../components/button.js';
@@ -16,7 +16,7 @@ const AT_FIRST = 6;
 
 interface AttentionListProps {
   /** Absent until the server has answered. */
-  readonly answer: AttentionAnswer | undefined;
+  readonly answer: AttentionResponse | undefined;
   readonly failed: boolean;
 }
 
@@ -42,7 +42,7 @@ export function AttentionList({ answer, failed }: AttentionListProps) {
   );
 }
 
-function AttentionLines({ answer: { items, total } }: { readonly answer: AttentionAnswer }) {
+function AttentionLines({ answer: { items, total } }: { readonly answer: AttentionResponse }) {
   const [all, setAll] = useState(false);
   const nowMs = useServerNow();
   const shown = all ? items : items.slice(0, AT_FIRST);

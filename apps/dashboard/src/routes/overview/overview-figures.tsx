@@ -1,4 +1,4 @@
-import type { OverviewAnswer, QueueSummary } from '@holdfast/contract';
+import type { OverviewResponse, QueueSummary } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { Figure, Figures } from '../../components/figure.js';
 import { Sparkline, type SparkSeries } from '../../components/sparkline.js';
@@ -11,7 +11,7 @@ import { sum } from './throughput.js';
 
 const SPARK_POINTS = 60;
 
-export function OverviewFigures({ answer, answeredAtMs }: { answer: OverviewAnswer; answeredAtMs: number }) {
+export function OverviewFigures({ answer, answeredAtMs }: { answer: OverviewResponse; answeredAtMs: number }) {
   const totals = totalsOf(answer.queues);
   const oldestAtMs = oldestReady(answer.queues);
   const oldestMs = oldestAtMs === undefined ? 0 : Math.max(0, answer.serverTimeMs - oldestAtMs);

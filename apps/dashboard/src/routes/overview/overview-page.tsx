@@ -1,4 +1,4 @@
-import type { OverviewAnswer } from '@holdfast/contract';
+import type { OverviewResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { attentionQuery } from '../../api/attention.js';
 import { overviewQuery } from '../../api/overview.js';
@@ -27,7 +27,7 @@ export function OverviewPage() {
   );
 }
 
-function Overview({ answer, answeredAtMs }: { readonly answer: OverviewAnswer; readonly answeredAtMs: number }) {
+function Overview({ answer, answeredAtMs }: { readonly answer: OverviewResponse; readonly answeredAtMs: number }) {
   const attention = useQuery(attentionQuery(useRefresh(CALM_REFRESH_MS)));
   return (
     <>

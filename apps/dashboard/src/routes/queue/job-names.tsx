@@ -1,4 +1,4 @@
-import type { QueueStatisticsAnswer } from '@holdfast/contract';
+import type { QueueStatisticsResponse } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/table.module.css';
@@ -11,7 +11,7 @@ import { DurationCell } from './timings.js';
 
 const text = queueText.names;
 
-export function JobNames({ statistics }: { readonly statistics: QueueStatisticsAnswer }) {
+export function JobNames({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
   const { queue, names, sample } = statistics;
   const { rows, more } = useFirstRows(names);
   if (names.length === 0) return <Panel title={text.title} note={text.empty} />;

@@ -1,4 +1,4 @@
-import type { QueueStatisticsAnswer, QueueSummary, QueueTimings, RecentError } from '@holdfast/contract';
+import type { QueueStatisticsResponse, QueueSummary, QueueTimings, RecentError } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatMoment } from '../../format/time.js';
 
@@ -40,7 +40,7 @@ export const queueText = {
   },
   names: {
     title: 'Job names',
-    basis: ({ sample }: QueueStatisticsAnswer) =>
+    basis: ({ sample }: QueueStatisticsResponse) =>
       `Share of the ${newest(sample.newest, 'job')} in any state.${sample.completed === 0 ? '' : ` Run times of the ${newest(sample.completed, 'completed job')}.`}`,
     columns: { name: 'Name', share: 'Share', p50: 'Run p50', p95: 'Run p95' },
     share: (jobs: number, sampled: number) => `${formatCount(jobs)} of ${formatCount(sampled)}`,
@@ -71,7 +71,7 @@ function newest(count: number, noun: string): string {
 }
 
 /** The totals are fresher than the sample, so they are mentioned only when the sample is smaller. */
-function errorBasis({ sample }: QueueStatisticsAnswer, { counts, retrying }: QueueSummary): string {
+function errorBasis({ sample }: QueueStatisticsResponse, { counts, retrying }: QueueSummary): string {
   const part = (sampled: number, total: number, noun: string) =>
     sampled < total ? `the newest ${formatCount(sampled)} of ${formatNoun(total, noun)}` : formatNoun(sampled, noun);
   return `Based on the last error of ${part(sample.dead, counts.dead, 'dead job')} and ${part(sample.retrying, retrying, 'retrying job')}.`;

@@ -1,4 +1,4 @@
-import type { QueueStatisticsAnswer, QueueSummary } from '@holdfast/contract';
+import type { QueueStatisticsResponse, QueueSummary } from '@holdfast/contract';
 import { Link } from 'wouter';
 import { Age } from '../../components/time-text.js';
 import { TwoLineText } from '../../components/two-line-text.js';
@@ -11,7 +11,7 @@ import { queueText } from './queue-text.js';
 const text = queueText.errors;
 
 interface RecentErrorsProps {
-  readonly statistics: QueueStatisticsAnswer;
+  readonly statistics: QueueStatisticsResponse;
   readonly queue: QueueSummary;
 }
 

@@ -1,4 +1,4 @@
-import type { QueueStatisticsAnswer } from '@holdfast/contract';
+import type { QueueStatisticsResponse } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import table from '../../components/table.module.css';
 import { formatDuration } from '../../format/time.js';
@@ -10,7 +10,7 @@ const text = queueText.timings;
 const PERCENTILES = ['p50Ms', 'p95Ms', 'p99Ms', 'maxMs'] as const;
 const MEASURES = ['wait', 'run'] as const;
 
-export function Timings({ statistics }: { readonly statistics: QueueStatisticsAnswer }) {
+export function Timings({ statistics }: { readonly statistics: QueueStatisticsResponse }) {
   const { timings, sample, serverTimeMs } = statistics;
   if (timings === undefined) return <Panel title={text.title} note={text.empty} />;
   return (

@@ -1,4 +1,4 @@
-import type { QueueSummary, RedrivesAnswer } from '@holdfast/contract';
+import type { QueueSummary, RedrivesResponse } from '@holdfast/contract';
 import { cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 const queue = (name: string, dead: number) => ({ name, counts: { dead } }) as QueueSummary;
-const outcome: RedrivesAnswer['outcome'] = { matched: 4, done: 2, skipped: { ready: 1, missing: 1 } };
+const outcome: RedrivesResponse['outcome'] = { matched: 4, done: 2, skipped: { ready: 1, missing: 1 } };
 
 async function openDialog(
   request: RedriveRequest,

@@ -1,4 +1,4 @@
-import type { RedrivesAnswer, RedrivesBody } from '@holdfast/contract';
+import type { RedrivesBody, RedrivesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { overviewQuery } from '../../api/overview.js';
@@ -75,7 +75,7 @@ function bodyOf(request: RedriveRequest, reason: string): RedrivesBody {
   return { allDead: request.queue === undefined ? {} : { queue: request.queue }, ...why };
 }
 
-function report({ outcome }: RedrivesAnswer): void {
+function report({ outcome }: RedrivesResponse): void {
   const detail = redriveText.skipped(outcome);
   showToast({ tone: 'done', text: redriveText.done(outcome), ...(detail === undefined ? {} : { detail }) });
 }

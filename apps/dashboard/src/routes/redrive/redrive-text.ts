@@ -1,4 +1,4 @@
-import type { ActOutcome } from '@holdfast/contract';
+import type { ActionOutcome } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { stateLabel } from '../../format/state-label.js';
 import { actWords } from '../acts/act-text.js';
@@ -19,8 +19,8 @@ export const redriveText = {
   all: (count: number) => `Retry all ${formatCount(count)}`,
   tooMany: 'You can retry at most 1,000 selected jobs. Select fewer, or retry all.',
   none: 'There are no dead jobs to retry.',
-  done: (outcome: ActOutcome) => `${formatNoun(outcome.done, 'job')} retried`,
-  skipped: (outcome: ActOutcome) => {
+  done: (outcome: ActionOutcome) => `${formatNoun(outcome.done, 'job')} retried`,
+  skipped: (outcome: ActionOutcome) => {
     const parts = Object.entries(outcome.skipped).filter(([, count]) => count > 0);
     const skipped = parts.reduce((total, [, count]) => total + count, 0);
     if (skipped === 0) return undefined;

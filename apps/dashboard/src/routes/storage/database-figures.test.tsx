@@ -1,4 +1,4 @@
-import type { StorageAnswer, StorageReport } from '@holdfast/contract';
+import type { StorageReport, StorageResponse } from '@holdfast/contract';
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { renderInPage } from '../../testing/in-page.js';
@@ -8,7 +8,7 @@ afterEach(cleanup);
 
 function show(report: Partial<StorageReport>): void {
   const answer = { health: { status: 'open', reopened: 0 }, report: { kind: 'postgres', location: 'db', ...report } };
-  renderInPage(<DatabaseFigures answer={answer as StorageAnswer} />);
+  renderInPage(<DatabaseFigures answer={answer as StorageResponse} />);
 }
 
 it('does not show an undisclosed size as zero', () => {

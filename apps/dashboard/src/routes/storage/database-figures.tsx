@@ -1,4 +1,4 @@
-import type { StorageAnswer } from '@holdfast/contract';
+import type { StorageResponse } from '@holdfast/contract';
 import { Figure, Figures } from '../../components/figure.js';
 import { VisibleText } from '../../components/visible-text.js';
 import { formatBytes } from '../../format/number.js';
@@ -10,7 +10,7 @@ import { storageText } from './storage-text.js';
 const { figures } = storageText;
 
 /** A store without a log of its own has no segments, commits or compaction: only where it is, and how large. */
-export function DatabaseFigures({ answer: { health, report } }: { readonly answer: StorageAnswer }) {
+export function DatabaseFigures({ answer: { health, report } }: { readonly answer: StorageResponse }) {
   const dimmed = useFreshness().kind === 'stale';
   return (
     <>

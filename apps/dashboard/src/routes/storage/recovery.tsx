@@ -1,4 +1,4 @@
-import type { RecoveryReport, StorageAnswer } from '@holdfast/contract';
+import type { RecoveryReport, StorageResponse } from '@holdfast/contract';
 import { CopyButton } from '../../components/copy-button.js';
 import { VisibleText } from '../../components/visible-text.js';
 import { formatBytes, formatCount } from '../../format/number.js';
@@ -7,7 +7,7 @@ import styles from './recovery.module.css';
 import { storageText } from './storage-text.js';
 
 /** What the last open found, in one calm sentence: recovery is what the log is for, not an alarm. */
-export function Recovery({ answer }: { readonly answer: StorageAnswer }) {
+export function Recovery({ answer }: { readonly answer: StorageResponse }) {
   const { recovery } = answer.report;
   return (
     <section className={styles.recovery}>
@@ -37,7 +37,7 @@ export function Recovery({ answer }: { readonly answer: StorageAnswer }) {
   );
 }
 
-function factsOf({ report, metrics }: StorageAnswer): readonly (readonly [string, string])[] {
+function factsOf({ report, metrics }: StorageResponse): readonly (readonly [string, string])[] {
   const { recovery } = report;
   const labels = storageText.recoveryFacts;
   return [

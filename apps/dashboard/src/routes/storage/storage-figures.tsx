@@ -1,4 +1,4 @@
-import type { DiskReserveReport, StorageAnswer, StorageReport, StoreHealth } from '@holdfast/contract';
+import type { DiskReserveReport, StorageReport, StorageResponse, StoreHealth } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Figure, Figures } from '../../components/figure.js';
 import { VisibleText } from '../../components/visible-text.js';
@@ -10,7 +10,7 @@ import { storageText } from './storage-text.js';
 const { figures } = storageText;
 
 /** Percentiles are of the latest interval alone: averaging them over several would invent a number. */
-export function StorageFigures({ answer }: { readonly answer: StorageAnswer }) {
+export function StorageFigures({ answer }: { readonly answer: StorageResponse }) {
   const { health, report, metrics } = answer;
   const dimmed = useFreshness().kind === 'stale';
   const latest = metrics.syncLatency.at(-1);
@@ -68,7 +68,7 @@ function fullNote(reserve: DiskReserveReport | undefined): ReactNode {
   );
 }
 
-function CommitFigures({ answer }: { readonly answer: StorageAnswer }) {
+function CommitFigures({ answer }: { readonly answer: StorageResponse }) {
   const { commits, stepMs } = answer.metrics;
   const total = commits.reduce((sum, point) => sum + point.commits, 0);
   const records = commits.reduce((sum, point) => sum + point.records, 0);

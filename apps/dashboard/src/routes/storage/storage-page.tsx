@@ -1,4 +1,4 @@
-import type { StorageAnswer } from '@holdfast/contract';
+import type { StorageResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useFeature, useReadOnly } from '../../api/meta.js';
 import { storageQuery } from '../../api/storage.js';
@@ -28,11 +28,11 @@ export default function StoragePage() {
   );
 }
 
-function Storage({ answer }: { readonly answer: StorageAnswer }) {
+function Storage({ answer }: { readonly answer: StorageResponse }) {
   return answer.report.segments.length === 0 ? <DatabaseFigures answer={answer} /> : <LogStorage answer={answer} />;
 }
 
-function LogStorage({ answer }: { readonly answer: StorageAnswer }) {
+function LogStorage({ answer }: { readonly answer: StorageResponse }) {
   const latency = useFeature('latency');
   // What the engine measures and what it found as it started only its own process knows.
   if (useReadOnly() !== undefined) return <Segments report={answer.report} />;

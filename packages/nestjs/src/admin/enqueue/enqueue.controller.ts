@@ -1,4 +1,4 @@
-import type { EnqueueAnswer, EnqueueQueuesAnswer } from '@holdfast/contract';
+import type { EnqueueQueuesResponse, EnqueueResponse } from '@holdfast/contract';
 import { Get, Inject, Post, Req, Res } from '@nestjs/common';
 import { actingPerson } from '../acting-person.js';
 import { NeedsRole } from '../admin-access.guard.js';
@@ -40,7 +40,7 @@ export class EnqueueController {
 
   @Get('queues')
   queues(@Res() response: unknown): void {
-    this.#reply.json<EnqueueQueuesAnswer>(response, { queues: this.#isAllowed ? this.#targets.list() : [] });
+    this.#reply.json<EnqueueQueuesResponse>(response, { queues: this.#isAllowed ? this.#targets.list() : [] });
   }
 
   @Post()
@@ -50,6 +50,6 @@ export class EnqueueController {
     const { reason, ...job } = validate(ENQUEUE_BODY, request.body, 'body');
     refuseOwnQueue(job.queue, 'queue');
     const id = await this.#jobs.enqueue(job, actingPerson(this.#access.identityOf(request), reason));
-    this.#reply.json<EnqueueAnswer>(response, { id });
+    this.#reply.json<EnqueueResponse>(response, { id });
   }
 }

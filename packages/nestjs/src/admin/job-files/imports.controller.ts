@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ActOutcome, Clock, ImportAnswer, ImportReport, JobStore, NewJob } from '@holdfast/contract';
+import type { ActionOutcome, Clock, ImportReport, ImportResponse, JobStore, NewJob } from '@holdfast/contract';
 import { importJobs } from '@holdfast/core/job-files';
 import { Inject, type OnModuleInit, Post, Req, Res } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
@@ -68,7 +68,7 @@ export class ImportsController implements OnModuleInit {
     const checkSchema = ({ queue, name, payload }: NewJob) => this.#validator.checkEncoded(queue, name, payload);
 
     const checked = await importJobs(this.#store, source, { ...options, preview: true, validate: checkSchema });
-    if (preview === 'true') return this.#reply.json<ImportAnswer>(response, checked);
+    if (preview === 'true') return this.#reply.json<ImportResponse>(response, checked);
     const [error] = checked.errors;
     if (error !== undefined) {
       const detail = `Line ${error.line}: ${error.message} Nothing was imported. Use preview=true to list all errors.`;
@@ -83,7 +83,7 @@ export class ImportsController implements OnModuleInit {
       () => importJobs(this.#store, source, { ...options, preview: false, allowSimilarQueues: true }),
       outcomeOf,
     );
-    this.#reply.json<ImportAnswer>(response, report);
+    this.#reply.json<ImportResponse>(response, report);
   }
 }
 
@@ -92,6 +92,6 @@ async function* withPauses(chunks: readonly Uint8Array[]): AsyncGenerator<Uint8A
   for (const chunk of chunks) yield await setImmediate(chunk);
 }
 
-function outcomeOf({ created }: ImportReport): ActOutcome {
+function outcomeOf({ created }: ImportReport): ActionOutcome {
   return { matched: created, done: created, skipped: {} };
 }

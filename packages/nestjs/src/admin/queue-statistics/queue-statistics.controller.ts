@@ -1,4 +1,4 @@
-import type { Clock, JobStore, QueueStatisticsAnswer } from '@holdfast/contract';
+import type { Clock, JobStore, QueueStatisticsResponse } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
@@ -14,7 +14,7 @@ import { summariseSample } from './summarise-sample.js';
 /** How long a finished sample is reused. Stated in docs/admin-api.md. */
 const SAMPLE_SHARED_MS = 5000;
 
-type Statistics = Omit<QueueStatisticsAnswer, 'serverTimeMs'>;
+type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
 
 interface SharedSample {
   readonly statistics: Promise<Statistics>;
@@ -46,7 +46,7 @@ export class QueueStatisticsController {
   @Get('statistics')
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { queue } = validate(QUEUE_STATISTICS_QUERY, request.query, 'query');
-    this.#reply.json<QueueStatisticsAnswer>(response, await this.#shared(queue));
+    this.#reply.json<QueueStatisticsResponse>(response, await this.#shared(queue));
   }
 
   /** Any number of open dashboards cost the store one sample per queue. Failures are not reused. */

@@ -2,14 +2,14 @@ import type {
   DurationPercentiles,
   JobNameStatistics,
   JobRow,
-  QueueStatisticsAnswer,
+  QueueStatisticsResponse,
   QueueTimings,
   RecentError,
 } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
 import type { CompletedRun, QueueSample } from './queue-sample.js';
 
-export type SampleSummary = Pick<QueueStatisticsAnswer, 'sample' | 'timings' | 'names' | 'errors'>;
+export type SampleSummary = Pick<QueueStatisticsResponse, 'sample' | 'timings' | 'names' | 'errors'>;
 
 /** @param redact Applied to each error message that is returned. */
 export function summariseSample(sample: QueueSample, redact: (message: string) => string): SampleSummary {

@@ -1,4 +1,4 @@
-import type { JobDetail, JobFilter, JobRow, JobStore, JobsAnswer } from '@holdfast/contract';
+import type { JobDetail, JobFilter, JobRow, JobStore, JobsResponse } from '@holdfast/contract';
 import { TextSearch } from '@holdfast/contract/rules';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
@@ -45,7 +45,7 @@ export class RedactedRows {
   }
 
   /** A row as it is sent: without its payload, and with a preview of it if requested. */
-  async shown(row: JobRow, withPreview: boolean): Promise<JobsAnswer['rows'][number]> {
+  async shown(row: JobRow, withPreview: boolean): Promise<JobsResponse['rows'][number]> {
     const { payload: _payload, ...shown } = this.#redaction.row(row);
     if (!withPreview || row.payloadBytes > PREVIEWED_BYTES_MAX) return shown;
     const isUnreadable = row.payload === undefined && this.#store.capabilities.listsPayloads === true;

@@ -1,11 +1,11 @@
-import type { ActOutcome, JobState, LeaseRef, Selection } from '@holdfast/contract';
+import type { ActionOutcome, JobState, LeaseRef, Selection } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { type Bench, present, refOf } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 const BY = { actor: 'olga', reason: 'asked for' };
 
-type Act = (bench: Bench, selection: Selection) => Promise<ActOutcome>;
+type Act = (bench: Bench, selection: Selection) => Promise<ActionOutcome>;
 
 /** Every act beside redrive, with the states in which it is refused. */
 const acts: Readonly<Record<string, { readonly act: Act; readonly refused: readonly JobState[] }>> = {

@@ -1,4 +1,4 @@
-import type { ActOutcome, JobFilter, JobState, PlanRequest, SelectionPlan } from '@holdfast/contract';
+import type { ActionOutcome, JobFilter, JobState, PlanRequest, SelectionPlan } from '@holdfast/contract';
 import { CursorInvalidError, InvalidArgumentError } from '@holdfast/contract';
 import { expect } from 'vitest';
 import type { Bench } from '../bench.js';
@@ -18,7 +18,7 @@ async function redriven(
   asOf: string,
   limit: number,
   between: () => Promise<unknown> = async () => {},
-): Promise<ActOutcome> {
+): Promise<ActionOutcome> {
   let done = 0;
   let matched = 0;
   let cursor: string | undefined;

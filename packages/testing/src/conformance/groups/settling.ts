@@ -1,9 +1,9 @@
-import type { LeaseRef, SettleAnswer } from '@holdfast/contract';
+import type { LeaseRef, SettleResult } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { type Bench, FAILURE, present, refOf } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-type Settle = (bench: Bench, refs: readonly LeaseRef[]) => Promise<SettleAnswer[]>;
+type Settle = (bench: Bench, refs: readonly LeaseRef[]) => Promise<SettleResult[]>;
 
 /** Every call that speaks of a lease, in a form that leaves no doubt that it was applied. */
 const settleCalls: Readonly<Record<string, Settle>> = {
@@ -29,7 +29,7 @@ const endings: Readonly<Record<string, (bench: Bench, ref: LeaseRef) => Promise<
   },
 };
 
-async function settleWith(bench: Bench, call: string, refs: readonly LeaseRef[]): Promise<SettleAnswer[]> {
+async function settleWith(bench: Bench, call: string, refs: readonly LeaseRef[]): Promise<SettleResult[]> {
   return present(settleCalls[call])(bench, refs);
 }
 

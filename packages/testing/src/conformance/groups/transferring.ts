@@ -1,11 +1,11 @@
-import { type ActedBy, InvalidArgumentError, type Selection } from '@holdfast/contract';
+import { type ActionOrigin, InvalidArgumentError, type Selection } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { type Bench, JOB, refOf } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 const BY = { actor: 'olga', reason: 'mail is slow today' };
 
-function transfer(bench: Bench, selection: Selection, queue: string, by: ActedBy = BY) {
+function transfer(bench: Bench, selection: Selection, queue: string, by: ActionOrigin = BY) {
   const call = bench.store.transfer?.bind(bench.store) ?? bench.skip('moves no job to another queue');
   return call(selection, queue, by);
 }
