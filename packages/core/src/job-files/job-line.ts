@@ -1,7 +1,7 @@
 import type { JobDetail, JobHeaders, JobRow, JobState, Payload } from '@holdfast/contract';
 
 /** One line of a JSON Lines export. Times are ISO 8601 in UTC. Exactly one of the payload fields is present. */
-export interface ExportedJob {
+export interface JobLineFields {
   readonly id: string;
   /** The payload or headers differ from the stored ones. An import rejects such a line. */
   readonly redacted?: true;
@@ -26,7 +26,7 @@ export interface ExportedJob {
 }
 
 /** Describes a job so that its payload survives any JSON tool byte for byte. */
-export function exportedJob(job: JobDetail, isRedacted = false): ExportedJob {
+export function exportedJob(job: JobDetail, isRedacted = false): JobLineFields {
   const { id, queue, name, state, priority, attempts, maxAttempts, expiresAtMs, timeoutMs, headers, lastError } = job;
   return {
     id,
@@ -47,7 +47,7 @@ export function isoTime(epochMs: number): string {
   return new Date(epochMs).toISOString();
 }
 
-function payloadField(stored: Payload): Pick<ExportedJob, 'payload' | 'payloadText' | 'payloadBase64'> {
+function payloadField(stored: Payload): Pick<JobLineFields, 'payload' | 'payloadText' | 'payloadBase64'> {
   if (typeof stored !== 'string') return { payloadBase64: Buffer.from(stored).toString('base64') };
   try {
     const payload: unknown = JSON.parse(stored);

@@ -9,13 +9,13 @@ import {
   DEFAULT_PRIORITY,
   isInternalQueue,
 } from '@holdfast/contract/rules';
-import type { ExportedJob } from './job-line.js';
+import type { JobLineFields } from './job-line.js';
 
 const PAYLOAD_FIELDS = ['payload', 'payloadText', 'payloadBase64'] as const;
 const FIELDS: readonly string[] = [
   ...(['queue', 'name', ...PAYLOAD_FIELDS, 'priority', 'maxAttempts', 'runAt', 'expiresAt', 'timeoutMs'] as const),
   ...(['headers', 'id', 'state', 'redacted', 'attempts', 'enqueuedAt', 'updatedAt', 'lastError'] as const),
-] satisfies (keyof ExportedJob)[];
+] satisfies (keyof JobLineFields)[];
 
 const ZONED_TIME = /^((?:\d{4}|\+\d{6})-\d\d-\d\d)[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d)$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
