@@ -20,7 +20,7 @@ export interface StoreIdentity {
 }
 
 /** All that a store knows of one job, with numbers for its ids and tokens. */
-export interface WholeJob {
+export interface ExportedJob {
   readonly number: number;
   readonly queue: string;
   readonly name: string;
@@ -39,7 +39,7 @@ export interface WholeJob {
   readonly rankAtMs?: number;
   /** Present while it can expire. */
   readonly expiresAtMs?: number;
-  readonly dedupe?: WholeKey;
+  readonly dedupe?: ExportedKey;
   /** Of a leased job. */
   readonly lease?: {
     readonly token: number;
@@ -48,23 +48,23 @@ export interface WholeJob {
     readonly leaseMs: number;
   };
   /** Of a job that came to its end. */
-  readonly end?: WholeEnd;
+  readonly end?: ExportedEnd;
   readonly clonedFrom?: number;
   /** Oldest first, with the one that runs or that completed the job. */
-  readonly attemptLog: readonly WholeAttempt[];
+  readonly attemptLog: readonly ExportedAttempt[];
   /** Oldest first. */
   readonly acts: readonly OperatorAction[];
   /** Older attempts or acts are not kept. */
   readonly historyCut: boolean;
 }
 
-export interface WholeKey {
+export interface ExportedKey {
   readonly key: string;
   /** Present where the job takes the key: how long at least, 0 for as long as it is live. */
   readonly takenUntilMs?: number;
 }
 
-export interface WholeEnd {
+export interface ExportedEnd {
   /** Its place in the order of ends. */
   readonly order: number;
   /** That completed it. */
@@ -75,7 +75,7 @@ export interface WholeEnd {
   readonly cancelCause?: 'operator' | 'expired' | 'handler';
 }
 
-export type WholeAttempt = Attempt & { readonly token: number };
+export type ExportedAttempt = Attempt & { readonly token: number };
 
 /** A queue that ever held a job or was paused. */
 export interface MovedQueue {
@@ -109,7 +109,7 @@ export interface StoreContents {
   counts(): Promise<JobCounts>;
   queues(): Promise<readonly MovedQueue[]>;
   /** Anew from the first one with each call, by their numbers. */
-  jobs(): AsyncIterable<readonly WholeJob[]>;
+  jobs(): AsyncIterable<readonly ExportedJob[]>;
   keys(): AsyncIterable<readonly MovedKey[]>;
   /** The oldest first. */
   requests(): AsyncIterable<readonly MovedRequest[]>;

@@ -4,19 +4,19 @@
  */
 export { HistoryWalk } from './engine/history.js';
 export { Replay } from './engine/replay.js';
-export { wholeJobReader } from './engine/whole-jobs.js';
+export { exportedJobReader } from './engine/whole-jobs.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
 export {
-  ACT_PARTS,
-  type ActHead,
-  type ActItem,
-  type ActParts,
-  actBodyBytes,
-  actBytes,
-  decodeAct,
-  encodeActHead,
-  encodeActItem,
+  ACTION_PARTS,
+  type ActionHead,
+  type ActionItem,
+  type ActionParts,
+  actionBodyBytes,
+  actionBytes,
+  decodeAction,
+  encodeActionHead,
+  encodeActionItem,
   queueBytes,
 } from './state/act-records.js';
 export { type EnqueueResult, OUTCOMES } from './state/enqueue-answer.js';

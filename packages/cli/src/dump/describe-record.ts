@@ -3,15 +3,15 @@ import type { Payload } from '@holdfast/contract';
 import { type LogRecord, locationOffset, SKIPPABLE } from '@holdfast/core/log';
 import {
   ACK_HEAD_BYTES,
-  ACT_PARTS,
+  ACTION_PARTS,
   type AckItem,
-  type ActParts,
+  type ActionParts,
   ATTEMPT_ITEM_BYTES,
   type AttemptItem,
   BodyReader,
   type DecodedMove,
   decodeAckItem,
-  decodeAct,
+  decodeAction,
   decodeAttemptHead,
   decodeAttemptItem,
   decodeCloneOrigin,
@@ -129,17 +129,17 @@ function describeBody(view: RecordView, record: LogRecord): Body {
 function describeAct(view: RecordView, record: LogRecord): Body {
   switch (record.kind) {
     case RECORD.cancel:
-      return describeItems(view, record, ACT_PARTS.cancel);
+      return describeItems(view, record, ACTION_PARTS.cancel);
     case RECORD.runNow:
-      return describeItems(view, record, ACT_PARTS.runNow);
+      return describeItems(view, record, ACTION_PARTS.runNow);
     case RECORD.reprioritise:
-      return describeItems(view, record, ACT_PARTS.reprioritise);
+      return describeItems(view, record, ACTION_PARTS.reprioritise);
     case RECORD.transfer:
-      return describeItems(view, record, ACT_PARTS.transfer);
+      return describeItems(view, record, ACTION_PARTS.transfer);
     case RECORD.remove:
-      return describeItems(view, record, ACT_PARTS.remove);
+      return describeItems(view, record, ACTION_PARTS.remove);
     case RECORD.expire:
-      return describeItems(view, record, ACT_PARTS.expire);
+      return describeItems(view, record, ACTION_PARTS.expire);
     case RECORD.pause:
       return decodePause(record);
     case RECORD.forgotten:
@@ -155,8 +155,8 @@ function describeAct(view: RecordView, record: LogRecord): Body {
   }
 }
 
-function describeItems(view: RecordView, record: LogRecord, parts: ActParts): Body {
-  const { atMs, priority, from, to, actor, reason, items } = decodeAct(record, parts);
+function describeItems(view: RecordView, record: LogRecord, parts: ActionParts): Body {
+  const { atMs, priority, from, to, actor, reason, items } = decodeAction(record, parts);
   return {
     atMs,
     priority: parts.priority ? priority : undefined,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { JobState } from '@holdfast/contract';
-import type { JobCounts, MovedKey, MovedRequest, StoreContents, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedJob, JobCounts, MovedKey, MovedRequest, StoreContents } from '@holdfast/contract/moving';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId, storeTag } from '@holdfast/core/records';
 
@@ -94,27 +94,27 @@ function byName([one]: [string, unknown], [other]: [string, unknown]): number {
   return one < other ? -1 : 1;
 }
 
-async function* eachJob(store: StoreContents): AsyncGenerator<WholeJob, undefined> {
+async function* eachJob(store: StoreContents): AsyncGenerator<ExportedJob, undefined> {
   for await (const jobs of store.jobs()) yield* jobs;
   return undefined;
 }
 
 /** @returns whether the copy keeps less of its history */
-function requireSameJob(job: WholeJob, other: WholeJob | undefined, id: string): boolean {
+function requireSameJob(job: ExportedJob, other: ExportedJob | undefined, id: string): boolean {
   if (other === undefined) throw new CopyDiffersError(`The copy lacks the job ${id}.`);
   if (isDeepStrictEqual(job, other)) return false;
-  const parts = ({ attemptLog, acts }: WholeJob) => attemptLog.length + acts.length;
+  const parts = ({ attemptLog, acts }: ExportedJob) => attemptLog.length + acts.length;
   const isCut = other.historyCut && parts(other) < parts(job);
   // That something was left out before is not known everywhere.
   const expected = { ...(isCut ? cutAs(job, other) : job), historyCut: other.historyCut };
-  for (const field of new Set([...Object.keys(expected), ...Object.keys(other)]) as Set<keyof WholeJob>) {
+  for (const field of new Set([...Object.keys(expected), ...Object.keys(other)]) as Set<keyof ExportedJob>) {
     requireSame(`the field ${field} of job ${id}`, expected[field], other[field]);
   }
   return isCut;
 }
 
 /** The job with no more history than the other one. Who cloned it is no part of that. */
-function cutAs(job: WholeJob, { attemptLog, acts }: WholeJob): WholeJob {
+function cutAs(job: ExportedJob, { attemptLog, acts }: ExportedJob): ExportedJob {
   const clones = job.acts.filter(({ act }) => act === 'clone');
   const others = job.acts.filter(({ act }) => act !== 'clone');
   const kept = acts.length - clones.length;

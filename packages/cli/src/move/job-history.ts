@@ -1,19 +1,19 @@
 import type { JobError, OperatorAction } from '@holdfast/contract';
-import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import {
   ACK_HEAD_BYTES,
-  ACT_PARTS,
+  ACTION_PARTS,
   ackedResult,
   ackItemBytes,
-  actBodyBytes,
-  actBytes,
+  actionBodyBytes,
+  actionBytes,
   attemptBodyBytes,
   CAUSE,
   deadBodyBytes,
   encodeAckHead,
   encodeAckItem,
-  encodeActHead,
-  encodeActItem,
+  encodeActionHead,
+  encodeActionItem,
   encodeAttemptHead,
   encodeAttemptItem,
   encodeDead,
@@ -38,7 +38,7 @@ import { bodyOf } from './whole-job.js';
 const NO_ERROR: JobError = { class: '', message: '' };
 
 /** The history of a job as a MOVE holds it, newest first, as much of it as a MOVE may hold. */
-export function jobHistory(job: WholeJob): { readonly entries: readonly HistoryEntry[]; readonly cut: boolean } {
+export function jobHistory(job: ExportedJob): { readonly entries: readonly HistoryEntry[]; readonly cut: boolean } {
   const entries: HistoryEntry[] = [];
   let bytes = 0;
   for (const entry of allEntries(job).reverse()) {
@@ -50,7 +50,7 @@ export function jobHistory(job: WholeJob): { readonly entries: readonly HistoryE
 }
 
 /** Oldest first. Attempts and acts keep their order among themselves, whatever the clock did; a cancel comes last, because nothing can follow it. */
-function allEntries(job: WholeJob): HistoryEntry[] {
+function allEntries(job: ExportedJob): HistoryEntry[] {
   const entries: HistoryEntry[] = [];
   const acts = job.acts.filter(({ act }) => act !== 'clone');
   for (const [index, attempt] of job.attemptLog.entries()) {
@@ -71,7 +71,7 @@ function entry(kind: number, bodyBytes: number, write: (body: RecordBody) => voi
   return { kind, body };
 }
 
-function attemptEntries(job: WholeJob, attempt: WholeAttempt, isLast: boolean): HistoryEntry[] {
+function attemptEntries(job: ExportedJob, attempt: ExportedAttempt, isLast: boolean): HistoryEntry[] {
   const { number } = job;
   const worker = Buffer.from(attempt.worker, 'utf8');
   const leaseMs = attempt.outcome === 'running' ? (job.lease?.leaseMs ?? 0) : 0;
@@ -82,7 +82,7 @@ function attemptEntries(job: WholeJob, attempt: WholeAttempt, isLast: boolean): 
   return [started, ...noteEntries(job, attempt), ...endEntries(job, attempt, isLast)];
 }
 
-function noteEntries({ number }: WholeJob, attempt: WholeAttempt): HistoryEntry[] {
+function noteEntries({ number }: ExportedJob, attempt: ExportedAttempt): HistoryEntry[] {
   const { token, progress = '', lines = [], droppedLines = 0 } = attempt;
   if (progress === '' && lines.length === 0 && droppedLines === 0) return [];
   const atMs = attempt.endedAtMs ?? attempt.startedAtMs;
@@ -92,7 +92,7 @@ function noteEntries({ number }: WholeJob, attempt: WholeAttempt): HistoryEntry[
 }
 
 /** That of an attempt which an operator's cancel ended is the record of the act. */
-function endEntries(job: WholeJob, attempt: WholeAttempt, isLast: boolean): HistoryEntry[] {
+function endEntries(job: ExportedJob, attempt: ExportedAttempt, isLast: boolean): HistoryEntry[] {
   const { outcome, token, error } = attempt;
   const ended = { atMs: attempt.endedAtMs ?? 0, id: job.number, token, previous: 0 };
   const texts = errorBytes(error ?? NO_ERROR);
@@ -115,7 +115,7 @@ function endEntries(job: WholeJob, attempt: WholeAttempt, isLast: boolean): Hist
   return [entry(RECORD.retry, retryBodyBytes(texts), (body) => encodeRetry(body, retry, texts))];
 }
 
-function ackEntry({ end }: WholeJob, ended: { atMs: number; id: number; token: number }): HistoryEntry {
+function ackEntry({ end }: ExportedJob, ended: { atMs: number; id: number; token: number }): HistoryEntry {
   const result = ackedResult(end ?? {});
   return entry(RECORD.ack, ACK_HEAD_BYTES + ackItemBytes(result), (body) => {
     encodeAckItem(body, encodeAckHead(body, ended.atMs, 1), ended.id, ended.token, 0, result);
@@ -129,29 +129,29 @@ const ACT_KINDS = {
   transfer: RECORD.transfer,
 } as const;
 
-function actEntry(job: WholeJob, act: OperatorAction): HistoryEntry[] {
+function actEntry(job: ExportedJob, act: OperatorAction): HistoryEntry[] {
   if (act.act === 'clone') return [];
   if (act.act !== 'redrive') return [manyEntry(ACT_KINDS[act.act], job, act)];
-  const texts = actBytes(act.actor, act.reason);
+  const texts = actionBytes(act.actor, act.reason);
   const fields = { atMs: act.atMs, id: job.number, previous: 0 };
   return [entry(RECORD.redrive, redriveBodyBytes(texts), (body) => encodeRedrive(body, fields, texts))];
 }
 
 const PARTS = {
-  [RECORD.cancel]: ACT_PARTS.cancel,
-  [RECORD.runNow]: ACT_PARTS.runNow,
-  [RECORD.reprioritise]: ACT_PARTS.reprioritise,
-  [RECORD.transfer]: ACT_PARTS.transfer,
-  [RECORD.expire]: ACT_PARTS.expire,
+  [RECORD.cancel]: ACTION_PARTS.cancel,
+  [RECORD.runNow]: ACTION_PARTS.runNow,
+  [RECORD.reprioritise]: ACTION_PARTS.reprioritise,
+  [RECORD.transfer]: ACTION_PARTS.transfer,
+  [RECORD.expire]: ACTION_PARTS.expire,
 } as const;
 
 /** A record that could speak of many jobs, for this one. */
-function manyEntry(kind: keyof typeof PARTS, { number }: WholeJob, act: Omit<OperatorAction, 'act'>): HistoryEntry {
+function manyEntry(kind: keyof typeof PARTS, { number }: ExportedJob, act: Omit<OperatorAction, 'act'>): HistoryEntry {
   const parts = PARTS[kind];
-  const texts = actBytes(act.actor, act.reason);
+  const texts = actionBytes(act.actor, act.reason);
   const queues = queueBytes(act.fromQueue ?? '', act.toQueue ?? '');
-  return entry(kind, actBodyBytes(parts, texts, 1, queues), (body) => {
+  return entry(kind, actionBodyBytes(parts, texts, 1, queues), (body) => {
     const head = { atMs: act.atMs, priority: act.priority ?? 0, count: 1 };
-    encodeActItem(encodeActHead(body, parts, head, texts, queues), parts, number, 0);
+    encodeActionItem(encodeActionHead(body, parts, head, texts, queues), parts, number, 0);
   });
 }

@@ -1,6 +1,6 @@
-import type { WholeJob } from '@holdfast/contract/moving';
+import type { ExportedJob } from '@holdfast/contract/moving';
 import {
-  actBytes,
+  actionBytes,
   type EnqueueFields,
   encodeCloneOrigin,
   encodeEnqueue,
@@ -18,7 +18,7 @@ import { bodyOf } from './whole-job.js';
 const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
 
 /** What a MOVE of the job holds. @param shapes keeps the beginnings that jobs of one kind share */
-export function jobMove(job: WholeJob, shapes: JobTable['shapes']): MoveContents {
+export function jobMove(job: ExportedJob, shapes: JobTable['shapes']): MoveContents {
   const { entries, cut } = jobHistory(job);
   const lease = job.lease ?? NO_LEASE;
   const fields: MoveFields = {
@@ -38,7 +38,7 @@ export function jobMove(job: WholeJob, shapes: JobTable['shapes']): MoveContents
   return { fields, worker: Buffer.from(lease.worker, 'utf8'), enqueue: enqueueBody(job, shapes), history: entries };
 }
 
-function enqueueBody(job: WholeJob, shapes: JobTable['shapes']): Uint8Array {
+function enqueueBody(job: ExportedJob, shapes: JobTable['shapes']): Uint8Array {
   const { queue, name, maxAttempts, backoff, payload } = job;
   const { template } = shapes.intern({ queue, name, maxAttempts, backoff });
   const fields: EnqueueFields = {
@@ -63,10 +63,10 @@ function optionsOf({
   expiresAtMs,
   clonedFrom,
   acts,
-}: WholeJob): RecordOptions {
+}: ExportedJob): RecordOptions {
   const extras = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(headers === undefined ? {} : { headers }) };
   const clone = acts.find(({ act }) => act === 'clone');
-  const clonedBy = actBytes(clone?.actor ?? '', clone?.reason);
+  const clonedBy = actionBytes(clone?.actor ?? '', clone?.reason);
   return {
     expiresAtMs,
     extras,

@@ -1,5 +1,12 @@
 import { join } from 'node:path';
-import type { JobCounts, MovedKey, MovedQueue, MovedRequest, StoreContents, WholeJob } from '@holdfast/contract/moving';
+import type {
+  ExportedJob,
+  JobCounts,
+  MovedKey,
+  MovedQueue,
+  MovedRequest,
+  StoreContents,
+} from '@holdfast/contract/moving';
 import {
   type LogSnapshot,
   locationOffset,
@@ -10,6 +17,7 @@ import {
 } from '@holdfast/core/log';
 import {
   type EnqueueResult,
+  exportedJobReader,
   formatId,
   type JobTable,
   NONE,
@@ -17,7 +25,6 @@ import {
   STATE,
   stateName,
   storeTag,
-  wholeJobReader,
 } from '@holdfast/core/records';
 import { countJobs } from '../verify/job-figures.js';
 import { wholeJob } from './whole-job.js';
@@ -74,9 +81,9 @@ export class LogJobs implements StoreContents {
     });
   }
 
-  async *jobs(): AsyncGenerator<WholeJob[]> {
-    const read = wholeJobReader(this.#table, this);
-    let batch: WholeJob[] = [];
+  async *jobs(): AsyncGenerator<ExportedJob[]> {
+    const read = exportedJobReader(this.#table, this);
+    let batch: ExportedJob[] = [];
     let bytes = 0;
     for (const slot of this.#slots()) {
       const contents = read(slot);

@@ -1,4 +1,4 @@
-import type { WholeAttempt, WholeEnd, WholeJob, WholeKey } from '@holdfast/contract/moving';
+import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import {
   type AttemptItem,
   decodeAttemptHead,
@@ -21,7 +21,7 @@ import {
 } from '@holdfast/core/records';
 
 /** What a MOVE of a job says, in the words that all stores share. @throws RecordError */
-export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): WholeJob {
+export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): ExportedJob {
   const body = bodyOf(enqueue);
   const enqueued = enqueuedOf(body);
   const origin = decodeCloneOrigin(body);
@@ -57,7 +57,7 @@ export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: b
     ...(state === STATE.leased ? { lease: leaseOf(fields) } : {}),
     ...(state > STATE.leased ? { end: endOf(fields, ending) } : {}),
     ...(origin === undefined ? {} : { clonedFrom: origin.id }),
-    attemptLog: attempts.map((attempt, index): WholeAttempt => ({ ...attempt, token: tokens[index] ?? 0 })),
+    attemptLog: attempts.map((attempt, index): ExportedAttempt => ({ ...attempt, token: tokens[index] ?? 0 })),
     acts: cloned === undefined ? acts : [cloned, ...acts],
     historyCut: fields.historyCut,
   };
@@ -81,21 +81,21 @@ function tokenOf(record: RecordBody): number {
   return item.token;
 }
 
-function keyOf({ dedupe, enqueuedAtMs }: EnqueueFields, takesKey: boolean): { dedupe?: WholeKey } {
+function keyOf({ dedupe, enqueuedAtMs }: EnqueueFields, takesKey: boolean): { dedupe?: ExportedKey } {
   if (dedupe === undefined) return {};
   const { key, forMs } = dedupe;
   if (!takesKey) return { dedupe: { key } };
   return { dedupe: { key, takenUntilMs: forMs === 0 ? 0 : enqueuedAtMs + forMs } };
 }
 
-function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullable<WholeJob['lease']> {
+function leaseOf({ token, worker, leasedAtMs, leaseMs }: MoveFields): NonNullable<ExportedJob['lease']> {
   return { token, worker, leasedAtMs, leaseMs };
 }
 
 function endOf(
   { state, endedOrder, token }: MoveFields,
   { result, resultLost, cancelCause }: Omit<ReturnType<HistoryWalk['history']>, 'attempts' | 'acts'>,
-): WholeEnd {
+): ExportedEnd {
   return {
     order: endedOrder,
     ...(state === STATE.completed ? { token } : {}),

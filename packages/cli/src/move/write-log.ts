@@ -1,7 +1,7 @@
-import type { MovedKey, MovedQueue, MovedRequest, StoreContents, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedJob, MovedKey, MovedQueue, MovedRequest, StoreContents } from '@holdfast/contract/moving';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import {
-  actBytes,
+  actionBytes,
   encodeForgotten,
   encodeMove,
   encodePause,
@@ -45,7 +45,7 @@ export async function writeLog(contents: StoreContents, sink: RecordSink): Promi
 }
 
 /** Said once more when all jobs are there: a live job that takes the same key, and is younger, makes a reader forget it. */
-function windowOf({ state, queue, number, dedupe }: WholeJob): MovedKey[] {
+function windowOf({ state, queue, number, dedupe }: ExportedJob): MovedKey[] {
   if (state !== 'completed' || dedupe?.takenUntilMs === undefined) return [];
   return [{ queue, key: dedupe.key, number, untilMs: dedupe.takenUntilMs }];
 }
@@ -64,7 +64,7 @@ function writeQueue({ name, pause }: MovedQueue, sink: RecordSink): void {
   const nothing = { completedBelow: 0, cancelledBelow: 0 };
   encodeForgotten(sink.reserve(RECORD.forgotten, forgottenBodyBytes(queue), 0), nothing, queue);
   if (pause === undefined) return;
-  const act = actBytes(pause.actor, pause.reason);
+  const act = actionBytes(pause.actor, pause.reason);
   const { sinceMs, untilMs = 0 } = pause;
   encodePause(
     sink.reserve(RECORD.pause, pauseBodyBytes(queue, act), 0),

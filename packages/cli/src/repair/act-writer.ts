@@ -1,15 +1,15 @@
 import type { LogRecord } from '@holdfast/core/log';
 import {
-  ACT_PARTS,
-  type ActHead,
-  actBodyBytes,
-  actBytes,
-  decodeAct,
+  ACTION_PARTS,
+  type ActionHead,
+  actionBodyBytes,
+  actionBytes,
+  decodeAction,
   decodePause,
   decodeResume,
   EVENT,
-  encodeActHead,
-  encodeActItem,
+  encodeActionHead,
+  encodeActionItem,
   type JobTable,
   NONE,
   queueBytes,
@@ -21,7 +21,7 @@ import type { EndOrders } from './end-orders.js';
 import type { Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
 
-type ActKind = keyof typeof ACT_PARTS;
+type ActKind = keyof typeof ACTION_PARTS;
 
 interface ActedJob {
   readonly id: number;
@@ -68,7 +68,7 @@ export class ActWriter {
   }
 
   #act(record: LogRecord, kind: ActKind): number {
-    const { items, ...head } = decodeAct(record, ACT_PARTS[kind]);
+    const { items, ...head } = decodeAction(record, ACTION_PARTS[kind]);
     const isEnd = kind === 'cancel' || kind === 'expire';
     const jobs = items
       .map(({ id }, place) => ({ id, slot: this.#fitting(record, kind, id), order: record.location + place }))
@@ -99,7 +99,7 @@ export class ActWriter {
   }
 
   /** Each from where it is: a job whose earlier TRANSFER is lost is in another queue than the record says. */
-  #transfer(head: ActHead, jobs: readonly ActedJob[]): void {
+  #transfer(head: ActionHead, jobs: readonly ActedJob[]): void {
     const queueOf = ({ slot }: ActedJob) => this.#table.shapeOf(slot).queue;
     for (const from of new Set(jobs.map(queueOf))) {
       const there = jobs.filter((job) => queueOf(job) === from);
@@ -108,15 +108,16 @@ export class ActWriter {
   }
 
   /** @returns the location of the record */
-  #write(kind: ActKind, head: ActHead, jobs: readonly ActedJob[]): number {
+  #write(kind: ActKind, head: ActionHead, jobs: readonly ActedJob[]): number {
     const table = this.#table;
-    const parts = ACT_PARTS[kind];
-    const act = actBytes(head.actor, head.reason);
+    const parts = ACTION_PARTS[kind];
+    const act = actionBytes(head.actor, head.reason);
     const queues = queueBytes(head.from, head.to);
-    const made = this.#sink.reserve(RECORD[kind], actBodyBytes(parts, act, jobs.length, queues), 0);
+    const made = this.#sink.reserve(RECORD[kind], actionBodyBytes(parts, act, jobs.length, queues), 0);
     const { location } = made;
-    const writer = encodeActHead(made, parts, { ...head, count: jobs.length }, act, queues);
-    for (const { id, slot } of jobs) encodeActItem(writer, parts, id, slot === NONE ? 0 : table.columns.history[slot]!);
+    const writer = encodeActionHead(made, parts, { ...head, count: jobs.length }, act, queues);
+    for (const { id, slot } of jobs)
+      encodeActionItem(writer, parts, id, slot === NONE ? 0 : table.columns.history[slot]!);
     for (const { slot } of jobs) {
       if (slot === NONE) table.ends.next(location);
       else if (kind === 'reprioritise') table.reprioritise(slot, head.priority, location);

@@ -1,7 +1,7 @@
 import type { LogRecord } from '@holdfast/core/log';
 import {
   ACK_HEAD_BYTES,
-  actBytes,
+  actionBytes,
   attemptBodyBytes,
   CAUSE,
   deadBodyBytes,
@@ -47,7 +47,10 @@ const UNKNOWN_END = errorBytes({
   message: 'How this attempt ended was written in a part of the log that was damaged and could not be repaired.',
 });
 const UNKNOWN_WORKER = new TextEncoder().encode('unknown (history lost)');
-const REPAIR_ACT = actBytes('holdfast repair', 'The record of this redrive was lost with a damaged part of the log.');
+const REPAIR_ACT = actionBytes(
+  'holdfast repair',
+  'The record of this redrive was lost with a damaged part of the log.',
+);
 
 export interface LeasedItem {
   readonly slot: number;

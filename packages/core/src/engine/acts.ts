@@ -10,12 +10,12 @@ import {
 } from '@holdfast/contract';
 import { parseId } from '../identity.js';
 import {
-  ACT_PARTS,
+  ACTION_PARTS,
   type ActBytes,
-  actBodyBytes,
-  actBytes,
-  encodeActHead,
-  encodeActItem,
+  actionBodyBytes,
+  actionBytes,
+  encodeActionHead,
+  encodeActionItem,
   queueBytes,
 } from '../state/act-records.js';
 import { type AsOf, unchangedSince } from '../state/as-of.js';
@@ -33,7 +33,7 @@ import { JobChoice } from './job-choice.js';
 import type { JobSearch } from './job-search.js';
 import { briefText, type LastRoom } from './last-room.js';
 
-export interface ActParts {
+export interface ActionParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly room: LastRoom;
@@ -86,8 +86,8 @@ class ActCall implements DurableCall {
     done: Done<ActionOutcome>,
   ) {
     this.act = act;
-    this.by = actBytes(by.actor, by.reason);
-    this.briefBy = actBytes(by.actor, briefText(by.reason ?? ''));
+    this.by = actionBytes(by.actor, by.reason);
+    this.briefBy = actionBytes(by.actor, briefText(by.reason ?? ''));
     this.ids = ids;
     this.state = state;
     this.#done = done;
@@ -110,14 +110,14 @@ class ActCall implements DurableCall {
 
 /** What operators do to jobs, one act after the other, each in slices. */
 export class Acts {
-  readonly #parts: ActParts;
+  readonly #parts: ActionParts;
   readonly #pending: ActCall[] = [];
   readonly #slots = new Uint32Array(ACT_SLICE_JOBS);
   /** Jobs that may still be looked at in this turn. */
   #left = ACT_SLICE_JOBS;
   #looksLeft = ACT_SLICE_LOOKS;
 
-  constructor(parts: ActParts) {
+  constructor(parts: ActionParts) {
     this.#parts = parts;
   }
 
@@ -255,9 +255,11 @@ export class Acts {
   /** About what the act writes for so many jobs, if they are like the `count` of this slice. */
   #bytesOf(act: JobAct, by: ActBytes, count: number, jobs: number): number {
     if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
-    const parts = ACT_PARTS[act.kind];
+    const parts = ACTION_PARTS[act.kind];
     const records = Math.ceil(jobs / ACT_SLICE_JOBS) * (act.kind === 'transfer' ? this.#byQueue(count).size : 1);
-    return records * RECORD_HEADER_BYTES + (records - 1) * actBodyBytes(parts, by, 0) + actBodyBytes(parts, by, jobs);
+    return (
+      records * RECORD_HEADER_BYTES + (records - 1) * actionBodyBytes(parts, by, 0) + actionBodyBytes(parts, by, jobs)
+    );
   }
 
   /** A refusal says that nothing was changed. So once something was, jobs without room are skipped instead. */
@@ -295,17 +297,17 @@ export class Acts {
   /** One record for those of each queue. */
   #transfer(to: string, by: ActBytes, count: number): void {
     const { table, commits, clock } = this.#parts;
-    const { transfer } = ACT_PARTS;
+    const { transfer } = ACTION_PARTS;
     const atMs = clock.now();
     for (const [from, group] of this.#byQueue(count)) {
       const queues = queueBytes(from, to);
-      const bodyBytes = actBodyBytes(transfer, by, group.length, queues);
+      const bodyBytes = actionBodyBytes(transfer, by, group.length, queues);
       commits.room(bodyBytes);
       const record = commits.reserve(RECORD.transfer, bodyBytes);
       const { location } = record;
-      const writer = encodeActHead(record, transfer, { atMs, priority: 0, count: group.length }, by, queues);
+      const writer = encodeActionHead(record, transfer, { atMs, priority: 0, count: group.length }, by, queues);
       for (const slot of group) {
-        encodeActItem(writer, transfer, table.columns.id[slot]!, table.columns.history[slot]!);
+        encodeActionItem(writer, transfer, table.columns.id[slot]!, table.columns.history[slot]!);
         table.transfer(slot, from, to, location);
       }
     }
@@ -335,19 +337,19 @@ export class Acts {
   #applyTogether(act: Exclude<JobAct, { kind: 'redrive' | 'transfer' }>, by: ActBytes, count: number): void {
     const { table, commits, events, clock } = this.#parts;
     const { columns } = table;
-    const parts = ACT_PARTS[act.kind];
+    const parts = ACTION_PARTS[act.kind];
     const atMs = clock.now();
-    const bodyBytes = actBodyBytes(parts, by, count);
+    const bodyBytes = actionBodyBytes(parts, by, count);
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD[act.kind], bodyBytes);
     const { location } = record;
     const priority = act.kind === 'reprioritise' ? act.priority : 0;
-    const writer = encodeActHead(record, parts, { atMs, priority, count }, by);
+    const writer = encodeActionHead(record, parts, { atMs, priority, count }, by);
     const leases: EngineLeaseRef[] = [];
     for (let index = 0; index < count; index++) {
       const slot = this.#slots[index]!;
       const id = columns.id[slot]!;
-      encodeActItem(writer, parts, id, columns.history[slot]!);
+      encodeActionItem(writer, parts, id, columns.history[slot]!);
       if (act.kind === 'runNow') table.runNow(slot, atMs, location);
       else if (act.kind === 'reprioritise') table.reprioritise(slot, priority, location);
       else {

@@ -1,7 +1,7 @@
 import { type ActionOrigin, HoldfastError, type Payload, StoreFailedError } from '@holdfast/contract';
 import { parseId } from '../identity.js';
 import { InvariantError } from '../invariant.js';
-import { actBytes } from '../state/act-records.js';
+import { actionBytes } from '../state/act-records.js';
 import { encodeCloneOrigin } from '../state/enqueue-options.js';
 import { NONE } from '../state/job-columns.js';
 import type { JobTable } from '../state/job-table.js';
@@ -50,7 +50,7 @@ function copyOf(
 ): EngineJob {
   const { queue, name, maxAttempts, backoff } = table.shapeOf(slot);
   const shape = { queue, name, maxAttempts, backoff, priority: table.columns.priority[slot]! };
-  const cloneOrigin = encodeCloneOrigin(number, actBytes(by.actor, by.reason));
+  const cloneOrigin = encodeCloneOrigin(number, actionBytes(by.actor, by.reason));
   const extras = payloads.extrasOf(slot);
   return { shape, payload: payload ?? payloadIn(payloads.of(slot)), extras, cloneOrigin };
 }

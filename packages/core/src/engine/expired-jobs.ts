@@ -1,5 +1,5 @@
 import type { Clock } from '@holdfast/contract';
-import { ACT_PARTS, actBodyBytes, encodeActHead, encodeActItem, NO_ACTOR } from '../state/act-records.js';
+import { ACTION_PARTS, actionBodyBytes, encodeActionHead, encodeActionItem, NO_ACTOR } from '../state/act-records.js';
 import type { JobTable } from '../state/job-table.js';
 import { RECORD } from '../state/record-kinds.js';
 import type { Commits } from './commits.js';
@@ -37,14 +37,14 @@ export class ExpiredJobs {
   #write(atMs: number, slots: readonly number[]): void {
     const { table, commits, events, ends } = this.#parts;
     const { columns } = table;
-    const parts = ACT_PARTS.expire;
-    const bodyBytes = actBodyBytes(parts, NO_ACTOR, slots.length);
+    const parts = ACTION_PARTS.expire;
+    const bodyBytes = actionBodyBytes(parts, NO_ACTOR, slots.length);
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.expire, bodyBytes);
-    const writer = encodeActHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
+    const writer = encodeActionHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
     for (const slot of slots) {
       const id = columns.id[slot]!;
-      encodeActItem(writer, parts, id, columns.history[slot]!);
+      encodeActionItem(writer, parts, id, columns.history[slot]!);
       // Those that stand behind it in its queue can be seen now.
       table.waiting.wake(table.shapeOf(slot).lane.queue);
       if (events.isOn) events.job('cancelled', slot);

@@ -1,13 +1,13 @@
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import {
-  ACT_PARTS,
-  type ActParts,
-  actBodyBytes,
-  actBytes,
+  ACTION_PARTS,
+  type ActionParts,
+  actionBodyBytes,
+  actionBytes,
   decodeActHead,
-  encodeActHead,
-  encodeActItem,
+  encodeActionHead,
+  encodeActionItem,
   queueBytes,
 } from '../state/act-records.js';
 import { STATE } from '../state/job-state.js';
@@ -33,12 +33,12 @@ import { decodingAt } from './corrupt-record.js';
 import { checkedLink, type HistoryRecord, HistoryWalk } from './history.js';
 
 /** Records that speak of many jobs alike. */
-const ACT_PARTS_OF: Readonly<Record<number, ActParts>> = {
-  [RECORD.cancel]: ACT_PARTS.cancel,
-  [RECORD.runNow]: ACT_PARTS.runNow,
-  [RECORD.reprioritise]: ACT_PARTS.reprioritise,
-  [RECORD.transfer]: ACT_PARTS.transfer,
-  [RECORD.expire]: ACT_PARTS.expire,
+const ACT_PARTS_OF: Readonly<Record<number, ActionParts>> = {
+  [RECORD.cancel]: ACTION_PARTS.cancel,
+  [RECORD.runNow]: ACTION_PARTS.runNow,
+  [RECORD.reprioritise]: ACTION_PARTS.reprioritise,
+  [RECORD.transfer]: ACTION_PARTS.transfer,
+  [RECORD.expire]: ACTION_PARTS.expire,
 };
 
 export function speaksOfMany(kind: number): boolean {
@@ -161,12 +161,12 @@ function ackFor(record: HistoryRecord, id: number): Uint8Array {
   return alone(record, ACK_HEAD_BYTES, from, record.bodyBytes - reader.left - from);
 }
 
-function actFor(record: HistoryRecord, parts: ActParts, id: number): Uint8Array {
+function actFor(record: HistoryRecord, parts: ActionParts, id: number): Uint8Array {
   const { actor, reason, from, to, atMs, priority } = decodeActHead(new BodyReader(record), parts);
-  const act = actBytes(actor, reason);
+  const act = actionBytes(actor, reason);
   const queues = queueBytes(from, to);
-  const buffer = new Uint8Array(actBodyBytes(parts, act, 1, queues));
-  encodeActItem(encodeActHead(bodyIn(buffer), parts, { atMs, priority, count: 1 }, act, queues), parts, id, 0);
+  const buffer = new Uint8Array(actionBodyBytes(parts, act, 1, queues));
+  encodeActionItem(encodeActionHead(bodyIn(buffer), parts, { atMs, priority, count: 1 }, act, queues), parts, id, 0);
   return buffer;
 }
 

@@ -1,7 +1,7 @@
 import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAction, Payload } from '@holdfast/contract';
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { RecordSource } from '../log/log-record.js';
-import { ACT_PARTS, type ActParts, decodeActOf } from '../state/act-records.js';
+import { ACTION_PARTS, type ActionParts, decodeActOf } from '../state/act-records.js';
 import {
   type AckItem,
   type AttemptItem,
@@ -158,14 +158,14 @@ export class HistoryWalk {
         return this.#act('transfer', record).previous;
       case RECORD.expire:
         this.#cancelCause = 'expired';
-        return this.#item(record, ACT_PARTS.expire).previous;
+        return this.#item(record, ACTION_PARTS.expire).previous;
       default:
         throw new RecordError(`of kind ${record.kind} stands in the history of a job`);
     }
   }
 
   #act(act: OneOfMany, record: HistoryRecord): { atMs: number; previous: number } {
-    const { atMs, actor, reason, priority, from, to, previous } = this.#item(record, ACT_PARTS[act]);
+    const { atMs, actor, reason, priority, from, to, previous } = this.#item(record, ACTION_PARTS[act]);
     const why = reason === '' ? {} : { reason };
     const number = act === 'reprioritise' ? { priority } : {};
     const queues = act === 'transfer' ? { fromQueue: from, toQueue: to } : {};
@@ -173,7 +173,7 @@ export class HistoryWalk {
     return { atMs, previous };
   }
 
-  #item(record: HistoryRecord, parts: ActParts) {
+  #item(record: HistoryRecord, parts: ActionParts) {
     return decodeActOf(record, parts, this.#id);
   }
 

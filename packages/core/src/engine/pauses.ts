@@ -1,5 +1,5 @@
 import type { Clock, HoldfastError, QueuePause } from '@holdfast/contract';
-import { actBytes } from '../state/act-records.js';
+import { actionBytes } from '../state/act-records.js';
 import type { JobTable } from '../state/job-table.js';
 import { encodePause, encodeResume, type Pause, pauseBodyBytes, resumeBodyBytes } from '../state/pause-records.js';
 import { RECORD } from '../state/record-kinds.js';
@@ -49,7 +49,7 @@ export class Pauses {
     const sinceMs = table.shapes.queue(queue)?.pause?.sinceMs ?? atMs;
     const untilMs = forMs === undefined ? 0 : atMs + Math.ceil(forMs);
     const name = Buffer.from(queue, 'utf8');
-    const act = actBytes(by.actor, by.reason);
+    const act = actionBytes(by.actor, by.reason);
     const bodyBytes = pauseBodyBytes(name, act);
     if (this.#refuses(bodyBytes, done)) return;
     commits.room(bodyBytes);
@@ -66,7 +66,7 @@ export class Pauses {
     this.endDue();
     const { table, commits, events, clock } = this.#parts;
     const name = Buffer.from(queue, 'utf8');
-    const act = actBytes(by.actor, by.reason);
+    const act = actionBytes(by.actor, by.reason);
     const bodyBytes = resumeBodyBytes(name, act);
     if (table.shapes.queue(queue)?.pause !== undefined && this.#refuses(bodyBytes, done)) return;
     const resumed = table.pauses.resume(queue);

@@ -1,6 +1,6 @@
 import { LogVersionError } from '@holdfast/contract';
 import { type FrameRecords, type LogRecord, type LogReplay, type SegmentFloors, SKIPPABLE } from '../log/log-record.js';
-import { ACT_PARTS, type ActHead, type ActParts, decodeActHead, decodeActItem } from '../state/act-records.js';
+import { ACTION_PARTS, type ActionHead, type ActionParts, decodeActHead, decodeActItem } from '../state/act-records.js';
 import { decodeEnqueue, type EnqueueFields, namesEnd, SHAPE_AT } from '../state/enqueue-record.js';
 import { EnqueueRun } from '../state/enqueue-run.js';
 import { decodeForgotten, decodeForgottenDead } from '../state/forgotten-record.js';
@@ -189,30 +189,30 @@ export class Replay implements LogReplay {
     const { location } = record;
     switch (record.kind) {
       case RECORD.cancel:
-        this.#eachOf(record, ACT_PARTS.cancel, (slot, { atMs }) => {
+        this.#eachOf(record, ACTION_PARTS.cancel, (slot, { atMs }) => {
           if (slot === NONE) table.ends.next(location);
           else table.cancel(slot, atMs, location);
         });
         break;
       case RECORD.expire:
-        this.#eachOf(record, ACT_PARTS.expire, (slot, { atMs }) => {
+        this.#eachOf(record, ACTION_PARTS.expire, (slot, { atMs }) => {
           if (slot === NONE) table.ends.next(location);
           else table.expire(slot, atMs, location);
         });
         break;
       case RECORD.runNow:
-        this.#eachOf(record, ACT_PARTS.runNow, (slot, { atMs }) => {
+        this.#eachOf(record, ACTION_PARTS.runNow, (slot, { atMs }) => {
           if (slot === NONE) table.ranks.raise(atMs);
           else table.runNow(slot, atMs, location);
         });
         break;
       case RECORD.reprioritise:
-        this.#eachOf(record, ACT_PARTS.reprioritise, (slot, { priority }) => {
+        this.#eachOf(record, ACTION_PARTS.reprioritise, (slot, { priority }) => {
           if (slot !== NONE) table.reprioritise(slot, priority, location);
         });
         break;
       case RECORD.transfer:
-        this.#eachOf(record, ACT_PARTS.transfer, (slot, { from, to }) => {
+        this.#eachOf(record, ACTION_PARTS.transfer, (slot, { from, to }) => {
           if (slot !== NONE) table.transfer(slot, from, to, location);
         });
         break;
@@ -259,16 +259,16 @@ export class Replay implements LogReplay {
   #removeEach(record: LogRecord): void {
     const table = this.#table;
     const reader = new BodyReader(record);
-    const { count } = decodeActHead(reader, ACT_PARTS.remove);
+    const { count } = decodeActHead(reader, ACTION_PARTS.remove);
     for (let index = 0; index < count; index++) {
-      const { id } = decodeActItem(reader, ACT_PARTS.remove);
+      const { id } = decodeActItem(reader, ACTION_PARTS.remove);
       const slot = id < table.nextId ? table.ids.find(id) : this.#slot(id);
       if (slot === NONE) table.keys.removed(id);
       else table.remove(slot);
     }
   }
 
-  #eachOf(record: LogRecord, parts: ActParts, apply: (slot: number, head: ActHead) => void): void {
+  #eachOf(record: LogRecord, parts: ActionParts, apply: (slot: number, head: ActionHead) => void): void {
     const reader = new BodyReader(record);
     const head = decodeActHead(reader, parts);
     for (let index = 0; index < head.count; index++) apply(this.#slot(decodeActItem(reader, parts).id), head);

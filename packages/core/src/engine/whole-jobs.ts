@@ -14,7 +14,10 @@ const NOWHERE = {
  * Reads jobs of a replayed table as a MOVE would hold them, by their slots; writes nothing.
  * @returns what throws LogCorruptError if a record of the job is damaged; or what the disk says
  */
-export function wholeJobReader(table: JobTable, log: Pick<SegmentedLog, 'readRecord'>): (slot: number) => MoveContents {
+export function exportedJobReader(
+  table: JobTable,
+  log: Pick<SegmentedLog, 'readRecord'>,
+): (slot: number) => MoveContents {
   const mover = new JobMover(table, log, NOWHERE);
   return (slot) => mover.read(slot);
 }

@@ -8,14 +8,14 @@ import { BodyReader, BodyWriter, itemOf, type RecordBody, RecordError, readU64 }
  * REMOVE           atMs u64 · actor str8 · reason str16 · count u32 · count × (id u64)
  * EXPIRE           atMs u64 · count u32 · count × (id u64 · previous u64)
  *
- * One layout with parts that a kind has or has not: see ActParts.
+ * One layout with parts that a kind has or has not: see ActionParts.
  */
 const ACTOR_BYTES_MAX = 255;
 const REASON_BYTES_MAX = 8 * 1024;
 const ID_BYTES = 8;
 
 /** Which of the optional fields a kind of record has. */
-export interface ActParts {
+export interface ActionParts {
   readonly priority: boolean;
   /** From which queue to which. */
   readonly queues: boolean;
@@ -24,14 +24,14 @@ export interface ActParts {
   readonly previous: boolean;
 }
 
-export const ACT_PARTS = {
+export const ACTION_PARTS = {
   cancel: { priority: false, queues: false, actor: true, previous: true },
   runNow: { priority: false, queues: false, actor: true, previous: true },
   reprioritise: { priority: true, queues: false, actor: true, previous: true },
   transfer: { priority: false, queues: true, actor: true, previous: true },
   remove: { priority: false, queues: false, actor: true, previous: false },
   expire: { priority: false, queues: false, actor: false, previous: true },
-} as const satisfies Record<string, ActParts>;
+} as const satisfies Record<string, ActionParts>;
 
 /** Who acted and why, as stored. */
 export interface ActBytes {
@@ -48,7 +48,7 @@ export interface QueueBytes {
 export const NO_ACTOR: ActBytes = { actor: new Uint8Array(0), reason: new Uint8Array(0) };
 export const NO_QUEUES: QueueBytes = { from: new Uint8Array(0), to: new Uint8Array(0) };
 
-export function actBytes(actor: string, reason: string | undefined): ActBytes {
+export function actionBytes(actor: string, reason: string | undefined): ActBytes {
   return { actor: cutBytes(actor, ACTOR_BYTES_MAX), reason: cutBytes(reason ?? '', REASON_BYTES_MAX) };
 }
 
@@ -56,16 +56,16 @@ export function queueBytes(from: string, to: string): QueueBytes {
   return { from: Buffer.from(from, 'utf8'), to: Buffer.from(to, 'utf8') };
 }
 
-export function actBodyBytes(parts: ActParts, act: ActBytes, count: number, queues = NO_QUEUES): number {
+export function actionBodyBytes(parts: ActionParts, act: ActBytes, count: number, queues = NO_QUEUES): number {
   const names = parts.queues ? 1 + queues.from.length + 1 + queues.to.length : 0;
   const texts = parts.actor ? 1 + act.actor.length + 2 + act.reason.length : 0;
   return 8 + (parts.priority ? 4 : 0) + names + texts + 4 + count * (parts.previous ? 2 * ID_BYTES : ID_BYTES);
 }
 
 /** Writes all but the items; one `actItem` for each must follow. */
-export function encodeActHead(
+export function encodeActionHead(
   body: RecordBody,
-  parts: ActParts,
+  parts: ActionParts,
   fields: { readonly atMs: number; readonly priority: number; readonly count: number },
   act: ActBytes,
   queues = NO_QUEUES,
@@ -77,12 +77,12 @@ export function encodeActHead(
   return writer.u32(fields.count);
 }
 
-export function encodeActItem(writer: BodyWriter, parts: ActParts, id: number, previous: number): void {
+export function encodeActionItem(writer: BodyWriter, parts: ActionParts, id: number, previous: number): void {
   writer.u64(id);
   if (parts.previous) writer.u64(previous);
 }
 
-export interface ActHead {
+export interface ActionHead {
   readonly atMs: number;
   /** 0 where the kind has none. */
   readonly priority: number;
@@ -95,14 +95,14 @@ export interface ActHead {
   readonly count: number;
 }
 
-export interface ActItem {
+export interface ActionItem {
   readonly id: number;
   /** 0 where the kind has none. */
   readonly previous: number;
 }
 
 /** Reads all but the items, which `decodeActItem` then reads one by one. @throws RecordError */
-export function decodeActHead(reader: BodyReader, parts: ActParts): ActHead {
+export function decodeActHead(reader: BodyReader, parts: ActionParts): ActionHead {
   const head = {
     atMs: reader.u64(),
     priority: parts.priority ? reader.u32() : 0,
@@ -118,12 +118,12 @@ export function decodeActHead(reader: BodyReader, parts: ActParts): ActHead {
   return head;
 }
 
-export function decodeActItem(reader: BodyReader, parts: ActParts): ActItem {
+export function decodeActItem(reader: BodyReader, parts: ActionParts): ActionItem {
   return { id: reader.u64(), previous: parts.previous ? reader.u64() : 0 };
 }
 
 /** What a record says of one of its jobs, without an object for each of the others. @throws RecordError */
-export function decodeActOf(body: RecordBody, parts: ActParts, id: number): ActHead & ActItem {
+export function decodeActOf(body: RecordBody, parts: ActionParts, id: number): ActionHead & ActionItem {
   const reader = new BodyReader(body);
   const head = decodeActHead(reader, parts);
   const end = body.offset + body.bodyBytes;
@@ -132,7 +132,10 @@ export function decodeActOf(body: RecordBody, parts: ActParts, id: number): ActH
 }
 
 /** A record as a whole. @throws RecordError */
-export function decodeAct(body: RecordBody, parts: ActParts): ActHead & { readonly items: readonly ActItem[] } {
+export function decodeAction(
+  body: RecordBody,
+  parts: ActionParts,
+): ActionHead & { readonly items: readonly ActionItem[] } {
   const reader = new BodyReader(body);
   const head = decodeActHead(reader, parts);
   return { ...head, items: Array.from({ length: head.count }, () => decodeActItem(reader, parts)) };

@@ -4,12 +4,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keeping } from '../../test/model/keeping.js';
 import {
-  ACT_PARTS,
-  actBodyBytes,
-  actBytes,
-  decodeAct,
-  encodeActHead,
-  encodeActItem,
+  ACTION_PARTS,
+  actionBodyBytes,
+  actionBytes,
+  decodeAction,
+  encodeActionHead,
+  encodeActionItem,
   NO_ACTOR,
   queueBytes,
 } from './act-records.js';
@@ -270,7 +270,7 @@ describe('the records of one job', () => {
         expectWithin(release);
         expect(decodeRelease(release)).toEqual({ ...fields, runAtMs });
         const { atMs, id, previous } = fields;
-        const act = actBytes(actor, reason);
+        const act = actionBytes(actor, reason);
         const redrive = bodyOf(redriveBodyBytes(act));
         encodeRedrive(redrive, { atMs, id, previous }, act);
         expectWithin(redrive);
@@ -280,7 +280,7 @@ describe('the records of one job', () => {
   });
 
   it('acts on many jobs come back with every field', () => {
-    const kinds = fc.constantFrom(...Object.values(ACT_PARTS));
+    const kinds = fc.constantFrom(...Object.values(ACTION_PARTS));
     const items = fc.uniqueArray(fc.record({ id: u64, previous: u64 }), { selector: ({ id }) => id });
     fc.assert(
       fc.property(
@@ -293,13 +293,13 @@ describe('the records of one job', () => {
         name,
         name,
         (parts, given, atMs, priority, actor, reason, from, to) => {
-          const act = parts.actor ? actBytes(actor, reason) : NO_ACTOR;
+          const act = parts.actor ? actionBytes(actor, reason) : NO_ACTOR;
           const queues = queueBytes(from, to);
-          const body = bodyOf(actBodyBytes(parts, act, given.length, queues));
-          const writer = encodeActHead(body, parts, { atMs, priority, count: given.length }, act, queues);
-          for (const { id, previous } of given) encodeActItem(writer, parts, id, previous);
+          const body = bodyOf(actionBodyBytes(parts, act, given.length, queues));
+          const writer = encodeActionHead(body, parts, { atMs, priority, count: given.length }, act, queues);
+          for (const { id, previous } of given) encodeActionItem(writer, parts, id, previous);
           expectWithin(body);
-          expect(decodeAct(body, parts)).toEqual({
+          expect(decodeAction(body, parts)).toEqual({
             atMs,
             priority: parts.priority ? priority : 0,
             actor: parts.actor ? actor : '',
@@ -315,18 +315,18 @@ describe('the records of one job', () => {
   });
 
   it('acts are refused when their length does not fit their count', () => {
-    const parts = ACT_PARTS.cancel;
-    const act = actBytes('olga', undefined);
-    const body = bodyOf(actBodyBytes(parts, act, 2));
-    encodeActItem(encodeActHead(body, parts, { atMs: 1, priority: 0, count: 3 }, act), parts, 1, 2);
-    expect(() => decodeAct(body, parts)).toThrow(/speaks of 3 jobs/);
+    const parts = ACTION_PARTS.cancel;
+    const act = actionBytes('olga', undefined);
+    const body = bodyOf(actionBodyBytes(parts, act, 2));
+    encodeActionItem(encodeActionHead(body, parts, { atMs: 1, priority: 0, count: 3 }, act), parts, 1, 2);
+    expect(() => decodeAction(body, parts)).toThrow(/speaks of 3 jobs/);
   });
 
   it('PAUSE and RESUME come back with every field', () => {
     fc.assert(
       fc.property(u64, u64, u64, name, name, name, (atMs, sinceMs, untilMs, queue, actor, reason) => {
         const queueBytes = Buffer.from(queue);
-        const act = actBytes(actor, reason);
+        const act = actionBytes(actor, reason);
         const pause = bodyOf(pauseBodyBytes(queueBytes, act));
         encodePause(pause, { atMs, sinceMs, untilMs }, queueBytes, act);
         expectWithin(pause);
@@ -358,7 +358,7 @@ describe('the records of one job', () => {
             payloadBytes: payloadLength(given),
             expiresAtMs: 0,
           };
-          const origin = encodeCloneOrigin(number, actBytes(actor, reason));
+          const origin = encodeCloneOrigin(number, actionBytes(actor, reason));
           const extras = { timeoutMs: number % 2 ** 32, headers };
           const dedupe = { key: actor, forMs: number };
           const options = { expiresAtMs: number + 1, dedupe, extras, cloneOrigin: origin };

@@ -1,5 +1,5 @@
 import type { OperatorAction } from '@holdfast/contract';
-import type { WholeAttempt, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns } from '../backoff-columns.js';
 import { payloadColumns } from '../payload-columns.js';
@@ -10,7 +10,12 @@ import type { TableName, TableRow } from './movable-rows.js';
 export type RowsOfTables = Partial<Record<TableName, TableRow[]>>;
 
 /** The rows of a job. @param queueId of the queues by name @param atMs when a lease that is moved ends */
-export function addJobRows(rows: RowsOfTables, job: WholeJob, queueId: (queue: string) => number, atMs: number): void {
+export function addJobRows(
+  rows: RowsOfTables,
+  job: ExportedJob,
+  queueId: (queue: string) => number,
+  atMs: number,
+): void {
   const add = (table: TableName, ...added: TableRow[]) => {
     rows[table] ??= [];
     rows[table].push(...added);
@@ -37,13 +42,13 @@ export function addJobRows(rows: RowsOfTables, job: WholeJob, queueId: (queue: s
 }
 
 /** The error that a dead job died of. */
-export function deathOf({ state, attemptLog }: WholeJob) {
+export function deathOf({ state, attemptLog }: ExportedJob) {
   if (state !== 'dead') return undefined;
   const { error } = attemptLog.at(-1) ?? {};
   return error === undefined ? undefined : errorKind(error);
 }
 
-function jobRow(job: WholeJob, queue_id: number): TableRow {
+function jobRow(job: ExportedJob, queue_id: number): TableRow {
   const { backoff, payload } = job;
   const [payload_text, payload_bytes] = payloadColumns(payload);
   return {
@@ -63,7 +68,7 @@ function jobRow(job: WholeJob, queue_id: number): TableRow {
   };
 }
 
-function placeRow(job: WholeJob, queue_id: number): TableRow {
+function placeRow(job: ExportedJob, queue_id: number): TableRow {
   return {
     number: job.number,
     queue_id,
@@ -76,12 +81,12 @@ function placeRow(job: WholeJob, queue_id: number): TableRow {
   };
 }
 
-function waitingRow({ updatedAtMs, expiresAtMs }: WholeJob): TableRow {
+function waitingRow({ updatedAtMs, expiresAtMs }: ExportedJob): TableRow {
   return { updated_at_ms: updatedAtMs, expires_at_ms: expiresAtMs ?? null };
 }
 
 /** Nobody works under it any more. */
-function leaseRow({ lease }: WholeJob, atMs: number): TableRow {
+function leaseRow({ lease }: ExportedJob, atMs: number): TableRow {
   return {
     token: lease?.token ?? 0,
     worker: lease?.worker ?? '',
@@ -91,7 +96,7 @@ function leaseRow({ lease }: WholeJob, atMs: number): TableRow {
   };
 }
 
-function endedRow(job: WholeJob, queue_id: number): TableRow {
+function endedRow(job: ExportedJob, queue_id: number): TableRow {
   const { end, state } = job;
   const last = state === 'completed' ? job.attemptLog.at(-1) : undefined;
   return {
@@ -114,11 +119,11 @@ function endedRow(job: WholeJob, queue_id: number): TableRow {
 }
 
 /** All but the one that stands with the lease or the end. */
-function endedAttempts({ state, attemptLog }: WholeJob): readonly WholeAttempt[] {
+function endedAttempts({ state, attemptLog }: ExportedJob): readonly ExportedAttempt[] {
   return state === 'leased' || state === 'completed' ? attemptLog.slice(0, -1) : attemptLog;
 }
 
-function attemptRow(number: number, { error, ...attempt }: WholeAttempt): TableRow {
+function attemptRow(number: number, { error, ...attempt }: ExportedAttempt): TableRow {
   return {
     number,
     token: attempt.token,
@@ -133,7 +138,7 @@ function attemptRow(number: number, { error, ...attempt }: WholeAttempt): TableR
   };
 }
 
-function noteRow(number: number, { token, progress, lines, droppedLines }: WholeAttempt): TableRow[] {
+function noteRow(number: number, { token, progress, lines, droppedLines }: ExportedAttempt): TableRow[] {
   if (progress === undefined && lines === undefined && droppedLines === undefined) return [];
   const told = { progress: progress ?? null, lines: JSON.stringify(lines ?? []), dropped_lines: droppedLines ?? 0 };
   return [{ number, token, ...told }];

@@ -1,5 +1,5 @@
 import type { Backoff } from '@holdfast/contract';
-import type { WholeAttempt, WholeEnd, WholeJob, WholeKey } from '@holdfast/contract/moving';
+import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { type ActRow, type AttemptRow, actOf, attemptOf, headersOf } from '../job-rows.js';
 import { toldOf } from '../noting.js';
 import { payloadOf } from '../payload-columns.js';
@@ -13,7 +13,7 @@ export function wholeJob(
   attempts: readonly AttemptRow[],
   notes: readonly RowOfNote[],
   acts: readonly ActRow[],
-): WholeJob {
+): ExportedJob {
   const isLive = row.end_number === null;
   return {
     number: row.number,
@@ -52,17 +52,17 @@ function backoffOf(row: RowOfWhole): Backoff {
   };
 }
 
-function keyOf({ dedupe_key, held_until_ms, window_until_ms }: RowOfWhole): { dedupe?: WholeKey } {
+function keyOf({ dedupe_key, held_until_ms, window_until_ms }: RowOfWhole): { dedupe?: ExportedKey } {
   if (dedupe_key === null) return {};
   const takenUntilMs = held_until_ms ?? window_until_ms;
   return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }) } };
 }
 
-function leaseOf({ token, worker, leased_at_ms, lease_ms }: RowOfWhole): NonNullable<WholeJob['lease']> {
+function leaseOf({ token, worker, leased_at_ms, lease_ms }: RowOfWhole): NonNullable<ExportedJob['lease']> {
   return { token: token ?? 0, worker: worker ?? '', leasedAtMs: leased_at_ms ?? 0, leaseMs: lease_ms ?? 0 };
 }
 
-function endOf(row: RowOfWhole): WholeEnd {
+function endOf(row: RowOfWhole): ExportedEnd {
   return {
     order: row.end_number ?? 0,
     ...(row.state === 'completed' ? { token: row.acked_token ?? 0 } : {}),
@@ -72,7 +72,7 @@ function endOf(row: RowOfWhole): WholeEnd {
 }
 
 /** The attempt that runs, or that completed the job, stands with its lease or its end. */
-function attemptLog(row: RowOfWhole, attempts: readonly AttemptRow[], notes: readonly RowOfNote[]): WholeAttempt[] {
+function attemptLog(row: RowOfWhole, attempts: readonly AttemptRow[], notes: readonly RowOfNote[]): ExportedAttempt[] {
   const told = (token: number) => toldOf(notes.find((note) => note.token === token));
   const ended = attempts.map((attempt) => ({ ...attemptOf(attempt), ...told(attempt.token), token: attempt.token }));
   if (row.state === 'leased') {

@@ -1,12 +1,12 @@
 import type { Enqueued, JobState } from '@holdfast/contract';
 import type {
+  ExportedJob,
   JobCounts,
   MovedKey,
   MovedQueue,
   MovedRequest,
   StoreContents,
   StoreIdentity,
-  WholeJob,
 } from '@holdfast/contract/moving';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { PauseRow } from '../queue-rows.js';
@@ -51,7 +51,7 @@ export class WholeStore implements StoreContents {
     );
   }
 
-  async *jobs(): AsyncGenerator<WholeJob[]> {
+  async *jobs(): AsyncGenerator<ExportedJob[]> {
     for (let after = 0; ; ) {
       const sizes = await this.#rows.sizes(after, BATCH_JOBS);
       const [first, last] = rangeOf(sizes);
@@ -85,7 +85,7 @@ export class WholeStore implements StoreContents {
     }
   }
 
-  async #jobsBetween(first: number, last: number): Promise<WholeJob[]> {
+  async #jobsBetween(first: number, last: number): Promise<ExportedJob[]> {
     const jobs = await this.#rows.jobs(first, last);
     const attempts = byNumber(await this.#rows.attempts(first, last));
     const notes = byNumber(await this.#rows.notes(first, last));

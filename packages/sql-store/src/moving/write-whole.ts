@@ -1,5 +1,5 @@
 import type { JobState } from '@holdfast/contract';
-import type { StoreContents, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedJob, StoreContents } from '@holdfast/contract/moving';
 import type { TableName, TableRow, WholeTables } from './movable-rows.js';
 import { addJobRows, deathOf, type RowsOfTables } from './whole-job-rows.js';
 
@@ -91,7 +91,7 @@ class Tally {
     TableRow & { readonly count: number; readonly first_at_ms: number; readonly last_at_ms: number }
   >();
 
-  add(job: WholeJob, queueId: number): void {
+  add(job: ExportedJob, queueId: number): void {
     const none = { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0, retrying: 0 };
     const counts = this.#queues.get(queueId) ?? none;
     counts[job.state]++;
@@ -105,7 +105,7 @@ class Tally {
     return { queue_count, death_count: [...this.#deaths.values()] };
   }
 
-  #addDeath(job: WholeJob, queue_id: number): void {
+  #addDeath(job: ExportedJob, queue_id: number): void {
     const kind = deathOf(job);
     if (kind === undefined) return;
     const place = JSON.stringify([kind.fingerprint, queue_id, job.name]);

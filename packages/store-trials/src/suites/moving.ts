@@ -1,4 +1,4 @@
-import type { MovableStore, StoreContents, WholeJob } from '@holdfast/contract/moving';
+import type { ExportedJob, MovableStore, StoreContents } from '@holdfast/contract/moving';
 import { expect } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
 import type { TrialOptions, TrialRig } from './trial-rig.js';
@@ -24,8 +24,8 @@ export interface MovingSuite<Rig> {
   readonly disturbed: 'MOVE_REFUSED' | 'MOVE_INTERRUPTED';
 }
 
-async function jobsOf(contents: StoreContents): Promise<WholeJob[]> {
-  const jobs: WholeJob[] = [];
+async function jobsOf(contents: StoreContents): Promise<ExportedJob[]> {
+  const jobs: ExportedJob[] = [];
   for await (const some of contents.jobs()) jobs.push(...some);
   return jobs;
 }
