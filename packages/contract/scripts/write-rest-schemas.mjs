@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { API, SymbolFlags } from 'typescript/unstable/sync';
 import { TypeSchemas } from './type-schemas.mjs';
 
-const RESPONSE_TYPE = /^(\w+Answer|Problem|ServerSentEvent)$/;
+const RESPONSE_TYPE = /^(\w+Response|Problem|ServerSentEvent)$/;
 
 const api = new API({ cwd: process.cwd() });
 try {

@@ -1,6 +1,7 @@
 export type { CancelledRun, HandlerAfterCancel } from './cancelled-run.js';
 export type { Clock, Random, TimerHandle } from './clock.js';
 export type { DeadGroup, DeadGroupFilter, DeadGroupPage, ShownDeadGroup } from './dead-group.js';
+export * from './deprecated.js';
 export {
   type AbortReason,
   type CallOutcome,

@@ -163,3 +163,14 @@ export class MoveInterruptedError extends HoldfastError {
     this.detail = detail;
   }
 }
+
+export type {
+  /** @deprecated Use `ExportedAttempt`. */
+  ExportedAttempt as WholeAttempt,
+  /** @deprecated Use `ExportedEnd`. */
+  ExportedEnd as WholeEnd,
+  /** @deprecated Use `ExportedJob`. */
+  ExportedJob as WholeJob,
+  /** @deprecated Use `ExportedKey`. */
+  ExportedKey as WholeKey,
+};

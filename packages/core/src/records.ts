@@ -7,6 +7,7 @@ export { Replay } from './engine/replay.js';
 export { exportedJobReader } from './engine/whole-jobs.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
+export * from './records-deprecated.js';
 export {
   ACTION_PARTS,
   type ActionHead,

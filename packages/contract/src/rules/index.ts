@@ -20,6 +20,7 @@ export {
   checkText,
 } from './call-checks.js';
 export { cutBytes, cutText } from './cut-text.js';
+export * from './deprecated.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
 export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './error-codes.js';
 export { type ErrorKind, errorKind, OTHER_ERRORS, refinesFingerprint } from './error-fingerprint.js';

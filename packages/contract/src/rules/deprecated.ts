@@ -1,0 +1,10 @@
+// Released names that have a plainer replacement.
+
+export {
+  /** @deprecated Use `checkInteger`. */
+  checkInteger as checkWhole,
+} from './call-checks.js';
+export {
+  /** @deprecated Use `rejectTransaction`. */
+  rejectTransaction as refuseTransaction,
+} from './request-rules.js';

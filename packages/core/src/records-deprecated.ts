@@ -1,0 +1,30 @@
+// Released names that have a plainer replacement.
+
+export {
+  /** @deprecated Use `exportedJobReader`. */
+  exportedJobReader as wholeJobReader,
+} from './engine/whole-jobs.js';
+export {
+  /** @deprecated Use `ACTION_PARTS`. */
+  ACTION_PARTS as ACT_PARTS,
+  /** @deprecated Use `ActionHead`. */
+  type ActionHead as ActHead,
+  /** @deprecated Use `ActionItem`. */
+  type ActionItem as ActItem,
+  /** @deprecated Use `ActionParts`. */
+  type ActionParts as ActParts,
+  /** @deprecated Use `actionBodyBytes`. */
+  actionBodyBytes as actBodyBytes,
+  /** @deprecated Use `actionBytes`. */
+  actionBytes as actBytes,
+  /** @deprecated Use `decodeAction`. */
+  decodeAction as decodeAct,
+  /** @deprecated Use `encodeActionHead`. */
+  encodeActionHead as encodeActHead,
+  /** @deprecated Use `encodeActionItem`. */
+  encodeActionItem as encodeActItem,
+} from './state/act-records.js';
+export type {
+  /** @deprecated Use `EnqueueResult`. */
+  EnqueueResult as EnqueueAnswer,
+} from './state/enqueue-answer.js';
