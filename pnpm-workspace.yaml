@@ -36,7 +36,7 @@ catalog:
 # pnpm refuses to install a package that has an install script and no decision here.
 allowBuilds:
   pnpm: true
-  # Built by whoever wants to measure beside it: see docs/performance.md.
+  # Built by whoever wants to measure beside it: see docs/internals/benchmarks.md.
   better-sqlite3: false
   # Jest brings it for its watch mode, which no test uses.
   "@parcel/watcher": false

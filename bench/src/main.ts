@@ -44,7 +44,7 @@ if (options.help) {
   const rounds = positive('rounds', options.rounds);
   const cases = chosenCases(options.only);
   if (driver === undefined)
-    process.stderr.write('There is no SQLite here, so it is left out: see docs/performance.md.\n');
+    process.stderr.write('There is no SQLite here, so it is left out: see docs/internals/benchmarks.md.\n');
   const scale = positive('scale', options.scale);
   const command = ['npm run bench', ...(args.length === 0 ? [] : ['--', ...args])].join(' ');
   const file = resolve(options.json);

@@ -11,7 +11,7 @@ import { compile, copyExample, install, writeApps } from './small-apps.js';
 import { tarballSize } from './tarball-size.js';
 import { PACKAGES, type Published, packAll } from './tarballs.js';
 
-/** docs/nestjs.md has them as a table. */
+/** docs/guides/nestjs.md has them as a table. */
 const COMMONJS_SETTINGS: readonly { readonly options: string; readonly errors: readonly string[] }[] = [
   { options: '--module nodenext', errors: [] },
   { options: '--module node20', errors: [] },
@@ -108,14 +108,17 @@ describe('an application that installs the packed packages', () => {
     expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({ result: 42, page: 200, script: 200 });
   });
 
-  it.for(COMMONJS_SETTINGS)('compiles to CommonJS as docs/nestjs.md says: $options', async (setting, context) => {
-    context.skip(unreachable !== undefined, unreachable);
-    const { options, errors } = setting;
-    const app = join(root, 'apps', 'nest11-express-commonjs');
-    const { code, output } = await compile(app, '--noEmit', ...options.split(' '));
-    expect([...new Set(output.match(/TS\d+/g))], output).toEqual(errors);
-    expect(code === 0).toBe(errors.length === 0);
-  });
+  it.for(COMMONJS_SETTINGS)(
+    'compiles to CommonJS as docs/guides/nestjs.md says: $options',
+    async (setting, context) => {
+      context.skip(unreachable !== undefined, unreachable);
+      const { options, errors } = setting;
+      const app = join(root, 'apps', 'nest11-express-commonjs');
+      const { code, output } = await compile(app, '--noEmit', ...options.split(' '));
+      expect([...new Set(output.match(/TS\d+/g))], output).toEqual(errors);
+      expect(code === 0).toBe(errors.length === 0);
+    },
+  );
 
   it.for(EXAMPLES)('is a copy of the example %s, which compiles', async (example, context) => {
     context.skip(unreachable !== undefined, unreachable);

@@ -11,5 +11,5 @@ export const SIZE_LIMITS: Readonly<Record<string, { readonly packedKb: number; r
   holdfast: { packedKb: 105, unpackedKb: 390 },
 };
 
-/** What the dashboard loads before it shows anything, gzipped: docs/dashboard.md. */
+/** What the dashboard loads before it shows anything, gzipped: docs/operations/dashboard.md. */
 export const FIRST_LOAD_LIMITS = { scriptKb: 170, styleKb: 15 };

@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { MUTANTS } from './test/mutants/all-mutants.js';
 import { plantedBug } from './test/mutants/planted-bug.js';
 
-/** HOLDFAST_MUTANT=name shows all tests that one of the planted bugs fails: see docs/reliability.md. */
+/** HOLDFAST_MUTANT=name shows all tests that one of the planted bugs fails: see docs/internals/testing.md. */
 const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);
 
 export default defineConfig({

@@ -52,7 +52,7 @@ export function readmeTable([results]: readonly ComparisonResults[]): string {
     '',
     ...markdownTable(head, rows),
     '',
-    'Medians; the best of a column is bold. Every queue, workload and Node, with the spread of the rounds and how it is kept fair: [docs/performance.md](docs/performance.md#beside-the-queues-that-people-use).',
+    'Medians; the best of a column is bold. Every queue, workload and Node, with the spread of the rounds and how it is kept fair: [docs/internals/benchmarks.md](docs/performance.md#beside-the-queues-that-people-use).',
   ].join('\n');
 }
 

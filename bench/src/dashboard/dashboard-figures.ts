@@ -19,7 +19,7 @@ const WARMING_REQUESTS = 100;
 const FIRST_PAGE_REQUESTS = 200;
 const BIG_REQUESTS = 20;
 const OWN_LOOKS = 40;
-/** As docs/admin-api.md says it. */
+/** As docs/reference/rest-api.md says it. */
 const LOOK_SHARED_MS = 500;
 const SETTLE_MS = 500;
 

@@ -24,7 +24,7 @@ const require = createRequire(import.meta.url);
 /** Where better-sqlite3 is that was built for this Node, when the one that is installed here was not. */
 export const SQLITE_VARIABLE = 'HOLDFAST_BENCH_SQLITE';
 
-/** better-sqlite3 where it is built (see docs/performance.md), else what Node has built in; `undefined` where there is neither. */
+/** better-sqlite3 where it is built (see docs/internals/benchmarks.md), else what Node has built in; `undefined` where there is neither. */
 export function findDriver(): Driver | undefined {
   return betterSqlite() ?? builtIn();
 }

@@ -85,7 +85,7 @@ class ReceiptsProcessor {
       name: 'receipts',
       defaults: { maxAttempts: 8, backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 5_000) } },
     }),
-    // Elsewhere than on your own machine it needs `authorize`: see docs/nestjs.md.
+    // Elsewhere than on your own machine it needs `authorize`: see docs/guides/nestjs.md.
     HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
   ],
   controllers: [OrdersController],

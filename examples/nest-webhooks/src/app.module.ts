@@ -70,7 +70,7 @@ class WebhooksProcessor {
       name: 'webhooks',
       defaults: { maxAttempts: 8, backoff: { kind: 'exponential', baseMs: Number(process.env.RETRY_MS ?? 10_000) } },
     }),
-    // Elsewhere than on your own machine it needs `authorize`: see docs/nestjs.md.
+    // Elsewhere than on your own machine it needs `authorize`: see docs/guides/nestjs.md.
     HoldfastAdminModule.forRoot({ path: '/admin/queues', allowLoopbackInDevelopment: true }),
   ],
   controllers: [OrdersController],

@@ -1,4 +1,4 @@
-/** What a command ends with: docs/cli.md. */
+/** What a command ends with: docs/reference/cli.md. */
 export const EXIT = {
   /** The log is sound, or the work is done and nothing is lost. */
   sound: 0,

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /*
- * A reader of a log written from docs/log-format.md alone. It shares no code with Holdfast, does nothing clever, and says the same
+ * A reader of a log written from docs/internals/log-format.md alone. It shares no code with Holdfast, does nothing clever, and says the same
  * as `holdfast dump`: the page draws every byte, or this would not be possible.
  */
 type Line = Record<string, unknown>;

@@ -6,7 +6,7 @@
 export type HistogramName = 'sync' | 'append' | 'claim' | 'queue' | 'run' | 'commitRecords' | 'commitBytes';
 
 /**
- * Values in buckets whose width grows with them (docs/stores.md, "Histograms"): merging those of several intervals gives exactly the histogram
+ * Values in buckets whose width grows with them (docs/internals/writing-a-store.md, "Histograms"): merging those of several intervals gives exactly the histogram
  * of them together. `histogramPercentile` in `@holdfast/contract/rules` reads percentiles from it, within 3.2 percent.
  */
 export interface Histogram {

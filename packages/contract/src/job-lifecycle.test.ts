@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { JOB_STATES, type JobState } from './job.js';
 import { JOB_EVENTS, type JobEvent, LIFECYCLE } from './job-lifecycle.js';
 
-const page = readFileSync(new URL('../../../docs/job-lifecycle.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/internals/job-lifecycle.md', import.meta.url), 'utf8');
 
 /** The states × events table as the page shows it: footnote marks dropped, a dash read as `refused`. */
 function tableOfPage(): Map<JobState, Map<JobEvent, string>> {
@@ -30,7 +30,7 @@ describe('the life of a job', () => {
   const documented = tableOfPage();
   for (const state of JOB_STATES) {
     for (const event of JOB_EVENTS) {
-      it(`${state} + ${event} is what docs/job-lifecycle.md says`, () => {
+      it(`${state} + ${event} is what docs/internals/job-lifecycle.md says`, () => {
         expect(documented.get(state)?.get(event)).toBe(LIFECYCLE[state][event]);
       });
     }

@@ -1,6 +1,6 @@
 import type { JobState } from './job.js';
 
-/** All events, in the order of docs/job-lifecycle.md. */
+/** All events, in the order of docs/internals/job-lifecycle.md. */
 export const JOB_EVENTS = [
   'due',
   'claim',
@@ -25,7 +25,7 @@ export type JobEvent = (typeof JOB_EVENTS)[number];
  * The state after an event; `refused`: nothing changes and the caller is told; `forgotten`: the store no longer knows the job. Total on
  * purpose: a state or an event that is added here without its row or column does not compile. `retry` and `die` are what a
  * failure, an expired lease or an ended process turn into once the attempts are counted; `release` and `replace` may also lead to
- * `scheduled` when they carry a delay, and `redrive` always makes a job ready. docs/job-lifecycle.md shows the same table with
+ * `scheduled` when they carry a delay, and `redrive` always makes a job ready. docs/internals/job-lifecycle.md shows the same table with
  * the reasons.
  */
 export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' | 'forgotten'>> = {

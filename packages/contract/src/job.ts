@@ -14,7 +14,7 @@ export type JobId = string;
  */
 export type LeaseToken = string;
 
-/** The life of a job: see docs/job-lifecycle.md. A job that waits for a retry is `scheduled` with `attempts > 0`. */
+/** The life of a job: see docs/internals/job-lifecycle.md. A job that waits for a retry is `scheduled` with `attempts > 0`. */
 export type JobState = 'scheduled' | 'ready' | 'leased' | 'completed' | 'dead' | 'cancelled';
 
 /** All states, in the order in which user interfaces list them. */
@@ -242,13 +242,13 @@ export interface JobDetail extends JobRow {
   /** The key that it was enqueued with, whether it still takes it or not. */
   readonly dedupeKey?: string;
   readonly result?: Payload;
-  /** Present on a completed job whose result was not kept: no store could hold it, or the disk had no room (docs/recovery.md, "The last room"). */
+  /** Present on a completed job whose result was not kept: no store could hold it, or the disk had no room (docs/internals/recovery.md, "The last room"). */
   readonly resultLost?: true;
   /** How many ready jobs of its queue are handed out before it: present on ready jobs, where a store can tell. */
   readonly ahead?: Total;
   /** That of the latest attempt, as JSON, if it told any. */
   readonly progress?: string;
-  /** Oldest first, as `acts`. Of a long history a log store keeps the end: about fifty attempts (docs/job-lifecycle.md, "Long histories"). */
+  /** Oldest first, as `acts`. Of a long history a log store keeps the end: about fifty attempts (docs/internals/job-lifecycle.md, "Long histories"). */
   readonly attemptLog: readonly Attempt[];
   readonly acts: readonly OperatorAction[];
   /** The job that this one was made from; the store may have forgotten it. */

@@ -1,5 +1,5 @@
 /**
- * What one store tells another one that takes its place: docs/moving-stores.md. Not for applications: it shows jobs as stores keep them, and
+ * What one store tells another one that takes its place: docs/operations/moving-stores.md. Not for applications: it shows jobs as stores keep them, and
  * changes with the inside of the stores.
  */
 import { HoldfastError } from './errors.js';

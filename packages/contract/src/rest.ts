@@ -1,6 +1,6 @@
 /**
  * What the admin controller and the dashboard say to each other, under `<mount>/api/v1`. JSON; ids and sequence numbers
- * are strings, times are epoch milliseconds. docs/admin-api.md describes every route that is served; a shape whose route is
+ * are strings, times are epoch milliseconds. docs/reference/rest-api.md describes every route that is served; a shape whose route is
  * not there is not served yet.
  */
 

@@ -1,2 +1,2 @@
-/** For `holdfast move` (docs/moving-stores.md), and for nothing else: it changes with the tables. */
+/** For `holdfast move` (docs/operations/moving-stores.md), and for nothing else: it changes with the tables. */
 export { movablePostgresStore } from './moving/movable-store.js';

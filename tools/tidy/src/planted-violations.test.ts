@@ -177,7 +177,7 @@ describe('words and names', () => {
 });
 
 describe('links', () => {
-  const paths = new Set(['', 'docs', 'docs/log-format.md', 'README.md']);
+  const paths = new Set(['', 'docs', 'docs/internals/log-format.md', 'README.md']);
 
   it('finds a link that leads nowhere', () => {
     const text = 'See [the format](docs/log-format.md#frames).\nSee [this](docs/lost.md) and ![that](lost.png).\n';
@@ -186,13 +186,13 @@ describe('links', () => {
 
   it('follows links from the folder of the page, and leaves the web, anchors and code alone', () => {
     const text = '[up](../README.md) [web](https://example.com) [here](#a) `[x](y)`\n```\n[x](y)\n```\n[docs](./)\n';
-    expect(markdownLinkFindings({ path: 'docs/log-format.md', text }, paths)).toEqual([]);
+    expect(markdownLinkFindings({ path: 'docs/internals/log-format.md', text }, paths)).toEqual([]);
   });
 });
 
 describe('links to headings', () => {
   const page = {
-    path: 'docs/workers.md',
+    path: 'docs/guides/workers.md',
     text: '# Workers\n\n## `close()`: how, and when\n\n## Twice\n\n## Twice\n\n```\n# code\n```\n',
   };
   const lines = (text: string) => markdownAnchorFindings([page, { path: 'README.md', text }]).map(({ line }) => line);
@@ -204,8 +204,8 @@ describe('links to headings', () => {
   it('knows headings by the names that GitHub gives them, and leaves other pages alone', () => {
     const links = [
       '#top',
-      'docs/workers.md#close-how-and-when',
-      'docs/workers.md#twice-1',
+      'docs/guides/workers.md#close-how-and-when',
+      'docs/guides/workers.md#twice-1',
       'lost.md#a',
       'https://a.b/#c',
     ];
@@ -267,7 +267,7 @@ describe('the page of dependencies', () => {
     const react = '| `@holdfast/core` | `react` | 19.0.0 | ISC, MIT | draws |';
     const text = ['| package | dependency | version |', '| --- | --- | --- |', react, ...rows].join('\n');
     return dependencyPageFindings(
-      { path: 'docs/dependencies.md', text },
+      { path: 'docs/internals/dependencies.md', text },
       [{ folder: 'packages/core', manifest }],
       catalog,
       () => [

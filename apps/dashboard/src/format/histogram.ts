@@ -1,6 +1,6 @@
 import type { Histogram } from '@holdfast/contract';
 
-/** The buckets of docs/stores.md, "Histograms": the rules package of the contract has the same, and a test holds them together. */
+/** The buckets of docs/internals/writing-a-store.md, "Histograms": the rules package of the contract has the same, and a test holds them together. */
 const PARTS = 16;
 
 /** The smallest value of a bucket, and that of the next one. */

@@ -17,7 +17,7 @@ export const holdfastLog: Entrant = {
   name: 'holdfast-log',
   title: 'Holdfast, log store',
   afterPowerCut: 'every job',
-  settings: [{ setting: 'defaults', why: 'as an application opens it', source: 'docs/nestjs.md' }],
+  settings: [{ setting: 'defaults', why: 'as an application opens it', source: 'docs/guides/nestjs.md' }],
   drainJobs: 200_000,
   async open({ directory }) {
     const log = join(directory, 'log');
@@ -40,7 +40,7 @@ export const holdfastPostgres: Entrant = {
     {
       setting: `connectionsMax ${CONNECTIONS}`,
       why: 'as many as every other queue on PostgreSQL gets',
-      source: 'docs/postgres-store.md',
+      source: 'docs/operations/postgres.md',
     },
   ],
   drainJobs: 40_000,

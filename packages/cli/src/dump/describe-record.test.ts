@@ -5,7 +5,7 @@ import { describeRecord } from './describe-record.js';
 
 const RESULT_AT = 41;
 
-/** The ACK of job 7, byte by byte as docs/log-format.md has it: a store writes a lost result only on a full disk. */
+/** The ACK of job 7, byte by byte as docs/internals/log-format.md has it: a store writes a lost result only on a full disk. */
 function ack(resultEncoding: number, result: string): RecordCursor {
   const body = Buffer.concat([Buffer.alloc(RESULT_AT), Buffer.from(result)]);
   body.writeUInt32LE(1, 8);

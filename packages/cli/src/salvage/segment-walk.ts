@@ -47,7 +47,7 @@ export type SegmentEvent = WholeFrame | Damage | TornEnd;
 
 /**
  * Walks a segment from its first frame to its end, whatever is damaged in it. What counts as damage and what as a torn end is as in
- * docs/log-format.md, "Opening"; only that the walk goes on behind the damage, at the next frame header of this file that is
+ * docs/internals/log-format.md, "Opening"; only that the walk goes on behind the damage, at the next frame header of this file that is
  * valid and stands in its place.
  */
 export function walkSegment(segment: SurveyedSegment, firstSeq: number, window: ReadWindow): Generator<SegmentEvent> {

@@ -3,7 +3,7 @@
  * its store, so that ids of two stores are never mixed up. A token is its epoch and its counter in hexadecimal digits of fixed
  * width, so that a later token of a store is also the greater text: whoever fences a write of his own can compare it anywhere. A store on
  * a database counts its leases without epochs, so its tokens begin at epoch 0. All stores that keep jobs on a disk use the same
- * texts: that is what lets a store be moved into another one (docs/moving-stores.md) without a change of any id.
+ * texts: that is what lets a store be moved into another one (docs/operations/moving-stores.md) without a change of any id.
  */
 
 const TAG_LETTERS = 'abcdefghjkmnpqrstvwxyz0123456789';

@@ -50,7 +50,7 @@ interface Stop {
 }
 
 /**
- * Keeps the log in proportion to the jobs in it (docs/recovery.md, "Compaction"), a small step at a time. Steps are made by the
+ * Keeps the log in proportion to the jobs in it (docs/internals/recovery.md, "Compaction"), a small step at a time. Steps are made by the
  * engine's timer: `nextMs` says when, and is asked after each turn, so it costs no more than a few comparisons.
  */
 export class Compaction {

@@ -19,7 +19,7 @@ export function errorAt(location: number, error: unknown): unknown {
   return new LogCorruptError(fileAt(location), location % WORD, `the record there ${error.message}`);
 }
 
-/** The name of the file that a location speaks of: docs/log-format.md. */
+/** The name of the file that a location speaks of: docs/internals/log-format.md. */
 export function fileAt(location: number): string {
   return `${String(Math.floor(location / WORD)).padStart(SEGMENT_DIGITS, '0')}.segment`;
 }

@@ -44,7 +44,7 @@ export function briefText(text: string): string {
 }
 
 /**
- * Shares out the room that is not for new jobs (docs/recovery.md, "A full disk"), so that no call can use it up: a store without any
+ * Shares out the room that is not for new jobs (docs/internals/recovery.md, "A full disk"), so that no call can use it up: a store without any
  * cannot even be opened to remove its jobs.
  */
 export class LastRoom {

@@ -9,7 +9,7 @@ import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';
 import { threadIsolates } from './thread-isolate.js';
 
-/** Handlers that run outside of this thread: see docs/isolation.md. */
+/** Handlers that run outside of this thread: see docs/guides/isolation.md. */
 export interface IsolationOptions {
   /**
    * `thread`: they cannot block this thread, and one that does not end is killed. `process`: nor can they end this process, or take its

@@ -41,7 +41,7 @@ const RETRY_MS_MAX = 5000;
 const CALM_MS = 5000;
 
 /**
- * How much may still be written to the disk of a log (docs/recovery.md, "A full disk"): who wants to add to what is kept asks `admits`; all
+ * How much may still be written to the disk of a log (docs/internals/recovery.md, "A full disk"): who wants to add to what is kept asks `admits`; all
  * others write as long as the disk and the reserve last.
  */
 export class DiskSpace {

@@ -47,7 +47,7 @@ export interface LogExamination {
 }
 
 /**
- * Reads a whole log and judges it (docs/log-format.md, "Opening"). Writes nothing and takes no lock, so a tool may use it on a
+ * Reads a whole log and judges it (docs/internals/log-format.md, "Opening"). Writes nothing and takes no lock, so a tool may use it on a
  * directory that is in use: the end of its last segment may look torn then.
  * @throws LogCorruptError, LogVersionError, StoreOpenError, and what the visitor throws
  */

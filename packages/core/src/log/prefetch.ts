@@ -8,7 +8,7 @@ export type StartPrefetch = (
 type SendMemory = (views: readonly ArrayBufferView[]) => void;
 
 /**
- * What another thread has read and summed ahead (docs/recovery.md, "A long log"). That thread judges nothing: whatever it leaves out, for
+ * What another thread has read and summed ahead (docs/internals/recovery.md, "A long log"). That thread judges nothing: whatever it leaves out, for
  * whatever reason, the caller reads and checks as it would without it.
  */
 export class Prefetch {

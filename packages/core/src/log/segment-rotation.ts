@@ -13,7 +13,7 @@ export interface RotationOptions {
   readonly nowMs: number;
   /** Where the SEAL of the old segment goes. */
   readonly place: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>;
-  /** What the new header says: see docs/log-format.md. */
+  /** What the new header says: see docs/internals/log-format.md. */
   readonly idFloor: number;
   readonly rankFloor: number;
   readonly minSegment: number;
@@ -26,7 +26,7 @@ export interface Rotation {
 }
 
 /**
- * Starts the next segment and seals the old one, whose file is closed then. The order matters: see docs/log-format.md, "Next
+ * Starts the next segment and seals the old one, whose file is closed then. The order matters: see docs/internals/log-format.md, "Next
  * segment". Both are durable when it returns.
  */
 export function startNextSegment(old: SegmentWriter, options: RotationOptions): Rotation {

@@ -28,7 +28,7 @@ import type { SegmentWriter } from './segment-writer.js';
  */
 export class SegmentedLog {
   /**
-   * Takes the lock, reads the whole log, and starts a new segment (docs/log-format.md, "Opening").
+   * Takes the lock, reads the whole log, and starts a new segment (docs/internals/log-format.md, "Opening").
    * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError; the lock is free again then.
    */
   static open(options: LogOptions, replay: LogReplay): SegmentedLog {

@@ -23,7 +23,7 @@ interface Job {
   isForgotten: boolean;
 }
 
-/** Keys as docs/job-lifecycle.md describes them, with a look at all jobs each time. */
+/** Keys as docs/internals/job-lifecycle.md describes them, with a look at all jobs each time. */
 class NaiveKeys {
   readonly jobs: Job[] = [];
 

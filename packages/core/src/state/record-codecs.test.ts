@@ -118,7 +118,7 @@ describe('ENQUEUE', () => {
     );
   });
 
-  it('has the bytes that docs/log-format.md draws', () => {
+  it('has the bytes that docs/internals/log-format.md draws', () => {
     const backoff = { kind: 'exponential' as const, baseMs: 1000, maxMs: 3600, jitter: 'full' as const };
     const fields = { queue: 'q', name: 'nm', maxAttempts: 5, backoff };
     const { template } = new ShapeTable(new JobColumns(), keeping(10)).intern(fields);

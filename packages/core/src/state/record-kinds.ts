@@ -1,4 +1,4 @@
-/** Kinds of records, as docs/log-format.md numbers them. */
+/** Kinds of records, as docs/internals/log-format.md numbers them. */
 export const RECORD = {
   enqueue: 1,
   attempt: 2,

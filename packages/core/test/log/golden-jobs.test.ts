@@ -18,7 +18,7 @@ const GOLDEN = fileURLToPath(new URL('../golden/jobs-v1', import.meta.url));
 const NAMES = readdirSync(GOLDEN).sort();
 const VIEW = JSON.parse(readFileSync(`${GOLDEN}.json`, 'utf8')) as GoldenView;
 
-/** All that docs/log-format.md numbered then. */
+/** All that docs/internals/log-format.md numbered then. */
 const KINDS = Array.from({ length: 22 }, (_, before) => before + 1);
 
 const SUMS = [

@@ -3,7 +3,7 @@ import { EngineRig, SHAPE } from './engine-rig.js';
 
 const KIB = 1024;
 const SEGMENT_BYTES = 256 * KIB;
-/** What docs/recovery.md says of one step. */
+/** What docs/internals/recovery.md says of one step. */
 const STEP_MS = 0.25;
 const STEP_BYTES_MIN = 7 * KIB;
 const STEP_BYTES_MAX = 256 * KIB;

@@ -31,7 +31,7 @@ class DiskWithBackups extends SimDisk {
   }
 }
 
-/** A store on a small disk, used at random, and held to docs/recovery.md, "A full disk". */
+/** A store on a small disk, used at random, and held to docs/internals/recovery.md, "A full disk". */
 export class FullDiskLife {
   refusedCalls = 0;
   refusedOpens = 0;

@@ -24,5 +24,7 @@ export function plant(source: string, { name, file, text, replacement }: Mutant)
   const parts = source.split(text);
   if (parts.length === 2) return parts.join(replacement);
   const found = `its text occurs ${parts.length - 1} times in ${file}, not once`;
-  throw new Error(`mutant ${name}: ${found}. Let it follow its code: packages/core/test/mutants, docs/reliability.md`);
+  throw new Error(
+    `mutant ${name}: ${found}. Let it follow its code: packages/core/test/mutants, docs/internals/testing.md`,
+  );
 }

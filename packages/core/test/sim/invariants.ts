@@ -1,4 +1,4 @@
-/** What always holds: the numbers and names are those of docs/reliability.md. */
+/** What always holds: the numbers and names are those of docs/internals/testing.md. */
 export const INVARIANTS = {
   1: 'no loss',
   2: 'no phantom',

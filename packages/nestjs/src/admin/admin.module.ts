@@ -112,7 +112,7 @@ const PROVIDERS = [
 
 /**
  * The dashboard and the API behind it. Needs the store of `HoldfastModule`. Closed to everyone until `users` or
- * `authorize` is given: see docs/admin-api.md.
+ * `authorize` is given: see docs/reference/rest-api.md.
  */
 @Module({})
 export class HoldfastAdminModule {

@@ -4,7 +4,7 @@ import { HOLDFAST_STORE } from '../holdfast.tokens.js';
 import { ADMIN_CLOCK } from './admin-clock.js';
 import { shownQueues } from './shown-queues.js';
 
-/** How old a look may be that somebody else had. docs/admin-api.md states it. */
+/** How old a look may be that somebody else had. docs/reference/rest-api.md states it. */
 export const LOOK_SHARED_MS = 500;
 
 /** All queues as they were at one time, and the same as text, which is made once for all who are answered with it. */

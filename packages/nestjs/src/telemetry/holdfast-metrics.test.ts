@@ -244,16 +244,16 @@ it('bound the job names that they tell apart', async () => {
   expect(attempts.find(([key]) => key.includes('job_name="other"'))?.[1]).toBe(50);
 });
 
-it('stand in docs/telemetry.md with type, labels and meaning', () => {
-  const page = readFileSync(new URL('../../../../docs/telemetry.md', import.meta.url), 'utf8');
+it('stand in docs/operations/monitoring.md with type, labels and meaning', () => {
+  const page = readFileSync(new URL('../../../../docs/operations/monitoring.md', import.meta.url), 'utf8');
   const rows = [...page.matchAll(/^\| `(holdfast_\w+)` \| (\w+) \| (.*?) \| (.*?) \|$/gm)].map((row) => row.slice(1));
   expect(rows).toEqual(
     METRICS.map(({ name, type, labels, help }) => [name, type, labels.map((label) => `\`${label}\``).join(', '), help]),
   );
 });
 
-it('are those that docs/operating.md alarms by', () => {
-  const page = readFileSync(new URL('../../../../docs/operating.md', import.meta.url), 'utf8');
+it('are those that docs/operations/deployment.md alarms by', () => {
+  const page = readFileSync(new URL('../../../../docs/operations/deployment.md', import.meta.url), 'utf8');
   const named = new Set(page.match(/\bholdfast_\w*[a-z]\b/g)?.map((name) => name.replace(/_bucket$/, '')));
   expect(named.size).toBeGreaterThan(8);
   expect([...named].filter((name) => !METRICS.some((metric) => metric.name === name))).toEqual([]);

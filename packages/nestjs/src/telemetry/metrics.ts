@@ -23,7 +23,7 @@ export interface Metric extends MetricKind {
 const QUEUE = ['connection', 'queue'] as const;
 const STORE = ['connection'] as const;
 
-/** A test checks that docs/telemetry.md lists the same metrics. */
+/** A test checks that docs/operations/monitoring.md lists the same metrics. */
 export const METRICS: readonly Metric[] = [
   {
     name: 'holdfast_jobs',

@@ -3,7 +3,7 @@ import { type InstalledPackage, UNKNOWN_LICENCE } from '../installed-package.js'
 import { isPublished, type Member } from '../manifest.js';
 import type { TextFile } from '../project-files.js';
 
-export const DEPENDENCY_PAGE = 'docs/dependencies.md';
+export const DEPENDENCY_PAGE = 'docs/internals/dependencies.md';
 
 /** What is installed for a dependency of the package in a folder: the dependency first, then what it brings along. */
 export type InstalledWith = (folder: string, name: string) => readonly InstalledPackage[];

@@ -2,7 +2,7 @@ import type { AdminRole, JobState } from '@holdfast/contract';
 import type { JobActKind } from '../../api/acts.js';
 import { useFeature } from '../../api/meta.js';
 
-/** The states in which the store allows an act: docs/job-lifecycle.md. The server decides again. */
+/** The states in which the store allows an act: docs/internals/job-lifecycle.md. The server decides again. */
 export const ACT_STATES: Readonly<Record<JobActKind, readonly JobState[]>> = {
   redrive: ['dead'],
   runNow: ['scheduled'],

@@ -1,4 +1,4 @@
-/** The invariants, by their names in docs/reliability.md. */
+/** The invariants, by their names in docs/internals/testing.md. */
 export type Invariant =
   | 'no loss'
   | 'no phantom'

@@ -11,7 +11,7 @@ import { QUEUE_STATISTICS_QUERY, validate } from '../request-schema.js';
 import { sampleQueue } from './queue-sample.js';
 import { summariseSample } from './summarise-sample.js';
 
-/** How long a finished sample is reused. Stated in docs/admin-api.md. */
+/** How long a finished sample is reused. Stated in docs/reference/rest-api.md. */
 const SAMPLE_SHARED_MS = 5000;
 
 type Statistics = Omit<QueueStatisticsResponse, 'serverTimeMs'>;
