@@ -941,9 +941,9 @@ importers:
         specifier: 3.24.6
         version: 3.24.6(@types/node@20.19.43)
     devDependencies:
-      '@holdfast/store-trials':
+      '@holdfast/store-tests':
         specifier: workspace:^
-        version: link:../store-trials
+        version: link:../store-tests
       '@holdfast/testing':
         specifier: workspace:^
         version: link:../testing
@@ -996,9 +996,9 @@ importers:
       '@holdfast/core':
         specifier: workspace:^
         version: link:../core
-      '@holdfast/store-trials':
+      '@holdfast/store-tests':
         specifier: workspace:^
-        version: link:../store-trials
+        version: link:../store-tests
       '@holdfast/testing':
         specifier: workspace:^
         version: link:../testing
@@ -1042,7 +1042,7 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(happy-dom@21.0.4)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/store-trials:
+  packages/store-tests:
     dependencies:
       '@holdfast/contract':
         specifier: workspace:^

@@ -92,7 +92,7 @@ async function lint(surroundings) {
  * @returns {Promise<StepOutcome>}
  */
 async function installPrisma() {
-  const failure = await installAside('packages/store-trials/prisma');
+  const failure = await installAside('packages/store-tests/prisma');
   return failure === undefined ? { passed: true } : { passed: true, note: `no Prisma: ${failure}` };
 }
 

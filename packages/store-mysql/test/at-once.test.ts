@@ -1,4 +1,4 @@
-import { exerciseAtOnce } from '@holdfast/store-trials/suites';
+import { exerciseAtOnce } from '@holdfast/store-tests/suites';
 import type { MysqlTransaction } from '../src/index.js';
 import { rigTests } from './test-database.js';
 

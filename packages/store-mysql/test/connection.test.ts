@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { exerciseConnection } from '@holdfast/store-trials/suites';
+import { exerciseConnection } from '@holdfast/store-tests/suites';
 import mysql from 'mysql2/promise';
 import { describe, expect, it } from 'vitest';
 import { type MysqlTransaction, mysqlStore, openMysqlStore } from '../src/index.js';

@@ -1,4 +1,4 @@
-import { exerciseCuts } from '@holdfast/store-trials/suites';
+import { exerciseCuts } from '@holdfast/store-tests/suites';
 import { rigTests } from './test-database.js';
 
 exerciseCuts(rigTests(), 3306);

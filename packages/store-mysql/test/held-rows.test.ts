@@ -1,4 +1,4 @@
-import { exerciseHeldRows } from '@holdfast/store-trials/suites';
+import { exerciseHeldRows } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { overheardPool } from './overheard-pool.js';
 import { rigTests } from './test-database.js';

@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { exerciseMoving } from '@holdfast/store-trials/suites';
+import { exerciseMoving } from '@holdfast/store-tests/suites';
 import { expect, it, vi } from 'vitest';
 import { movableMysqlStore } from '../src/moving.js';
 import { findTestDatabase, MysqlRig, NO_DATABASE } from './test-database.js';

@@ -7,7 +7,7 @@ import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { freePort } from '@holdfast/store-trials';
+import { freePort } from '@holdfast/store-tests';
 import mysql from 'mysql2/promise';
 
 /** The reason of a skip. */

@@ -1,4 +1,4 @@
-import { exercisePlans } from '@holdfast/store-trials/suites';
+import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
 import { type MysqlRig, rigTests } from './test-database.js';
 

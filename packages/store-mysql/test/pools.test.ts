@@ -1,4 +1,4 @@
-import { exercisePools } from '@holdfast/store-trials/suites';
+import { exercisePools } from '@holdfast/store-tests/suites';
 import { rigTests } from './test-database.js';
 
 exercisePools(rigTests(), 3306);

@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
-import type { OpenTransaction, TrialRig } from '@holdfast/store-trials/suites';
+import type { OpenTransaction, TrialRig } from '@holdfast/store-tests/suites';
 import mysql from 'mysql2/promise';
 import { afterAll, it } from 'vitest';
 import {

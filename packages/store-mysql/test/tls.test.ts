@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-trials';
+import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type MysqlConnection, migrateMysqlStore, openMysqlStore } from '../src/index.js';
 import { movableMysqlStore } from '../src/moving.js';

@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { EvenRandom, TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-trials';
+import { EvenRandom, TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-tests';
 import { chooseSeed, type VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';

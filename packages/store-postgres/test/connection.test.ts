@@ -1,5 +1,5 @@
 import { InvalidArgumentError, StoreOpenError } from '@holdfast/contract';
-import { exerciseConnection } from '@holdfast/store-trials/suites';
+import { exerciseConnection } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { openPostgresStore, type PostgresTransaction, postgresStore } from '../src/index.js';

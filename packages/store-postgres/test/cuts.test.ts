@@ -1,4 +1,4 @@
-import { exerciseCuts } from '@holdfast/store-trials/suites';
+import { exerciseCuts } from '@holdfast/store-tests/suites';
 import { rigTests } from './test-database.js';
 
 // The trial keeps no session, without which statements would not be prepared as they usually are.

@@ -1,4 +1,4 @@
-import { exerciseFolding } from '@holdfast/store-trials/suites';
+import { exerciseFolding } from '@holdfast/store-tests/suites';
 import { rigTests } from './test-database.js';
 
 exerciseFolding(rigTests());

@@ -1,4 +1,4 @@
-import { exerciseHeldRows } from '@holdfast/store-trials/suites';
+import { exerciseHeldRows } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect, onTestFinished, vi } from 'vitest';
 import { rigTests } from './test-database.js';

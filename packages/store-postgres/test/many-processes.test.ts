@@ -1,4 +1,4 @@
-import { exerciseManyProcesses } from '@holdfast/store-trials/suites';
+import { exerciseManyProcesses } from '@holdfast/store-tests/suites';
 import { rigTests } from './test-database.js';
 
 exerciseManyProcesses(rigTests(), { tells: true });

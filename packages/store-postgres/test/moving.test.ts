@@ -1,4 +1,4 @@
-import { exerciseMoving } from '@holdfast/store-trials/suites';
+import { exerciseMoving } from '@holdfast/store-tests/suites';
 import { it } from 'vitest';
 import { movablePostgresStore } from '../src/moving.js';
 import { findTestDatabase, NO_DATABASE, PostgresRig } from './test-database.js';

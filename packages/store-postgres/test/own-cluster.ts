@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
-import { freePort } from '@holdfast/store-trials';
+import { freePort } from '@holdfast/store-tests';
 
 const run = promisify(execFile);
 const SERVER_USERS = ['postgres', 'nobody'];

@@ -4,7 +4,7 @@ import net from 'node:net';
 import { join } from 'node:path';
 import process from 'node:process';
 import { startWorker } from '@holdfast/core';
-import { freePort } from '@holdfast/store-trials';
+import { freePort } from '@holdfast/store-tests';
 import pg from 'pg';
 import { expect, it, vi } from 'vitest';
 import { pgTransaction } from '../src/index.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { exercisePlans } from '@holdfast/store-trials/suites';
+import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
 import { rigTests } from './test-database.js';
 

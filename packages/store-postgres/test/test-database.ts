@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
-import type { OpenTransaction, TrialRig } from '@holdfast/store-trials/suites';
+import type { OpenTransaction, TrialRig } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { it } from 'vitest';
 import {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { chown, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StoreOpenError } from '@holdfast/contract';
-import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-trials';
+import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { migratePostgresStore, openPostgresStore, type PostgresConnection } from '../src/index.js';
 import { movablePostgresStore } from '../src/moving.js';

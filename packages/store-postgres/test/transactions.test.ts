@@ -5,7 +5,7 @@ import {
   type Library,
   NO_PRISMA,
   prismaLibrary,
-} from '@holdfast/store-trials/suites';
+} from '@holdfast/store-tests/suites';
 import { EntitySchema, MikroORM } from '@mikro-orm/postgresql';
 import { drizzle } from 'drizzle-orm/node-postgres';
 import { sql as drizzleSql } from 'drizzle-orm/sql';

@@ -1,4 +1,4 @@
-import { exerciseReplacing } from '@holdfast/store-trials/suites';
+import { exerciseReplacing } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect } from 'vitest';
 import type { PostgresStore } from '../src/index.js';

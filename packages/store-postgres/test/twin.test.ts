@@ -1,5 +1,5 @@
 import process from 'node:process';
-import { TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-trials';
+import { TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-tests';
 import { chooseSeed, type VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { migratePostgresStore } from '../src/index.js';

@@ -1,4 +1,4 @@
-import type { ProofRig } from '@holdfast/store-trials';
+import type { ProofRig } from '@holdfast/store-tests';
 import type { MysqlRig } from '../test-database.js';
 
 /** The workers run what is built, and their connections are in the database of the schema. */

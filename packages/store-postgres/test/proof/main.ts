@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { type Fault, faultsOf, prove } from '@holdfast/store-trials';
+import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { NO_CLUSTER } from '../own-cluster.js';
 import { findTestDatabase, NO_DATABASE, PostgresRig } from '../test-database.js';

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeaseRef, type StoreHealth } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
-import { type StoreAccount, storeAccount } from '@holdfast/store-trials';
+import { type StoreAccount, storeAccount } from '@holdfast/store-tests';
 import type { PostgresRig } from '../test-database.js';
 import { proofRig } from './proof-rig.js';
 

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { TcpProxy } from '@holdfast/store-trials';
+import { TcpProxy } from '@holdfast/store-tests';
 import { OwnCluster } from '../own-cluster.js';
 import { PostgresRig } from '../test-database.js';
 import { endure, type OutageFigures } from './outage.js';

@@ -1,4 +1,4 @@
-import type { ProofRig } from '@holdfast/store-trials';
+import type { ProofRig } from '@holdfast/store-tests';
 import type { PostgresRig } from '../test-database.js';
 
 /** The workers run what is built, and their connections go by the name of the schema. */

@@ -1,4 +1,4 @@
-import { type Fault, faultsOf, prove } from '@holdfast/store-trials';
+import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { findTestDatabase, NO_DATABASE, PostgresRig } from '../test-database.js';

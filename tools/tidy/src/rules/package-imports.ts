@@ -37,7 +37,7 @@ const packageRules: Readonly<Record<string, PackageRule>> = {
     outside: 'its dependencies',
   },
   // Only tests have it.
-  'packages/store-trials': {
+  'packages/store-tests': {
     holdfast: ({ specifier }) =>
       ['contract', 'core', 'nestjs', 'sql-store', 'testing'].some((name) => within(specifier, `@holdfast/${name}`)),
     outside: 'its dependencies',

@@ -13,7 +13,7 @@ const INSTALLED = fileURLToPath(new URL('../../prisma/node_modules/', import.met
 /** Why nothing can be tried with Prisma: the reason of a skip. `undefined` where it can. */
 export const NO_PRISMA = existsSync(join(INSTALLED, 'prisma'))
   ? undefined
-  : 'Prisma is not installed in packages/store-trials/prisma: `node scripts/test.mjs prisma` does it, where a registry answers';
+  : 'Prisma is not installed in packages/store-tests/prisma: `node scripts/test.mjs prisma` does it, where a registry answers';
 
 export interface PrismaApplication {
   readonly provider: 'postgresql' | 'mysql';
