@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { holdfast, jsonLines } from './rig.js';
+import { holdfast, jsonLines } from './harness/cli.js';
 
 let parent: string;
 let directory: string;

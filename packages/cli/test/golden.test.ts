@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { holdfast, jsonLines } from './rig.js';
-import { readAsStranger } from './stranger-reader.js';
+import { holdfast, jsonLines } from './harness/cli.js';
+import { readAsStranger } from './harness/independent-reader.js';
 
 const CORE = fileURLToPath(new URL('../../core/test/golden/v1', import.meta.url));
 const JOBS = fileURLToPath(new URL('golden/jobs-v1', import.meta.url));

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { holdfast, jsonLines, scratchDirectory, stateOf } from './rig.js';
+import { holdfast, jsonLines, scratchDirectory, stateOf } from './harness/cli.js';
 
 /** A closed log with 40 dead webhooks, 2 ready ones and a ready mail. */
 async function sampleLog(): Promise<{ directory: string; ids: string[] }> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { holdfast } from './rig.js';
+import { holdfast } from './harness/cli.js';
 
 it.for([
   ['postgres://app:secret@db/app'],

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { type LogStore, openLogStore } from '@holdfast/core';
 import { createSegment, decodeSegmentHeader, NodeFileSystem } from '@holdfast/core/log';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { jobsOf } from './job-log.js';
-import { holdfast, scratchDirectory, segmentsOf } from './rig.js';
+import { holdfast, scratchDirectory, segmentsOf } from './harness/cli.js';
+import { jobsOf } from './harness/job-log.js';
 
 const LAST = 2 ** 21 - 1;
 const BY = { actor: 'olga' };

@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLogStore } from '@holdfast/core';
 import { expect, it } from 'vitest';
-import { jobsOf, makeJobLog } from './job-log.js';
-import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf } from './rig.js';
+import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf } from './harness/cli.js';
+import { jobsOf, makeJobLog } from './harness/job-log.js';
 
 it.each(['killed', 'closed'] as const)('copies a log that was %s, and changes nothing', async (end) => {
   const { directory } = await makeJobLog(end);

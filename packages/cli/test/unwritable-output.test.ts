@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { run } from '../src/run.js';
-import { Sink } from './rig.js';
+import { Sink } from './harness/cli.js';
 
 /** A file on a disk without room. */
 class FullDisk extends Writable {

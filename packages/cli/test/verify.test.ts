@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { openLogStore } from '@holdfast/core';
 import { crc32c } from '@holdfast/core/log';
 import { describe, expect, it } from 'vitest';
-import { linesOf, start } from './child.js';
-import { makeJobLog } from './job-log.js';
-import { cutEnd, flipByte, holdfast, scratchDirectory, segmentsOf, stateOf } from './rig.js';
+import { linesOf, start } from './harness/child.js';
+import { cutEnd, flipByte, holdfast, scratchDirectory, segmentsOf, stateOf } from './harness/cli.js';
+import { makeJobLog } from './harness/job-log.js';
 
 const SEGMENT_HEADER_BYTES = 256;
 const GOLDEN = fileURLToPath(new URL('golden/jobs-v1', import.meta.url));

@@ -3,7 +3,7 @@
 export {
   /** @deprecated Use `exportedJobReader`. */
   exportedJobReader as wholeJobReader,
-} from './engine/whole-jobs.js';
+} from './engine/history/exported-job-reader.js';
 export {
   /** @deprecated Use `ACTION_PARTS`. */
   ACTION_PARTS as ACT_PARTS,
@@ -23,8 +23,8 @@ export {
   encodeActionHead as encodeActHead,
   /** @deprecated Use `encodeActionItem`. */
   encodeActionItem as encodeActItem,
-} from './state/act-records.js';
+} from './state/records/action-records.js';
 export type {
   /** @deprecated Use `EnqueueResult`. */
   EnqueueResult as EnqueueAnswer,
-} from './state/enqueue-answer.js';
+} from './state/records/enqueue-result.js';

@@ -2,12 +2,18 @@
  * The records of the job queue in a log, and the jobs that follow from them, for tools that read a log without an engine. Unstable:
  * it changes with the inside of this package, also in a patch release.
  */
-export { HistoryWalk } from './engine/history.js';
-export { Replay } from './engine/replay.js';
-export { exportedJobReader } from './engine/whole-jobs.js';
+
+export { exportedJobReader } from './engine/history/exported-job-reader.js';
+export { HistoryWalk } from './engine/history/history.js';
+export { Replay } from './engine/recovery/replay.js';
 export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
 export * from './records-deprecated.js';
+export { JobColumns, NONE } from './state/jobs/job-columns.js';
+export { EVENT, refuses, STATE, stateName, stateNumber } from './state/jobs/job-state.js';
+export { JobTable } from './state/jobs/job-table.js';
+export type { LeaseStart } from './state/jobs/lease-table.js';
+export { decodeTemplate, type Shape } from './state/jobs/shape-table.js';
 export {
   ACTION_PARTS,
   type ActionHead,
@@ -19,9 +25,8 @@ export {
   encodeActionHead,
   encodeActionItem,
   queueBytes,
-} from './state/act-records.js';
-export { type EnqueueResult, OUTCOMES } from './state/enqueue-answer.js';
-export { encodeCloneOrigin, type RecordOptions } from './state/enqueue-options.js';
+} from './state/records/action-records.js';
+export { encodeCloneOrigin, type RecordOptions } from './state/records/enqueue-options.js';
 export {
   decodeCloneOrigin,
   decodeDedupe,
@@ -36,7 +41,8 @@ export {
   PAYLOAD_TEXT,
   payloadLength,
   SHAPE_AT,
-} from './state/enqueue-record.js';
+} from './state/records/enqueue-record.js';
+export { type EnqueueResult, OUTCOMES } from './state/records/enqueue-result.js';
 export {
   decodeForgotten,
   decodeForgottenDead,
@@ -45,11 +51,7 @@ export {
   type Forgotten,
   forgottenBodyBytes,
   forgottenDeadBodyBytes,
-} from './state/forgotten-record.js';
-export { JobColumns, NONE } from './state/job-columns.js';
-export { ScheduleHeap } from './state/job-heaps.js';
-export { EVENT, refuses, STATE, stateName, stateNumber } from './state/job-state.js';
-export { JobTable } from './state/job-table.js';
+} from './state/records/forgotten-record.js';
 export {
   ACK_HEAD_BYTES,
   type AckItem,
@@ -67,8 +69,7 @@ export {
   encodeAttemptHead,
   encodeAttemptItem,
   isResultLost,
-} from './state/lease-records.js';
-export type { LeaseStart } from './state/lease-table.js';
+} from './state/records/lease-records.js';
 export {
   type DecodedMove,
   decodeMove,
@@ -80,8 +81,8 @@ export {
   type MoveFields,
   moveBodyBytes,
   moveHistory,
-} from './state/move-record.js';
-export { decodeNote, encodeNote, type NoteFields, noteBodyBytes } from './state/note-record.js';
+} from './state/records/move-record.js';
+export { decodeNote, encodeNote, type NoteFields, noteBodyBytes } from './state/records/note-record.js';
 export {
   decodePause,
   decodeResume,
@@ -89,9 +90,9 @@ export {
   encodeResume,
   pauseBodyBytes,
   resumeBodyBytes,
-} from './state/pause-records.js';
-export { BodyReader, type RecordBody, RecordError } from './state/record-body.js';
-export { CAUSE, RECORD } from './state/record-kinds.js';
+} from './state/records/pause-records.js';
+export { BodyReader, type RecordBody, RecordError } from './state/records/record-body.js';
+export { CAUSE, RECORD } from './state/records/record-kinds.js';
 export {
   decodeRemembered,
   encodeRequests,
@@ -100,8 +101,7 @@ export {
   type Request,
   requestsBodyBytes,
   windowsBodyBytes,
-} from './state/remembered-record.js';
-export { ScheduleWheel } from './state/schedule-wheel.js';
+} from './state/records/remembered-record.js';
 export {
   type DeadFields,
   deadBodyBytes,
@@ -120,5 +120,6 @@ export {
   type RetryFields,
   redriveBodyBytes,
   retryBodyBytes,
-} from './state/settle-records.js';
-export { decodeTemplate, type Shape } from './state/shape-table.js';
+} from './state/records/settle-records.js';
+export { ScheduleHeap } from './state/scheduling/job-heaps.js';
+export { ScheduleWheel } from './state/scheduling/schedule-wheel.js';

@@ -71,8 +71,8 @@ describe('imports inside core', () => {
 
   it.each([
     ['log/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
-    ['state/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
-    ['state/job-table.ts', `import type { Stats } from 'node:fs';`],
+    ['state/jobs/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
+    ['state/jobs/job-table.ts', `import type { Stats } from 'node:fs';`],
     ['engine/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
     ['engine/claims.ts', `import { Queue } from '../queue/queue.js';`],
     ['protocol/messages.ts', `import { LogEngine } from '../engine/log-engine.js';`],
@@ -117,7 +117,7 @@ describe('time and chance', () => {
   it('lets a date be made of a number, but not in state/, which also has no timers', () => {
     const text = 'const a = new Date(nowMs);\nsetTimeout(wake, 5);\nconst b = Math.max(1, 2);\n';
     expect(names('packages/core/src/engine/claims.ts', text)).toEqual([]);
-    expect(names('packages/core/src/state/lease-table.ts', text)).toEqual([
+    expect(names('packages/core/src/state/jobs/lease-table.ts', text)).toEqual([
       '1 uses new Date(…); take it by argument',
       '2 uses setTimeout; take it by argument',
     ]);
@@ -154,7 +154,7 @@ describe('words and names', () => {
   it('finds a word of the queue in the log', () => {
     const path = 'packages/core/src/log/frame-codec.ts';
     expect(places(logWordFindings({ path, text: '// bytes\n// of a Job\n' }))).toEqual([`${path}:2`]);
-    expect(logWordFindings({ path: 'packages/core/src/state/job-table.ts', text: '// a job' })).toEqual([]);
+    expect(logWordFindings({ path: 'packages/core/src/state/jobs/job-table.ts', text: '// a job' })).toEqual([]);
   });
 
   it.each(['packages/core/src/utils.ts', 'packages/core/src/helpers/text.ts', 'tools/tidy/src/misc.test.ts'])(

@@ -10,10 +10,10 @@ export interface SizeException {
 
 export const sizeExceptions: readonly SizeException[] = [
   {
-    path: 'packages/core/src/state/job-table.ts',
+    path: 'packages/core/src/state/jobs/job-table.ts',
     linesMax: 500,
     reason:
-      'every change of a job is in one class, one method a record, for the live path and a replay alike (but see enqueue-run.ts)',
+      'every change of a job is in one class, one method a record, for the live path and a replay alike (but see enqueue-replay.ts)',
   },
   {
     path: 'packages/core/src/engine/log-engine.ts',

@@ -9,7 +9,7 @@ import { type LogSurvey, type SurveyedSegment, surveyLog } from '../salvage/log-
 import { type MissingSegments, walkLog } from '../salvage/log-walk.js';
 import type { Damage, TornEnd, WholeFrame } from '../salvage/segment-walk.js';
 import { findLiveOwner, openSource, ownerText } from '../source/open-source.js';
-import { rangeText } from '../terminal/figures.js';
+import { rangeText } from '../terminal/format.js';
 import { describeFrame, describeSegment } from './describe-header.js';
 import { describeRecord, type RecordView } from './describe-record.js';
 

@@ -6,7 +6,7 @@ import { exportJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { counted } from '../terminal/figures.js';
+import { counted } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import type { ExportCommand } from './job-command-line.js';
 import { jobFilter } from './job-filter.js';

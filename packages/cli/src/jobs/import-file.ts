@@ -4,7 +4,7 @@ import { type ImportSource, importJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { counted, countText } from '../terminal/figures.js';
+import { counted, countText } from '../terminal/format.js';
 import type { ImportCommand } from './job-command-line.js';
 
 /** Call it before the store is opened, so that a slow pipe does not keep the store locked. */

@@ -3,7 +3,7 @@ import { cutText } from '@holdfast/contract/rules';
 import { matchingJobs } from '@holdfast/core/job-files';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { counted } from '../terminal/figures.js';
+import { counted } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import type { JobsCommand } from './job-command-line.js';
 import { jobFilter } from './job-filter.js';

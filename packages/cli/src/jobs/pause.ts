@@ -2,7 +2,7 @@ import type { JobStore } from '@holdfast/contract';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { actedBy } from './acted-by.js';
+import { actedBy } from './action-origin.js';
 import type { PauseCommand, ResumeCommand } from './job-command-line.js';
 import { pauseText } from './job-text.js';
 import { checkQueue } from './queue-names.js';

@@ -1,7 +1,7 @@
 import { JOB_STATES, type JobState, type JobStore, type QueuePause } from '@holdfast/contract';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
-import { countText } from '../terminal/figures.js';
+import { countText } from '../terminal/format.js';
 import { type Column, tableLines } from '../terminal/table.js';
 import type { StatsCommand } from './job-command-line.js';
 import { pauseText, stateText } from './job-text.js';

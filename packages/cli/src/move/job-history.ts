@@ -33,7 +33,7 @@ import {
   redriveBodyBytes,
   retryBodyBytes,
 } from '@holdfast/core/records';
-import { bodyOf } from './whole-job.js';
+import { bodyOf } from './exported-job.js';
 
 const NO_ERROR: JobError = { class: '', message: '' };
 

@@ -12,8 +12,8 @@ import {
   type RecordOptions,
   stateNumber,
 } from '@holdfast/core/records';
+import { bodyOf } from './exported-job.js';
 import { jobHistory } from './job-history.js';
-import { bodyOf } from './whole-job.js';
 
 const NO_LEASE = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };
 

@@ -26,8 +26,8 @@ import {
   stateName,
   storeTag,
 } from '@holdfast/core/records';
-import { countJobs } from '../verify/job-figures.js';
-import { wholeJob } from './whole-job.js';
+import { countJobs } from '../verify/job-stats.js';
+import { wholeJob } from './exported-job.js';
 
 const BATCH_JOBS = 500;
 const BATCH_BYTES = 4 * 1024 * 1024;

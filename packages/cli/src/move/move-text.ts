@@ -1,7 +1,7 @@
 import { JOB_STATES, type JobState } from '@holdfast/contract';
-import { counted } from '../terminal/figures.js';
+import { counted } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText } from '../verify/job-figures.js';
+import { countsText } from '../verify/job-stats.js';
 import type { Moved } from './move.js';
 
 export function printMove({ from, to, wasThere, counts, jobs, cutHistories }: Moved, out: Output): void {

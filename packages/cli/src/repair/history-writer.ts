@@ -30,7 +30,7 @@ import {
   STATE,
   stateName,
 } from '@holdfast/core/records';
-import { ActWriter } from './act-writer.js';
+import { ActWriter } from './action-writer.js';
 import { type AckedItem, AppliedRecords, type AttemptFacts, type LeasedItem } from './applied-records.js';
 import { decoding, leftOut } from './damaged-record.js';
 import { EndOrders } from './end-orders.js';

@@ -1,7 +1,7 @@
 import { formatId, storeTag } from '@holdfast/core/records';
-import { bytesText, counted, countText, rangeText } from '../terminal/figures.js';
+import { bytesText, counted, countText, rangeText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText } from '../verify/job-figures.js';
+import { countsText } from '../verify/job-stats.js';
 import type { JudgedGap } from './loss.js';
 import type { Repair } from './repair.js';
 import { isWhole } from './repair-report.js';

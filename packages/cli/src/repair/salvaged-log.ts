@@ -7,10 +7,10 @@ import {
   RecordCursor,
   walkRecords,
 } from '@holdfast/core/log';
+import { findWholeRecords } from '../salvage/intact-records.js';
 import type { LogSurvey, SurveyedSegment } from '../salvage/log-survey.js';
 import { type MissingSegments, type SegmentBegins, walkLog } from '../salvage/log-walk.js';
 import type { Damage, SegmentEvent, TornEnd, WholeFrame } from '../salvage/segment-walk.js';
-import { findWholeRecords } from '../salvage/whole-records.js';
 import type { Progress } from '../terminal/progress.js';
 
 /** A place of the log whose records are not all there. */

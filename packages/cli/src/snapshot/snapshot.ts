@@ -18,7 +18,7 @@ import { EXIT, type ExitCode } from '../exit-code.js';
 import { newJobTable } from '../new-job-table.js';
 import { requireEmptyTarget } from '../repair/target.js';
 import { openSource } from '../source/open-source.js';
-import { counted } from '../terminal/figures.js';
+import { counted } from '../terminal/format.js';
 
 /** Copies a log that is sound, also while its store is open: as it was at one moment. */
 export async function snapshot(command: SnapshotCommand, context: CommandContext): Promise<ExitCode> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Sink } from '../../test/rig.js';
+import { Sink } from '../../test/harness/cli.js';
 import { Progress } from './progress.js';
 
 function reportFor(ms: number, terminal: Sink | undefined): void {

@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { bytesText, counted } from './figures.js';
+import { bytesText, counted } from './format.js';
 import { visibleText } from './visible-text.js';
 
 /** Work that is done sooner shows no progress. */

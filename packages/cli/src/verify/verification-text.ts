@@ -1,9 +1,9 @@
 import { areSegmentNumbersScarce, SEGMENT_NUMBER_MAX } from '@holdfast/core/log';
 import { storeTag } from '@holdfast/core/records';
 import { ownerText } from '../source/open-source.js';
-import { bytesText, counted, countText, rangeText } from '../terminal/figures.js';
+import { bytesText, counted, countText, rangeText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
-import { countsText } from './job-figures.js';
+import { countsText } from './job-stats.js';
 import type { Verification } from './verify.js';
 
 const QUEUES_SHOWN_MAX = 20;

@@ -7,8 +7,8 @@ import type { ExitCode } from '../exit-code.js';
 import { newJobTable } from '../new-job-table.js';
 import { findLiveOwner, type LiveOwner, openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
-import { countJobs, type JobFigures } from './job-figures.js';
-import { LogFigures } from './log-figures.js';
+import { countJobs, type JobFigures } from './job-stats.js';
+import { LogFigures } from './log-stats.js';
 import { judge, VERDICT_CODES, type Verdict, verdictOf } from './verdict.js';
 import { printVerification, verificationJson } from './verification-text.js';
 

@@ -9,6 +9,11 @@ import {
   type Selection,
 } from '@holdfast/contract';
 import { parseId } from '../identity.js';
+import { type AsOf, unchangedSince } from '../state/jobs/as-of.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import { countJobs } from '../state/jobs/job-scan.js';
+import { EVENT, refuses, STATE, stateName, stateNumber } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import {
   ACTION_PARTS,
   type ActBytes,
@@ -17,14 +22,9 @@ import {
   encodeActionHead,
   encodeActionItem,
   queueBytes,
-} from '../state/act-records.js';
-import { type AsOf, unchangedSince } from '../state/as-of.js';
-import { NONE } from '../state/job-columns.js';
-import { countJobs } from '../state/job-scan.js';
-import { EVENT, refuses, STATE, stateName, stateNumber } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
-import { RECORD } from '../state/record-kinds.js';
-import { encodeRedrive, redriveBodyBytes } from '../state/settle-records.js';
+} from '../state/records/action-records.js';
+import { RECORD } from '../state/records/record-kinds.js';
+import { encodeRedrive, redriveBodyBytes } from '../state/records/settle-records.js';
 import type { Call, Commits, DurableCall } from './commits.js';
 import type { EndWaits } from './end-waits.js';
 import type { Done, EngineLeaseRef, JobAct } from './engine-calls.js';

@@ -1,12 +1,12 @@
 import { type Clock, type HoldfastError, LogCorruptError, type Payload } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
-import { ranksBefore } from '../state/job-heaps.js';
-import type { JobTable } from '../state/job-table.js';
-import type { Lane } from '../state/lane.js';
-import type { LaneHeap } from '../state/lane-heap.js';
-import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../state/lease-records.js';
-import { CAUSE, RECORD } from '../state/record-kinds.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { attemptBodyBytes, encodeAttemptHead, encodeAttemptItem } from '../state/records/lease-records.js';
+import { CAUSE, RECORD } from '../state/records/record-kinds.js';
+import { ranksBefore } from '../state/scheduling/job-heaps.js';
+import type { Lane } from '../state/scheduling/lane.js';
+import type { LaneHeap } from '../state/scheduling/lane-heap.js';
 import type { Call, Commits } from './commits.js';
 import type { ClaimedJob, Done, EngineClaim, PendingClaim } from './engine-calls.js';
 import type { ExpiredJobs } from './expired-jobs.js';

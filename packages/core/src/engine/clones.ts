@@ -1,10 +1,10 @@
 import { type ActionOrigin, HoldfastError, type Payload, StoreFailedError } from '@holdfast/contract';
 import { parseId } from '../identity.js';
 import { InvariantError } from '../invariant.js';
-import { actionBytes } from '../state/act-records.js';
-import { encodeCloneOrigin } from '../state/enqueue-options.js';
-import { NONE } from '../state/job-columns.js';
-import type { JobTable } from '../state/job-table.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { actionBytes } from '../state/records/action-records.js';
+import { encodeCloneOrigin } from '../state/records/enqueue-options.js';
 import type { Commits } from './commits.js';
 import type { CloneResult, Done, EngineClone, EngineJob } from './engine-calls.js';
 import { inColumns } from './engine-jobs.js';

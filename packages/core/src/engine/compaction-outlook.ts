@@ -1,6 +1,6 @@
 import type { Clock } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 
 interface OutlookParts {
   readonly table: JobTable;

@@ -1,5 +1,5 @@
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import type { Commits } from './commits.js';
 import { bytesForLeases } from './store-full.js';
 

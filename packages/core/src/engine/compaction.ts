@@ -1,9 +1,9 @@
 import { type Clock, type CompactionReport, LogCorruptError } from '@holdfast/contract';
 import type { SealedSegment } from '../log/recovery.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
-import { type MoveContents, moveBodyBytes } from '../state/move-record.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { type MoveContents, moveBodyBytes } from '../state/records/move-record.js';
 import type { Commits } from './commits.js';
 import { CompactionOutlook } from './compaction-outlook.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';

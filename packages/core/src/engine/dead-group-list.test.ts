@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { keeping } from '../../test/model/keeping.js';
-import { JobTable } from '../state/job-table.js';
+import { JobTable } from '../state/jobs/job-table.js';
 import { deadGroupList } from './dead-group-list.js';
 
 it('shows a group with more names than a call takes arguments', () => {

@@ -8,10 +8,10 @@ import {
 } from '@holdfast/contract';
 import { holdsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId } from '../identity.js';
-import type { DeadCell, DeadErrors } from '../state/dead-groups.js';
-import { NONE } from '../state/job-columns.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+import type { DeadCell, DeadErrors } from '../state/jobs/dead-groups.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 
 const CURSOR = /^(\d{1,10})\.([0-9a-z-]{1,40})$/;
 

@@ -1,5 +1,5 @@
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { SegmentBytes } from '../state/segment-bytes.js';
+import type { SegmentBytes } from '../state/retention/segment-bytes.js';
 
 /** For so long workers are watched before anything is concluded. */
 export const WATCH_MS = 20;

@@ -1,5 +1,5 @@
-import { PAYLOAD_BYTES } from '../state/enqueue-record.js';
-import type { RecordBody } from '../state/record-body.js';
+import { PAYLOAD_BYTES } from '../state/records/enqueue-record.js';
+import type { RecordBody } from '../state/records/record-body.js';
 import type { PayloadColumn } from './engine-calls.js';
 
 const FIRST_BYTES = 64 * 1024;

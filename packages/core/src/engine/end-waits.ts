@@ -1,7 +1,7 @@
 import type { HoldfastError, JobEnd, JobError } from '@holdfast/contract';
 import { completedEnd, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
 import { parseId } from '../identity.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import type { Call, Commits } from './commits.js';
 import type { Done, EngineAck, EngineEndWait, PendingClaim } from './engine-calls.js';
 

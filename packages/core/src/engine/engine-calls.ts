@@ -10,7 +10,7 @@ import type {
   WorkerName,
 } from '@holdfast/contract';
 import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } from '@holdfast/contract/rules';
-import type { EachAnswer, EnqueueResult } from '../state/enqueue-answer.js';
+import type { EachAnswer, EnqueueResult } from '../state/records/enqueue-result.js';
 
 /**
  * What is asked of the engine and what it answers, in the engine's own terms: ids and tokens are numbers, defaults are filled

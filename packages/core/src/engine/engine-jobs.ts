@@ -1,5 +1,5 @@
-import type { RecordOptions } from '../state/enqueue-options.js';
-import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../state/enqueue-record.js';
+import type { RecordOptions } from '../state/records/enqueue-options.js';
+import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../state/records/enqueue-record.js';
 import type { EngineJob, EngineJobs, JobShape, PayloadColumn } from './engine-calls.js';
 
 /** Jobs that were made one by one, as the engine takes them. Bytes are copied: their owner may go on to use its buffer. */

@@ -1,7 +1,7 @@
 import { storeTag } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import { Acts } from './acts.js';
 import { Claims } from './claims.js';
 import { type CommitOptions, Commits } from './commits.js';

@@ -1,14 +1,19 @@
 import { type Clock, RequestMismatchError } from '@holdfast/contract';
 import type { LogRecord } from '../log/log-record.js';
-import { type EachAnswer, OUTCOME } from '../state/enqueue-answer.js';
-import type { RecordOptions } from '../state/enqueue-options.js';
-import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../state/enqueue-record.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
-import type { Taken } from '../state/key-table.js';
-import { RECORD } from '../state/record-kinds.js';
-import { encodeRequests, type Request, requestBytesMax, requestsBodyBytes } from '../state/remembered-record.js';
-import type { Shape } from '../state/shape-table.js';
+import type { Taken } from '../state/dedupe/key-table.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import type { Shape } from '../state/jobs/shape-table.js';
+import type { RecordOptions } from '../state/records/enqueue-options.js';
+import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../state/records/enqueue-record.js';
+import { type EachAnswer, OUTCOME } from '../state/records/enqueue-result.js';
+import { RECORD } from '../state/records/record-kinds.js';
+import {
+  encodeRequests,
+  type Request,
+  requestBytesMax,
+  requestsBodyBytes,
+} from '../state/records/remembered-record.js';
 import type { Call, Commits } from './commits.js';
 import { EncodedPayloads } from './encoded-payloads.js';
 import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueResult } from './engine-calls.js';
@@ -18,7 +23,7 @@ import type { Events } from './events.js';
 import type { LastRoom } from './last-room.js';
 import type { Metrics } from './metrics.js';
 import type { Payloads } from './payloads.js';
-import { RECORD_HEAD_BYTES } from './record-head.js';
+import { RECORD_HEAD_BYTES } from './recovery/record-head.js';
 import type { Shapes } from './shapes.js';
 
 export interface EnqueueParts {

@@ -2,7 +2,7 @@ import type { Clock, HoldfastError, JobError, StoreEventData } from '@holdfast/c
 import { type CheckedEvents, EventBuffer, type EventsPage } from '@holdfast/contract/rules';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import { ClockWatch } from './clock-watch.js';
 import type { Call, Commits } from './commits.js';
 import type { Done, EngineEvents, PendingClaim } from './engine-calls.js';

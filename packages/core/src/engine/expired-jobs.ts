@@ -1,7 +1,13 @@
 import type { Clock } from '@holdfast/contract';
-import { ACTION_PARTS, actionBodyBytes, encodeActionHead, encodeActionItem, NO_ACTOR } from '../state/act-records.js';
-import type { JobTable } from '../state/job-table.js';
-import { RECORD } from '../state/record-kinds.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import {
+  ACTION_PARTS,
+  actionBodyBytes,
+  encodeActionHead,
+  encodeActionItem,
+  NO_ACTOR,
+} from '../state/records/action-records.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import type { Commits } from './commits.js';
 import type { EndWaits } from './end-waits.js';
 import type { Events } from './events.js';

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EngineRig, newAnswer, noteIn, SHAPE } from '../../test/model/engine-rig.js';
 import { keeping } from '../../test/model/keeping.js';
-import { NONE } from '../state/job-columns.js';
-import { STATE } from '../state/job-state.js';
-import { JobTable } from '../state/job-table.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import { STATE } from '../state/jobs/job-state.js';
+import { JobTable } from '../state/jobs/job-table.js';
 import { ACT_SLICE_LOOKS } from './acts.js';
 import { JobChoice } from './job-choice.js';
 

@@ -1,6 +1,6 @@
-import { countJobs, type ScanFilter } from '../state/job-scan.js';
-import type { JobTable } from '../state/job-table.js';
-import type { Lane } from '../state/lane.js';
+import { countJobs, type ScanFilter } from '../state/jobs/job-scan.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import type { Lane } from '../state/scheduling/lane.js';
 
 /**
  * Ids of all jobs that are in a state when the choice is made, whatever becomes of them before it has looked at them: a walk over the whole

@@ -1,11 +1,11 @@
 import type { Clock, JobError, JobFilter, Payload, PayloadField } from '@holdfast/contract';
 import { type IdMatch, idRanges, OTHER_ERRORS, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import { parseId } from '../identity.js';
-import { type AsOf, unchangedSince } from '../state/as-of.js';
-import { NONE } from '../state/job-columns.js';
-import type { ScanFilter } from '../state/job-scan.js';
-import { STATE, stateNumber } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+import { type AsOf, unchangedSince } from '../state/jobs/as-of.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import type { ScanFilter } from '../state/jobs/job-scan.js';
+import { STATE, stateNumber } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import type { Reads } from './reads.js';
 
 export interface JobMatcherParts {

@@ -1,9 +1,9 @@
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import { bodyWithShape } from '../state/enqueue-record.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { bodyWithShape } from '../state/records/enqueue-record.js';
 import {
   decodeMove,
   encodeMove,
@@ -11,13 +11,13 @@ import {
   type MoveContents,
   type MoveFields,
   moveBodyBytes,
-} from '../state/move-record.js';
-import { RecordError, readU64 } from '../state/record-body.js';
-import { RECORD } from '../state/record-kinds.js';
+} from '../state/records/move-record.js';
+import { RecordError, readU64 } from '../state/records/record-body.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import type { Commits } from './commits.js';
-import { decodingAt } from './corrupt-record.js';
-import { type CollectedHistory, collectHistory } from './history-entry.js';
+import { type CollectedHistory, collectHistory } from './history/collect-history.js';
 import { RecentRecords } from './recent-records.js';
+import { decodingAt } from './recovery/corrupt-record.js';
 
 /** Kinds of records that hold a job whole. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);

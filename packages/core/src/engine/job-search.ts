@@ -15,8 +15,8 @@ import { isSearch } from '@holdfast/contract/rules';
 import { formatId, parseId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import { type AsOf, asOfText, parseAsOf } from '../state/as-of.js';
-import { NONE } from '../state/job-columns.js';
+import { type AsOf, asOfText, parseAsOf } from '../state/jobs/as-of.js';
+import { NONE } from '../state/jobs/job-columns.js';
 import {
   countIn,
   SCAN_SLOTS_MAX,
@@ -24,9 +24,9 @@ import {
   type ScanFilter,
   type ScanPage,
   scanJobs,
-} from '../state/job-scan.js';
-import { STATES, stateName } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+} from '../state/jobs/job-scan.js';
+import { STATES, stateName } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from './engine-calls.js';
 import { JobMatcher } from './job-matcher.js';
 import type { Reads } from './reads.js';

@@ -1,10 +1,10 @@
 import type { JobError, Payload, StoreFullError } from '@holdfast/contract';
 import { cutText, isInternalQueue } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import { payloadLength } from '../state/enqueue-record.js';
-import { NONE } from '../state/job-columns.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { payloadLength } from '../state/records/enqueue-record.js';
 import type { EngineAck, EngineFail, EngineJobs, EngineLeaseRef } from './engine-calls.js';
 import { countOf } from './engine-jobs.js';
 import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';

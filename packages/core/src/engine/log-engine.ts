@@ -29,7 +29,7 @@ import {
 import type { EventsPage } from '@holdfast/contract/rules';
 import { storeTag } from '../identity.js';
 import { SegmentedLog } from '../log/segmented-log.js';
-import { JobTable } from '../state/job-table.js';
+import { JobTable } from '../state/jobs/job-table.js';
 import { cloneJob } from './clones.js';
 import type { Call } from './commits.js';
 import { deadGroupList } from './dead-group-list.js';
@@ -60,8 +60,8 @@ import { callOnce, failureOf, notApplied } from './engine-failure.js';
 import type { EngineOptions } from './engine-options.js';
 import { type EngineParts, makeEngineParts } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
+import { Replay } from './recovery/replay.js';
 import { endFormerLeases, recoveryReport, storageReport } from './recovery-report.js';
-import { Replay } from './replay.js';
 import { endReplay } from './replay-end.js';
 import { bytesToWorkOff, fullDetail } from './store-full.js';
 import { nextWallMs } from './wall-waits.js';

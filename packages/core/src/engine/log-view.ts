@@ -20,7 +20,7 @@ import {
 } from '@holdfast/contract';
 import { storeTag } from '../identity.js';
 import { FrozenLog, type FrozenLogOptions } from '../log/frozen-log.js';
-import { JobTable } from '../state/job-table.js';
+import { JobTable } from '../state/jobs/job-table.js';
 import { deadGroupList } from './dead-group-list.js';
 import type { Done, EnginePlan, PendingClaim, PlanPart } from './engine-calls.js';
 import { JobSearch } from './job-search.js';
@@ -28,8 +28,8 @@ import type { LogEngine } from './log-engine.js';
 import { Metrics } from './metrics.js';
 import { Payloads } from './payloads.js';
 import { Reads } from './reads.js';
+import { Replay } from './recovery/replay.js';
 import { withLive } from './recovery-report.js';
-import { Replay } from './replay.js';
 import { endReplay } from './replay-end.js';
 import { letTimePass } from './wall-waits.js';
 

@@ -1,8 +1,8 @@
 import type { Clock, HoldfastError, SettleResult } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
-import { encodeNote, noteBodyBytes } from '../state/note-record.js';
-import { RECORD } from '../state/record-kinds.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { encodeNote, noteBodyBytes } from '../state/records/note-record.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import type { Commits } from './commits.js';
 import type { EngineNote, SettleDone } from './engine-calls.js';
 import { SettleCall, type Settling } from './settling.js';

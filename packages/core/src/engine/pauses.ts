@@ -1,8 +1,14 @@
 import type { Clock, HoldfastError, QueuePause } from '@holdfast/contract';
-import { actionBytes } from '../state/act-records.js';
-import type { JobTable } from '../state/job-table.js';
-import { encodePause, encodeResume, type Pause, pauseBodyBytes, resumeBodyBytes } from '../state/pause-records.js';
-import { RECORD } from '../state/record-kinds.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { actionBytes } from '../state/records/action-records.js';
+import {
+  encodePause,
+  encodeResume,
+  type Pause,
+  pauseBodyBytes,
+  resumeBodyBytes,
+} from '../state/records/pause-records.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import type { Commits, DurableCall } from './commits.js';
 import type { Done, EnginePause } from './engine-calls.js';
 import type { Events } from './events.js';

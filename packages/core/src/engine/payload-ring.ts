@@ -1,6 +1,6 @@
 import type { JobExtras } from '@holdfast/contract/rules';
 import { invariant } from '../invariant.js';
-import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../state/enqueue-record.js';
+import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../state/records/enqueue-record.js';
 
 /** Both grow to their bounds before anything is given up: most stores are small. */
 const BYTES_AT_FIRST = 64 * 1024;

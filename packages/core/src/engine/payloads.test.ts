@@ -4,15 +4,15 @@ import { describe, expect, it } from 'vitest';
 import { EngineRig } from '../../test/model/engine-rig.js';
 import { keeping } from '../../test/model/keeping.js';
 import type { LogRecord } from '../log/log-record.js';
+import { JobTable } from '../state/jobs/job-table.js';
 import {
   encodeEnqueue,
   enqueueBodyBytes,
   PAYLOAD_BYTES,
   PAYLOAD_TEXT,
   payloadLength,
-} from '../state/enqueue-record.js';
-import { JobTable } from '../state/job-table.js';
-import { RECORD } from '../state/record-kinds.js';
+} from '../state/records/enqueue-record.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import { EncodedPayloads } from './encoded-payloads.js';
 import { inColumns } from './engine-jobs.js';
 import { extrasIn, Payloads, payloadIn } from './payloads.js';

@@ -1,22 +1,22 @@
 import type { Payload } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import type { RecordSource } from '../log/log-record.js';
-import type { CloneOrigin } from '../state/enqueue-options.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import type { CloneOrigin } from '../state/records/enqueue-options.js';
 import {
   decodeCloneOrigin,
   decodeDedupe,
   decodeExtras,
   decodePayload,
   enqueueBodyBytes,
-} from '../state/enqueue-record.js';
-import type { JobTable } from '../state/job-table.js';
-import { decodeMove } from '../state/move-record.js';
-import { type RecordBody, RecordError, readU64 } from '../state/record-body.js';
-import { RECORD } from '../state/record-kinds.js';
-import { decodingAt } from './corrupt-record.js';
+} from '../state/records/enqueue-record.js';
+import { decodeMove } from '../state/records/move-record.js';
+import { type RecordBody, RecordError, readU64 } from '../state/records/record-body.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
-import { RECORD_HEAD_BYTES } from './record-head.js';
+import { decodingAt } from './recovery/corrupt-record.js';
+import { RECORD_HEAD_BYTES } from './recovery/record-head.js';
 
 /** A payload with what few jobs carry beside it. */
 export class LadenPayload {

@@ -2,8 +2,8 @@ import { CursorInvalidError, LogCorruptError, LogVersionError } from '@holdfast/
 import { describe, expect, it } from 'vitest';
 import { EngineRig, SHAPE } from '../../test/model/engine-rig.js';
 import { SegmentedLog } from '../log/segmented-log.js';
-import { BodyWriter } from '../state/record-body.js';
-import { RECORD } from '../state/record-kinds.js';
+import { BodyWriter } from '../state/records/record-body.js';
+import { RECORD } from '../state/records/record-kinds.js';
 
 describe('browse', () => {
   it('pages newest first with an opaque cursor and an exact total', () => {

@@ -1,6 +1,6 @@
 import type { LogRecord } from '../log/log-record.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import { speaksOfMany } from './history-entry.js';
+import { speaksOfMany } from './history/collect-history.js';
 
 /** The largest are acks with their results, of a mebibyte or two. */
 const BYTES_MAX = 8 * 1024 * 1024;

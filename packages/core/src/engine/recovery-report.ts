@@ -1,9 +1,9 @@
 import type { CompactionReport, RecoveryReport, SegmentReport, StorageReport } from '@holdfast/contract';
 import { processEndedError } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
-import { CAUSE } from '../state/record-kinds.js';
-import type { KeptBytes } from '../state/segment-bytes.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { CAUSE } from '../state/records/record-kinds.js';
+import type { KeptBytes } from '../state/retention/segment-bytes.js';
 import type { Commits } from './commits.js';
 import type { Settling } from './settling.js';
 

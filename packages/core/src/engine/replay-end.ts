@@ -1,4 +1,4 @@
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import { letTimePass } from './wall-waits.js';
 
 /**

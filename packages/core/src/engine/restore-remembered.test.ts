@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { keeping } from '../../test/model/keeping.js';
 import type { LogRecord } from '../log/log-record.js';
-import { JobTable } from '../state/job-table.js';
-import { RECORD } from '../state/record-kinds.js';
+import { RequestTable } from '../state/dedupe/request-table.js';
+import { JobTable } from '../state/jobs/job-table.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import {
   decodeRemembered,
   encodeRequests,
   isPlainRequest,
   type Request,
   requestsBodyBytes,
-} from '../state/remembered-record.js';
-import { RequestTable } from '../state/request-table.js';
-import { SegmentBytes } from '../state/segment-bytes.js';
+} from '../state/records/remembered-record.js';
+import { SegmentBytes } from '../state/retention/segment-bytes.js';
 import { restoreRemembered } from './restore-remembered.js';
 
 const SEGMENT = 2 ** 32;

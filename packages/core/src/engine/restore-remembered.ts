@@ -1,6 +1,6 @@
 import type { LogRecord } from '../log/log-record.js';
-import type { JobTable } from '../state/job-table.js';
-import { decodeRemembered, isPlainRequest } from '../state/remembered-record.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import { decodeRemembered, isPlainRequest } from '../state/records/remembered-record.js';
 
 /** Applies a REMEMBERED that is read back. @throws RecordError */
 export function restoreRemembered(table: JobTable, record: LogRecord): void {

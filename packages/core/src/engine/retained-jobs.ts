@@ -1,14 +1,14 @@
 import type { Clock } from '@holdfast/contract';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import {
   encodeForgotten,
   encodeForgottenDead,
   forgottenBodyBytes,
   forgottenDeadBodyBytes,
-} from '../state/forgotten-record.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
-import type { KeptRing } from '../state/kept-ring.js';
-import { RECORD } from '../state/record-kinds.js';
+} from '../state/records/forgotten-record.js';
+import { RECORD } from '../state/records/record-kinds.js';
+import type { KeptRing } from '../state/retention/retention-ring.js';
 import type { Commits } from './commits.js';
 
 export interface RetainedJobParts {

@@ -1,9 +1,9 @@
 import type { Clock, HoldfastError, JobError, Random, SettleResult } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import { LIMITS } from '../limits.js';
-import { NONE } from '../state/job-columns.js';
-import { STATE } from '../state/job-state.js';
-import type { JobTable } from '../state/job-table.js';
+import { NONE } from '../state/jobs/job-columns.js';
+import { STATE } from '../state/jobs/job-state.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 import {
   ACK_HEAD_BYTES,
   ACK_ITEM_BYTES,
@@ -11,8 +11,8 @@ import {
   ackItemBytes,
   encodeAckHead,
   encodeAckItem,
-} from '../state/lease-records.js';
-import { CAUSE, type Cause, RECORD } from '../state/record-kinds.js';
+} from '../state/records/lease-records.js';
+import { CAUSE, type Cause, RECORD } from '../state/records/record-kinds.js';
 import {
   deadBodyBytes,
   encodeDead,
@@ -21,7 +21,7 @@ import {
   errorBytes,
   RELEASE_BODY_BYTES,
   retryBodyBytes,
-} from '../state/settle-records.js';
+} from '../state/records/settle-records.js';
 import type { Call, Commits } from './commits.js';
 import type { EndWaits } from './end-waits.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleDone } from './engine-calls.js';

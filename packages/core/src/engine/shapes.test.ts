@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { EngineRig, SHAPE } from '../../test/model/engine-rig.js';
 import { keeping } from '../../test/model/keeping.js';
-import { JobColumns } from '../state/job-columns.js';
-import { ShapeTable } from '../state/shape-table.js';
+import { JobColumns } from '../state/jobs/job-columns.js';
+import { ShapeTable } from '../state/jobs/shape-table.js';
 import { Shapes } from './shapes.js';
 
 describe('Shapes', () => {

@@ -1,4 +1,4 @@
-import type { Shape, ShapeTable } from '../state/shape-table.js';
+import type { Shape, ShapeTable } from '../state/jobs/shape-table.js';
 import type { JobShape } from './engine-calls.js';
 
 /** Shape objects of different priority that are kept for one shape. */

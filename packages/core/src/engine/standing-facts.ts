@@ -1,24 +1,24 @@
 import type { Clock } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
+import type { Window } from '../state/dedupe/key-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
+import type { StandingFact } from '../state/jobs/pause-table.js';
 import {
   encodeForgotten,
   encodeForgottenDead,
   forgottenBodyBytes,
   forgottenDeadBodyBytes,
   type RecordPlace,
-} from '../state/forgotten-record.js';
-import type { JobTable } from '../state/job-table.js';
-import type { Window } from '../state/key-table.js';
-import type { QueueLanes } from '../state/lane.js';
-import type { StandingFact } from '../state/pause-table.js';
-import { RECORD } from '../state/record-kinds.js';
+} from '../state/records/forgotten-record.js';
+import { RECORD } from '../state/records/record-kinds.js';
 import {
   encodeRequests,
   encodeWindows,
   type Request,
   requestsBodyBytes,
   windowsBodyBytes,
-} from '../state/remembered-record.js';
+} from '../state/records/remembered-record.js';
+import type { QueueLanes } from '../state/scheduling/lane.js';
 import type { Commits } from './commits.js';
 
 interface FactParts {

@@ -1,6 +1,6 @@
 import { StoreFullError } from '@holdfast/contract';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 
 /** What a job that succeeds at once adds to the log at most: its ATTEMPT and its ACK, each in a frame of its own. */
 export const JOB_END_BYTES = 256;

@@ -1,5 +1,5 @@
 import type { Clock } from '@holdfast/contract';
-import type { JobTable } from '../state/job-table.js';
+import type { JobTable } from '../state/jobs/job-table.js';
 
 /** A wait for the wall clock is cut to this, so that a clock that was set is noticed. */
 const WALL_WAIT_MS_MAX = 60_000;

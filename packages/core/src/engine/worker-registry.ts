@@ -1,6 +1,6 @@
 import type { Clock, WorkerName, WorkerSummary } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { LeaseTable } from '../state/lease-table.js';
+import type { LeaseTable } from '../state/jobs/lease-table.js';
 import type { EngineClaim } from './engine-calls.js';
 
 interface SeenWorker {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { crc32c, examineLog, type FileSystem, NodeFileSystem } from '../../src/log/index.js';
-import { RECORD } from '../../src/state/record-kinds.js';
+import { RECORD } from '../../src/state/records/record-kinds.js';
 import { allJobs } from '../model/compaction-stage.js';
 import { eachOf, newAnswer, noteIn, SHAPE } from '../model/engine-rig.js';
 import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-life.js';

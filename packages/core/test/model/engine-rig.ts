@@ -30,8 +30,8 @@ import type {
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { type EngineOptions, LogEngine } from '../../src/engine/log-engine.js';
 import { formatId } from '../../src/identity.js';
-import { OUTCOMES } from '../../src/state/enqueue-answer.js';
-import { stateName } from '../../src/state/job-state.js';
+import { stateName } from '../../src/state/jobs/job-state.js';
+import { OUTCOMES } from '../../src/state/records/enqueue-result.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { type FaultPlan, SimFileSystem } from '../sim/sim-file-system.js';

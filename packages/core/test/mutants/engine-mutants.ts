@@ -16,11 +16,11 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'run-takes-old-id',
     mistake: 'An id that does not grow is taken if it stands in a run of enqueues.',
-    file: 'packages/core/src/state/enqueue-run.ts',
+    file: 'packages/core/src/state/jobs/enqueue-replay.ts',
     text: ' || ownId <= lastId',
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/engine/replay-runs.test.ts',
+      file: 'packages/core/src/engine/recovery/replay-batches.test.ts',
       title: 'are taken or refused as they are one by one, whichever bit of them is another',
     },
   },
@@ -125,7 +125,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'waiting-not-woken',
     mistake: 'A waiting claim does not hear of a job that has become ready.',
-    file: 'packages/core/src/state/waiting-jobs.ts',
+    file: 'packages/core/src/state/scheduling/waiting-jobs.ts',
     text: 'lane.addReady(slot);\n    this.wake(lane.queue);',
     replacement: 'lane.addReady(slot);',
     caughtBy: { file: 'packages/core/src/engine/claims.test.ts', title: 'is woken by a durable enqueue' },
@@ -133,54 +133,57 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'late-job-in-line',
     mistake: 'A ready job that ranks before others stands behind them, because it came later.',
-    file: 'packages/core/src/state/ready-jobs.ts',
+    file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'line.size > 0 && !ranksBefore(this.#columns, line.last, slot)',
     replacement: 'line.size < 0',
     caughtBy: {
-      file: 'packages/core/src/state/ready-jobs.test.ts',
+      file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
       title: 'is headed by the first of a sorted list, whether jobs come in order or not',
     },
   },
   {
     name: 'places-given-twice',
     mistake: 'A line in which the first job has stood very long gives out the place of that job again.',
-    file: 'packages/core/src/state/ready-jobs.ts',
+    file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'line.isFull || ',
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/state/ready-jobs.test.ts',
+      file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
       title: 'keeps its order where the first job stands so long that the places of the line are used up',
     },
   },
   {
     name: 'out-of-order-job-last',
     mistake: 'Ready jobs that came out of order are handed out only behind all that came in order.',
-    file: 'packages/core/src/state/ready-jobs.ts',
+    file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'heap.size === 0 || ranksBefore(this.#columns, line.first, heap.top)',
     replacement: 'heap.size >= 0',
     caughtBy: {
-      file: 'packages/core/src/state/ready-jobs.test.ts',
+      file: 'packages/core/src/state/scheduling/ready-jobs.test.ts',
       title: 'is headed by the first of a sorted list, whether jobs come in order or not',
     },
   },
   {
     name: 'hole-at-head',
     mistake: 'Where several jobs behind the first one are gone, the place of one of them becomes the first.',
-    file: 'packages/core/src/state/slot-fifo.ts',
+    file: 'packages/core/src/state/collections/slot-fifo.ts',
     text: 'while (this.#at(this.#head) === HOLE) this.#head = this.#next(this.#head);',
     replacement: 'this.#head = this.#next(this.#head);',
     caughtBy: {
-      file: 'packages/core/src/state/slot-fifo.test.ts',
+      file: 'packages/core/src/state/collections/slot-fifo.test.ts',
       title: 'is a list from which any slot may be taken out',
     },
   },
   {
     name: 'holes-kept',
     mistake: 'Where all jobs of a block are gone its memory is kept.',
-    file: 'packages/core/src/state/slot-fifo.ts',
+    file: 'packages/core/src/state/collections/slot-fifo.ts',
     text: 'if (block.live === 0) this.#blocks[index] = undefined;',
     replacement: '',
-    caughtBy: { file: 'packages/core/src/state/slot-fifo.test.ts', title: 'holds no block in which nobody stands' },
+    caughtBy: {
+      file: 'packages/core/src/state/collections/slot-fifo.test.ts',
+      title: 'holds no block in which nobody stands',
+    },
   },
   {
     name: 'wait-without-end',
@@ -204,22 +207,22 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'due-left-in-bucket',
     mistake: 'Jobs that are due lie in a bucket that nobody has taken apart yet.',
-    file: 'packages/core/src/state/schedule-wheel.ts',
+    file: 'packages/core/src/state/scheduling/schedule-wheel.ts',
     text: 'while (this.#nextTick <= tick) this.#reach(this.#nextTick);',
     replacement: 'while (this.#nextTick < tick) this.#reach(this.#nextTick);',
     caughtBy: {
-      file: 'packages/core/src/state/schedule-wheel.test.ts',
+      file: 'packages/core/src/state/scheduling/schedule-wheel.test.ts',
       title: 'gives back what is due as a sorted list does, however time passes',
     },
   },
   {
     name: 'bucket-out-of-reach',
     mistake: 'A bucket is forgotten when one of its jobs is taken out.',
-    file: 'packages/core/src/state/schedule-wheel.ts',
+    file: 'packages/core/src/state/scheduling/schedule-wheel.ts',
     text: 'if (this.#far.isEmpty(bucket)) this.#taken[levelOf(bucket)]!.clear(bucket % RING);',
     replacement: 'this.#taken[levelOf(bucket)]!.clear(bucket % RING);',
     caughtBy: {
-      file: 'packages/core/src/state/schedule-wheel.test.ts',
+      file: 'packages/core/src/state/scheduling/schedule-wheel.test.ts',
       title: 'gives back what is due as a sorted list does, however time passes',
     },
   },
@@ -292,11 +295,11 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'extension-not-sorted',
     mistake: 'A lease that was extended still ends at its old place among the others.',
-    file: 'packages/core/src/state/lease-table.ts',
+    file: 'packages/core/src/state/jobs/lease-table.ts',
     text: 'this.#order.remove(lease);\n    this.deadlineMs[lease] = deadlineMs;\n    this.#order.add(lease);',
     replacement: 'this.deadlineMs[lease] = deadlineMs;',
     caughtBy: {
-      file: 'packages/core/src/state/lease-table.test.ts',
+      file: 'packages/core/src/state/jobs/lease-table.test.ts',
       title: 'knows which lease ends next while leases are opened, extended and closed',
     },
   },
@@ -325,11 +328,11 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'token-unchecked-in-table',
     mistake: 'The table of jobs ends a lease under any token.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.leases.token[columns.position[slot]!] === token) return;',
     replacement: 'this.leases.token[columns.position[slot]!] !== 0 * token) return;',
     caughtBy: {
-      file: 'packages/core/src/state/job-table.test.ts',
+      file: 'packages/core/src/state/jobs/job-table.test.ts',
       title: 'refuses ids, tokens and attempt numbers that do not grow',
     },
   },
@@ -454,7 +457,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'release-counted',
     mistake: 'A job that was handed back has lost an attempt.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (event === EVENT.release) columns.setAttempts(slot, columns.attemptsOf(slot) - 1);',
     replacement: '',
     caughtBy: {
@@ -465,7 +468,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'notes-outlive-lease',
     mistake: 'What one job has told is taken for what the next one under the same lease tells.',
-    file: 'packages/core/src/state/lease-table.ts',
+    file: 'packages/core/src/state/jobs/lease-table.ts',
     text: 'if (this.#notes.size > 0) this.#notes.delete(lease);',
     replacement: '',
     caughtBy: {
@@ -476,7 +479,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'redrive-keeps-attempts',
     mistake: 'A job that was redriven has no attempts left.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'columns.setAttempts(slot, 0);',
     replacement: '',
     caughtBy: {
@@ -487,7 +490,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'cancelled-but-leased',
     mistake: 'The lease of a cancelled job lives on.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);',
     replacement: '',
     caughtBy: {
@@ -520,7 +523,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'priority-ignored',
     mistake: 'Jobs are claimed in order of time, whatever their priority.',
-    file: 'packages/core/src/state/job-heaps.ts',
+    file: 'packages/core/src/state/scheduling/job-heaps.ts',
     text: 'if (priority !== otherPriority) return priority < otherPriority;',
     replacement: 'void otherPriority;',
     caughtBy: {
@@ -553,11 +556,11 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
     name: 'scheduled-not-ordered',
     mistake: 'Jobs that were scheduled when a log was read never become due.',
-    file: 'packages/core/src/state/waiting-jobs.ts',
+    file: 'packages/core/src/state/scheduling/waiting-jobs.ts',
     text: 'if (state === STATE.ready || state === STATE.scheduled) this.#place(',
     replacement: 'if (state === STATE.ready) this.#place(',
     caughtBy: {
-      file: 'packages/core/src/state/waiting-jobs.test.ts',
+      file: 'packages/core/src/state/scheduling/waiting-jobs.test.ts',
       title: 'stand where the live path would have put them, whatever happened to them',
     },
   },

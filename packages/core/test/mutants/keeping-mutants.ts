@@ -71,11 +71,11 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'move-resurrects',
     mistake: 'A completed job that was forgotten comes back with the record that it was written again in.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (ring?.isPast(endedOrder)) {',
     replacement: 'if (ring === null) {',
     caughtBy: {
-      file: 'packages/core/src/state/job-table.test.ts',
+      file: 'packages/core/src/state/jobs/job-table.test.ts',
       title: 'does not take back a completed job that is older than those it remembers',
     },
   },
@@ -214,7 +214,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'order-lost-at-restart',
     mistake: 'After a restart under a wall clock that was set back, new jobs come before old ones.',
-    file: 'packages/core/src/engine/replay.ts',
+    file: 'packages/core/src/engine/recovery/replay.ts',
     text: 'this.#table.ranks.raise(rankFloor);',
     replacement: 'void rankFloor;',
     caughtBy: {
@@ -225,11 +225,11 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'damage-hidden',
     mistake: 'A record that contradicts what is known of its job is passed over.',
-    file: 'packages/core/src/engine/replay.ts',
+    file: 'packages/core/src/engine/recovery/replay.ts',
     text: 'if (agrees) return;',
     replacement: 'if (agrees || move.state < STATES) return;',
     caughtBy: {
-      file: 'packages/core/src/engine/replay.test.ts',
+      file: 'packages/core/src/engine/recovery/replay.test.ts',
       title: 'refuses a MOVE that says of a ready job that it',
     },
   },
@@ -248,11 +248,11 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'future-holds-up',
     mistake:
       'Ends that lie in the future since the clock was set back are looked at for ever, where they are more than one turn forgets.',
-    file: 'packages/core/src/state/kept-ring.ts',
+    file: 'packages/core/src/state/retention/retention-ring.ts',
     text: 'below: below > 0 ? below : belowLimit, nextMs: 0',
     replacement: 'below, nextMs: 0',
     caughtBy: {
-      file: 'packages/core/src/state/kept-ring.test.ts',
+      file: 'packages/core/src/state/retention/retention-ring.test.ts',
       title: 'lets more jobs that seem to end in the future go than fit into a slice, with the one behind them',
     },
   },
@@ -326,7 +326,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'overdue-takes-key',
     mistake: 'A job that should have expired takes its key, and is cancelled after it was named to a duplicate.',
-    file: 'packages/core/src/state/key-table.ts',
+    file: 'packages/core/src/state/dedupe/key-table.ts',
     text: 'if (isOver(slot)) continue;',
     replacement: '',
     caughtBy: {
@@ -337,7 +337,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'younger-ends-window',
     mistake: 'A job that is read from a MOVE ends the window of an older one with its key.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.keys.hold(slot, enqueued, shape.queue);',
     replacement: 'this.keys.take(slot, enqueued, shape.queue);',
     caughtBy: {
@@ -348,29 +348,29 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'gap-hides-keys',
     mistake: 'A key that is removed leaves a gap, behind which others are not found any more.',
-    file: 'packages/core/src/state/hashed-numbers.ts',
+    file: 'packages/core/src/state/collections/hash-index.ts',
     text: 'closeGap(shard, at);',
     replacement: 'shard[at + 1] = NO_NUMBER;',
     caughtBy: {
-      file: 'packages/core/src/state/hashed-numbers.test.ts',
+      file: 'packages/core/src/state/collections/hash-index.test.ts',
       title: 'finds each number that was added and not removed, however their hashes crowd',
     },
   },
   {
     name: 'hash-taken-for-key',
     mistake: 'Two keys with one hash count as one key.',
-    file: 'packages/core/src/state/hashed-numbers.ts',
+    file: 'packages/core/src/state/collections/hash-index.ts',
     text: ' && sought.isSought(number)',
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/state/key-index.test.ts',
+      file: 'packages/core/src/state/dedupe/key-index.test.ts',
       title: 'tells so many keys apart that some have one hash, and uses their room again',
     },
   },
   {
     name: 'last-requests-lost',
     mistake: 'A replay reads fewer of the last requests than are remembered.',
-    file: 'packages/core/src/state/last-records.ts',
+    file: 'packages/core/src/state/dedupe/last-records.ts',
     text: 'this.#older.visit(this.#younger.count, visit);',
     replacement: '',
     caughtBy: {
@@ -381,7 +381,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'forgotten-frees-key',
     mistake: 'A completed job that is forgotten frees its key, though a younger one has taken it since.',
-    file: 'packages/core/src/state/key-table.ts',
+    file: 'packages/core/src/state/dedupe/key-table.ts',
     text: 'unlink(slot + 1, this.#youngest, key, this.#older);\n    this.#keys.set(slot, NO_KEY);',
     replacement: 'this.#youngest.set(key, 0); this.#keys.set(slot, NO_KEY);',
     caughtBy: {
@@ -403,7 +403,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'replaced-expiry-misplaced',
     mistake: 'A job that is replaced before it is durable takes the expiry of another one away.',
-    file: 'packages/core/src/state/job-table.ts',
+    file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.expiries.takeBack(slot);',
     replacement: 'this.expiries.drop(slot);',
     caughtBy: {
@@ -425,7 +425,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   {
     name: 'cursor-repeats',
     mistake: 'The last job of a page is the first one of the next.',
-    file: 'packages/core/src/state/job-scan.ts',
+    file: 'packages/core/src/state/jobs/job-scan.ts',
     text: 'nextBelowId = columns.id[slots[limit - 1]!]!;',
     replacement: 'nextBelowId = columns.id[slots[limit - 1]!]! + 1;',
     caughtBy: {

@@ -2,7 +2,7 @@ import type { ActionOutcome, SettleResult } from '@holdfast/contract';
 import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
-import { OUTCOME, OUTCOMES } from '../../src/state/enqueue-answer.js';
+import { OUTCOME, OUTCOMES } from '../../src/state/records/enqueue-result.js';
 import { KEYED_QUEUE } from './key-ledger.js';
 import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';

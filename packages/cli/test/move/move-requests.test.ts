@@ -1,0 +1,58 @@
+import type { MovedRequest, StoreContents } from '@holdfast/contract/moving';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { formatId, storeTag } from '@holdfast/core/records';
+import { expect, it } from 'vitest';
+import type { CommandContext } from '../../src/command-context.js';
+import { compareStores } from '../../src/move/compare.js';
+import { LogDirectory } from '../../src/move/log-directory.js';
+import { scratchDirectory } from '../harness/cli.js';
+
+const NOW_MS = 1_790_000_000_000;
+const STORE_ID = Buffer.alloc(16, 7);
+
+function requestsOf(count: number, jobs: number): MovedRequest[] {
+  const answers = Array(jobs).fill({ id: formatId(storeTag(STORE_ID), 1), state: 'ready', outcome: 'created' });
+  return Array.from({ length: count }, (_, index) => ({
+    id: `r-${index}`,
+    fingerprint: 'ab'.repeat(16),
+    atMs: NOW_MS,
+    answers,
+  }));
+}
+
+/** A store that holds nothing else. */
+function storeOf(requests: readonly MovedRequest[]): StoreContents {
+  return {
+    identity: { storeId: STORE_ID.toString('hex'), nextNumber: 2, nextToken: 1, nextEnd: 1, rankFloorMs: NOW_MS },
+    counts: async () => new Map(),
+    queues: async () => [],
+    async *jobs() {},
+    async *keys() {},
+    async *requests() {
+      yield requests;
+    },
+    requireUnchanged: async () => {},
+  };
+}
+
+it.each([
+  ['requests', STORE_LIMITS.requestsKept + 1, 1],
+  ['jobs of requests', STORE_LIMITS.requestJobsKept / 10_000 + 1, 10_000],
+])(
+  'takes a log for the copy of a database that has yet to forget its oldest %s',
+  { timeout: 60_000 },
+  async (_, count, jobs) => {
+    const source = storeOf(requestsOf(count, jobs));
+    const context: unknown = { now: () => NOW_MS, progress: { report() {} } };
+    const target = new LogDirectory(scratchDirectory(), context as CommandContext);
+    expect(await target.take(source, (copy) => compareStores(source, copy, NOW_MS, () => {}))).toMatchObject({
+      jobs: 0,
+    });
+  },
+);
+
+it('misses the oldest request that is within the bounds', async () => {
+  const requests = requestsOf(3, 1);
+  const compared = compareStores(storeOf(requests), storeOf(requests.slice(1)), NOW_MS, () => {});
+  await expect(compared).rejects.toThrow('The copy lacks a request id.');
+});

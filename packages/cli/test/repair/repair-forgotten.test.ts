@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type LogStore, openLogStore } from '@holdfast/core';
+import { expect, it } from 'vitest';
+import { flipByte, holdfast, scratchDirectory, segmentsOf } from '../harness/cli.js';
+import { jobsOf } from '../harness/job-log.js';
+
+const OPTIONS = { retention: { dead: { count: 1 } }, segmentBytes: 64 * 1024 };
+const BY = { actor: 'olga' };
+
+async function enqueue(store: LogStore, name: string): Promise<string> {
+  const [job] = await store.enqueue([{ queue: 'q', name, payload: '' }]);
+  return job!.id;
+}
+
+async function letDie(store: LogStore, name: string): Promise<void> {
+  const [job] = await store.claim({ queues: ['q'], names: [name], limit: 1, leaseMs: 60_000, worker: 'w' });
+  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  await store.fail([{ ...job!, error: { class: 'Error', message: 'in vain' }, then: 'dead' }]);
+}
+
+/** Of two dead jobs, the one that is kept was enqueued many segments before the one that is forgotten. */
+async function storeWithForgottenJob() {
+  const directory = join(scratchDirectory(), 'log');
+  const store = await openLogStore({ directory, ...OPTIONS });
+  const kept = await enqueue(store, 'kept');
+  for (let round = 0; round < 20; round++) {
+    await store.enqueue([{ queue: 'noise', name: 'n', payload: 'x'.repeat(70_000) }]);
+  }
+  const forgotten = await enqueue(store, 'forgotten');
+  await letDie(store, 'forgotten');
+  await letDie(store, 'kept');
+  await expect.poll(() => store.job(forgotten), { timeout: 10_000 }).toBeUndefined();
+  return { directory, store, kept, forgotten, target: join(scratchDirectory(), 'new') };
+}
+
+it('finds no loss in a dry run where a job was redriven after another was forgotten', async () => {
+  const { directory, store, kept, target } = await storeWithForgottenJob();
+  await store.redrive({ ids: [kept] }, BY);
+  await store.close();
+
+  const { out } = await holdfast(['repair', directory, '--to', target, '--dry-run', '--json']);
+  expect(JSON.parse(out)).toMatchObject({ nothingLost: true, jobsLost: [] });
+});
+
+it('keeps a job whose redrive is lost and that ran again after retention had passed its first death', async () => {
+  const directory = join(scratchDirectory(), 'log');
+  const store = await openLogStore({ directory, ...OPTIONS });
+  const redriven = await enqueue(store, 'redriven');
+  await letDie(store, 'redriven');
+  await store.redrive({ ids: [redriven] }, { actor: 'lost with its record' });
+  const forgotten = await enqueue(store, 'forgotten');
+  await letDie(store, 'forgotten');
+  const kept = await enqueue(store, 'kept');
+  await letDie(store, 'kept');
+  await expect.poll(() => store.job(forgotten), { timeout: 10_000 }).toBeUndefined();
+  await store.ack(await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' }));
+  await store.close();
+  const [file] = segmentsOf(directory);
+  flipByte(file!, readFileSync(file!).indexOf('lost with its record'));
+
+  const target = join(scratchDirectory(), 'new');
+  expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 1 });
+  expect(Object.fromEntries(await jobsOf(target))).toEqual({ [redriven]: 'completed', [kept]: 'dead' });
+});
+
+it('brings back no forgotten dead job, which would push out one that compaction has moved', async () => {
+  const { directory, store, kept, forgotten, target } = await storeWithForgottenJob();
+  await store.remove({ all: { state: 'ready' } }, BY);
+  const freedBytes = async () => (await store.storage()).compaction?.freedBytes;
+  await expect.poll(freedBytes, { timeout: 10_000 }).toBeGreaterThan(0);
+  await store.close();
+
+  expect(await holdfast(['repair', directory, '--to', target])).toMatchObject({ code: 0 });
+  const copy = await openLogStore({ directory: target, ...OPTIONS });
+  const states = { kept: (await copy.job(kept))?.state, forgotten: (await copy.job(forgotten))?.state };
+  await copy.close();
+  expect(states).toEqual({ kept: 'dead', forgotten: undefined });
+});

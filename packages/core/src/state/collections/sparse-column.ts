@@ -1,0 +1,27 @@
+import { grownCapacity, grownDoubles, grownWords } from './column-growth.js';
+
+const FIRST_ROWS = 64;
+
+/** A number for each row, zero unless another was set. It grows by itself, and rows that were never anything but zero take next to no memory. */
+export class SparseColumn {
+  #values: Uint32Array | Float64Array;
+
+  constructor(kind: 'words' | 'doubles') {
+    this.#values = kind === 'words' ? new Uint32Array(0) : new Float64Array(0);
+  }
+
+  at(row: number): number {
+    return row < this.#values.length ? this.#values[row]! : 0;
+  }
+
+  set(row: number, value: number): void {
+    if (value === 0 && this.at(row) === 0) return;
+    if (row >= this.#values.length) this.#grow(grownCapacity(Math.max(row, FIRST_ROWS)));
+    this.#values[row] = value;
+  }
+
+  #grow(rows: number): void {
+    const values = this.#values;
+    this.#values = values instanceof Uint32Array ? grownWords(values, rows) : grownDoubles(values, rows);
+  }
+}

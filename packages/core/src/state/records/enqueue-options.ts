@@ -1,0 +1,185 @@
+import type { JobHeaders } from '@holdfast/contract';
+import type { JobExtras } from '@holdfast/contract/rules';
+import type { KeyFields, WrittenKey } from '../dedupe/key-table.js';
+import type { ActBytes } from './action-records.js';
+import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
+
+/*
+ * Options of an ENQUEUE record: tag u8 · length u16 · value
+ *   1    dedupe: forMs u64 · key (the rest)
+ *   3    headers: as many as fit of name str8 · value str16
+ *   4    expiresAtMs u64
+ *   5    timeoutMs u32
+ *   129  clonedFrom: id u64 · actor str8 · reason str16
+ */
+const OPTION = { dedupe: 1, headers: 3, expiresAt: 4, timeout: 5, clonedFrom: 129 } as const;
+const KNOWN_ELSEWHERE: ReadonlySet<number> = new Set([OPTION.dedupe, OPTION.headers, OPTION.timeout]);
+const HEAD_BYTES = 3;
+/** Options with a tag below this must be known to the reader. */
+const SKIPPABLE_TAG = 128;
+
+/** From which job another one was cloned, by whom and why. */
+export interface CloneOrigin {
+  readonly id: number;
+  readonly actor: string;
+  readonly reason: string;
+}
+
+/** What few jobs have between their names and their payload. */
+export interface RecordOptions {
+  /** 0 or absent: it may wait for ever. */
+  readonly expiresAtMs?: number | undefined;
+  readonly extras?: JobExtras | undefined;
+  readonly dedupe?: KeyFields | undefined;
+  /** Made by `encodeCloneOrigin`. */
+  readonly cloneOrigin?: Uint8Array | undefined;
+}
+
+/** How many bytes `writeOptions` writes. */
+export function optionsBytes({ expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions): number {
+  let bytes = cloneOrigin?.length ?? 0;
+  if (expiresAtMs !== 0) bytes += HEAD_BYTES + 8;
+  if (extras?.timeoutMs !== undefined) bytes += HEAD_BYTES + 4;
+  if (extras?.headers !== undefined) bytes += HEAD_BYTES + headersBytes(extras.headers);
+  if (dedupe !== undefined) bytes += HEAD_BYTES + 8 + Buffer.byteLength(dedupe.key);
+  return bytes;
+}
+
+export function writeOptions(
+  writer: BodyWriter,
+  { expiresAtMs = 0, extras, dedupe, cloneOrigin }: RecordOptions,
+): void {
+  if (expiresAtMs !== 0) writer.u8(OPTION.expiresAt).u16(8).u64(expiresAtMs);
+  if (extras?.timeoutMs !== undefined) writer.u8(OPTION.timeout).u16(4).u32(extras.timeoutMs);
+  if (extras?.headers !== undefined) writeHeaders(writer, extras.headers);
+  if (dedupe !== undefined) writeDedupe(writer, dedupe);
+  if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
+}
+
+export function encodeCloneOrigin(id: number, act: ActBytes): Uint8Array {
+  const valueBytes = 8 + 1 + act.actor.length + 2 + act.reason.length;
+  const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
+  const body = { buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes: buffer.length };
+  new BodyWriter(body).u8(OPTION.clonedFrom).u16(valueBytes).u64(id).str8(act.actor).str16(act.reason);
+  return buffer;
+}
+
+/** Looks at all options between two offsets of the buffer. @returns the expiry, or 0 @throws RecordError */
+export function readExpiry(body: RecordBody, from: number, to: number): number {
+  let expiresAtMs = 0;
+  walk(body.view, from, to, (tag, at, bytes) => {
+    if (tag === OPTION.expiresAt) {
+      if (bytes !== 8 || expiresAtMs !== 0) throw new RecordError('has an expiry that makes no sense');
+      expiresAtMs = readU64(body.view, at);
+    } else if (tag < SKIPPABLE_TAG && !KNOWN_ELSEWHERE.has(tag)) {
+      throw new RecordError(`has the option ${tag}, which this version does not know`);
+    }
+  });
+  return expiresAtMs;
+}
+
+/** Where the values begin of the options that the table of jobs keeps; 0 for one that is not there. */
+export interface KeptOptions {
+  dedupeAt: number;
+  expiryAt: number;
+}
+
+/** @returns false unless all options between two offsets are whole, well known, and can be read without an error */
+export function findKeptOptions(view: DataView, from: number, to: number, found: KeptOptions): boolean {
+  found.dedupeAt = 0;
+  found.expiryAt = 0;
+  let at = from;
+  while (at + HEAD_BYTES <= to) {
+    const tag = view.getUint8(at);
+    const valueAt = at + HEAD_BYTES;
+    const bytes = view.getUint16(at + 1, true);
+    at = valueAt + bytes;
+    if (tag === OPTION.headers || tag === OPTION.timeout) continue;
+    if (at > to || bytes < 8 || !isExactU64(view, valueAt)) return false;
+    if (tag === OPTION.dedupe) found.dedupeAt = valueAt;
+    else if (tag === OPTION.expiresAt && bytes === 8 && found.expiryAt === 0) found.expiryAt = valueAt;
+    else return false;
+  }
+  return at === to;
+}
+
+/** The key whose value begins there, in an option that is whole. @throws RecordError */
+export function writtenKeyAt({ buffer, view }: RecordBody, at: number): WrittenKey {
+  const bytes = view.getUint16(at - 2, true);
+  if (bytes < 8) throw new RecordError('is shorter than its fields');
+  return { forMs: readU64(view, at), buffer, from: at + 8, to: at + bytes };
+}
+
+/** The key of the job, if it has one. @throws RecordError */
+export function readDedupe(body: RecordBody, from: number, to: number): KeyFields | undefined {
+  let dedupe: KeyFields | undefined;
+  walk(body.view, from, to, (tag, at) => {
+    if (tag !== OPTION.dedupe) return;
+    const key = writtenKeyAt(body, at);
+    dedupe = { forMs: key.forMs, key: asBuffer(key.buffer).toString('utf8', key.from, key.to) };
+  });
+  return dedupe;
+}
+
+/** @returns `undefined` where there are none @throws RecordError */
+export function readExtras(body: RecordBody, from: number, to: number): JobExtras | undefined {
+  let timeoutMs: number | undefined;
+  let headers: JobHeaders | undefined;
+  walk(body.view, from, to, (tag, offset, bodyBytes) => {
+    if (tag !== OPTION.timeout && tag !== OPTION.headers) return;
+    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
+    if (tag === OPTION.timeout) timeoutMs = reader.u32();
+    else headers = readHeaders(reader);
+    reader.end();
+  });
+  if (headers === undefined) return timeoutMs === undefined ? undefined : { timeoutMs };
+  return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
+}
+
+/** @throws RecordError */
+export function readCloneOrigin(body: RecordBody, from: number, to: number): CloneOrigin | undefined {
+  let origin: CloneOrigin | undefined;
+  walk(body.view, from, to, (tag, offset, bodyBytes) => {
+    if (tag !== OPTION.clonedFrom) return;
+    const reader = new BodyReader({ buffer: body.buffer, view: body.view, offset, bodyBytes });
+    origin = { id: reader.u64(), actor: reader.str8(), reason: reader.str16() };
+    reader.end();
+  });
+  return origin;
+}
+
+function writeDedupe(writer: BodyWriter, { key, forMs }: KeyFields): void {
+  const valueBytes = 8 + Buffer.byteLength(key);
+  writer.u8(OPTION.dedupe).u16(valueBytes).u64(forMs).text(key);
+}
+
+function headersBytes(headers: JobHeaders): number {
+  let bytes = 0;
+  for (const name of Object.keys(headers)) bytes += 1 + Buffer.byteLength(name) + 2 + Buffer.byteLength(headers[name]!);
+  return bytes;
+}
+
+function writeHeaders(writer: BodyWriter, headers: JobHeaders): void {
+  writer.u8(OPTION.headers).u16(headersBytes(headers));
+  for (const name of Object.keys(headers)) {
+    const value = headers[name]!;
+    writer.u8(Buffer.byteLength(name)).text(name).u16(Buffer.byteLength(value)).text(value);
+  }
+}
+
+function readHeaders(reader: BodyReader): JobHeaders {
+  const pairs: [string, string][] = [];
+  while (reader.left > 0) pairs.push([reader.str8(), reader.str16()]);
+  return Object.fromEntries(pairs);
+}
+
+function walk(view: DataView, from: number, to: number, visit: (tag: number, at: number, bytes: number) => void): void {
+  let at = from;
+  while (at < to) {
+    if (at + HEAD_BYTES > to) throw new RecordError('has an option that is cut off');
+    const bytes = view.getUint16(at + 1, true);
+    if (at + HEAD_BYTES + bytes > to) throw new RecordError('has an option that is cut off');
+    visit(view.getUint8(at), at + HEAD_BYTES, bytes);
+    at += HEAD_BYTES + bytes;
+  }
+}
