@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { expect, it } from 'vitest';
 import { MemoryStore } from '../test/queue/memory-store.js';
-import { Queue } from './queue/queue.js';
+import { Queue } from './queue/producer/queue.js';
 import { createWorker, startWorker } from './start-worker.js';
 import { systemClock } from './system-clock.js';
 

@@ -3,10 +3,10 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
 import { type IsolationOptions, isolatedHandlers } from './isolation/isolated-handlers.js';
 import { LIMITS } from './limits.js';
-import type { Handler, Handlers } from './queue/handler.js';
-import type { JobMap } from './queue/job-options.js';
-import { Worker } from './queue/worker.js';
-import type { WorkerOptions } from './queue/worker-options.js';
+import type { JobMap } from './queue/producer/job-options.js';
+import type { Handler, Handlers } from './queue/worker/handler.js';
+import { Worker } from './queue/worker/worker.js';
+import type { WorkerOptions } from './queue/worker/worker-options.js';
 import { systemClock } from './system-clock.js';
 
 export type StartWorkerOptions<Jobs extends object = JobMap> = Omit<WorkerOptions<Jobs>, 'clock' | 'name' | 'onClose'> &

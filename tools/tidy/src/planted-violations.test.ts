@@ -78,8 +78,8 @@ describe('imports inside core', () => {
     ['protocol/messages.ts', `import { LogEngine } from '../engine/log-engine.js';`],
     ['host/port-server.ts', `import { LogStoreClient } from '../client/log-store-client.js';`],
     ['client/port-client.ts', `import { LogEngine } from '../engine/log-engine.js';`],
-    ['queue/worker.ts', `const log = await import('../log/segmented-log.js');`],
-    ['queue/worker.ts', `import { systemClock } from '../system-clock.js';`],
+    ['queue/worker/worker.ts', `const log = await import('../log/segmented-log.js');`],
+    ['queue/worker/worker.ts', `import { systemClock } from '../system-clock.js';`],
     ['log/segmented-log.ts', `import { NodeFileSystem } from './node-file-system.js';`],
     ['limits.ts', `import { JobState } from '@holdfast/contract';`],
   ])('%s may not say %s', (path, line) => {
@@ -92,7 +92,7 @@ describe('imports inside core', () => {
     ['open-log-store.ts', `import { systemClock } from './system-clock.js';`],
     ['host/engine-thread.ts', `import { NodeFileSystem } from '../log/node-file-system.js';`],
     ['log/index.ts', `export { NodeFileSystem } from './node-file-system.js';`],
-    ['queue/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
+    ['queue/worker/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
   ])('%s may say %s', (path, line) => {
     expect(findings(path, line)).toEqual([]);
   });
@@ -125,7 +125,7 @@ describe('time and chance', () => {
 });
 
 describe('sizes', () => {
-  const path = 'packages/core/src/queue/worker.ts';
+  const path = 'packages/core/src/queue/worker/worker.ts';
   const longFunction = (lines: number) => `class Worker {\n  run() {\n${'    step();\n'.repeat(lines - 2)}  }\n}\n`;
 
   it('takes 60 lines for a function, and no more', () => {

@@ -1,7 +1,7 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job, JobContext } from '../queue/handler.js';
 import { LostResult } from '../queue/lost-result.js';
+import type { Job, JobContext } from '../queue/worker/handler.js';
 import { HandlerIsolate } from './handler-isolate.js';
 import type { FromIsolate, ToIsolate } from './isolate-messages.js';
 

@@ -1,12 +1,12 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import type { Job, JobContext } from '../queue/handler.js';
+import { parseWithTypes } from '../queue/codecs/typed-strings.js';
 import { LostResult } from '../queue/lost-result.js';
-import { RunningJob } from '../queue/running-job.js';
-import { parseWithTypes } from '../queue/typed-strings.js';
+import type { Job, JobContext } from '../queue/worker/handler.js';
+import { RunningJob } from '../queue/worker/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
 import type { FromIsolate, Notes, ToIsolate } from './isolate-messages.js';
-import { fromThrown, toThrown } from './thrown.js';
+import { fromThrown, toThrown } from './thrown-errors.js';
 
 /** Between the abort of a signal and the kill. Shorter than a worker waits, so that the end of the handler is known by then. */
 export const KILL_AFTER_MS = 400;

@@ -1,6 +1,6 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import type { Job } from '../queue/handler.js';
+import type { Job } from '../queue/worker/handler.js';
 import { serveHandlers } from './handler-server.js';
 
 const MODULE = 'data:text/javascript,export default (_, { signal, extend }) => ({ signal, extending: extend() })';

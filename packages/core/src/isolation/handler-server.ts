@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Clock, InvalidArgumentError, JobAbortedError, PayloadNotJsonError } from '@holdfast/contract';
-import { defaultCodec } from '../queue/default-codec.js';
-import type { Handler, JobContext } from '../queue/handler.js';
-import { toJobError } from '../queue/job-error.js';
+import { defaultCodec } from '../queue/codecs/default-codec.js';
+import { toJobError } from '../queue/errors/job-error.js';
+import type { Handler, JobContext } from '../queue/worker/handler.js';
 import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js';
 import { IsolateNotes } from './isolate-notes.js';
-import { fromThrown, toThrown } from './thrown.js';
+import { fromThrown, toThrown } from './thrown-errors.js';
 
 /** What a module of handlers exports. */
 export interface HandlerModule {

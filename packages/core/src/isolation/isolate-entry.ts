@@ -3,7 +3,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { systemClock } from '../system-clock.js';
 import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
-import { toThrown } from './thrown.js';
+import { toThrown } from './thrown-errors.js';
 
 /** The entry of a thread or a process that runs handlers for another one. */
 if (isMainThread) startInProcess();

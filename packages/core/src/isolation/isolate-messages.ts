@@ -1,5 +1,5 @@
 import type { AbortReason, JobError } from '@holdfast/contract';
-import type { Job, JobContext } from '../queue/handler.js';
+import type { Job, JobContext } from '../queue/worker/handler.js';
 
 /** What an isolate is told when it is started. */
 export interface IsolateStart {

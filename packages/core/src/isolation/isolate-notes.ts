@@ -1,8 +1,8 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
-import { logLineText, progressJson } from '../queue/note-text.js';
+import { logLineText, progressJson } from '../queue/worker/note-text.js';
 import type { Notes, Thrown } from './isolate-messages.js';
-import { toThrown } from './thrown.js';
+import { toThrown } from './thrown-errors.js';
 
 /** So many calls in a row are told one by one, so that a crash takes none of them with it. */
 export const AT_ONCE_MAX = 50;

@@ -1,5 +1,5 @@
-import type { Handler, Job, JobContext } from '../queue/handler.js';
-import { endsWithin } from '../queue/retry-pause.js';
+import { endsWithin } from '../queue/delays.js';
+import type { Handler, Job, JobContext } from '../queue/worker/handler.js';
 import { HandlerIsolate, type HandlerIsolateOptions } from './handler-isolate.js';
 
 /** One that had nothing to do for so long is ended. */

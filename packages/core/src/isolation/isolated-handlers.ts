@@ -1,9 +1,9 @@
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Clock, InvalidArgumentError } from '@holdfast/contract';
-import { defaultCodec } from '../queue/default-codec.js';
-import type { Handler } from '../queue/handler.js';
-import type { PayloadCodec } from '../queue/payload-codec.js';
+import { defaultCodec } from '../queue/codecs/default-codec.js';
+import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
+import type { Handler } from '../queue/worker/handler.js';
 import { threadEntry } from '../thread-entry.js';
 import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';

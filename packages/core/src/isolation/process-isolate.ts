@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { deserialize } from 'node:v8';
-import { toJobError } from '../queue/job-error.js';
+import { toJobError } from '../queue/errors/job-error.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
-import { toThrown } from './thrown.js';
+import { toThrown } from './thrown-errors.js';
 
 /** Isolates that are processes of their own. What they print goes where this process prints. */
 export function processIsolates(entry: string, module: string): StartIsolate {

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type IsolateStart, isFromIsolate, type ToIsolate } from './isolate-messages.js';
-import { toThrown } from './thrown.js';
+import { toThrown } from './thrown-errors.js';
 
 /** Isolates that are threads of this process. */
 export function threadIsolates(entry: string, module: string): StartIsolate {

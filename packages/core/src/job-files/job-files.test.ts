@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { InvalidJobError, type JobDetail, type JobFilter, type JobStore, type Payload } from '@holdfast/contract';
 import { memoryStore } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { defaultCodec } from '../queue/default-codec.js';
+import { defaultCodec } from '../queue/codecs/default-codec.js';
 import { systemClock } from '../system-clock.js';
 import { systemRandom } from '../system-random.js';
 import { type ExportOptions, exportJobs, type ImportOptions, importJobs } from './index.js';

@@ -10,8 +10,8 @@ import {
   DEFAULT_MAX_ATTEMPTS,
   DEFAULT_PRIORITY,
 } from '@holdfast/contract/rules';
-import { checkJobOptions, type JobOptions, jobWith } from '../queue/job-options.js';
-import type { PayloadCodec } from '../queue/payload-codec.js';
+import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
+import { checkJobOptions, type JobOptions, jobWith } from '../queue/producer/job-options.js';
 
 /** What is written into the three columns of a row. */
 export type NewRow = readonly [name: string, payload: string, options: string | null];

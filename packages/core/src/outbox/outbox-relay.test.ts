@@ -2,8 +2,8 @@ import { InvalidArgumentError, InvalidJobError, StoreFailedError, StoreFullError
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MemoryStore } from '../../test/queue/memory-store.js';
-import { jsonCodec } from '../queue/json-codec.js';
-import { Queue } from '../queue/queue.js';
+import { jsonCodec } from '../queue/codecs/json-codec.js';
+import { Queue } from '../queue/producer/queue.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
 import { OutboxFailedError, type OutboxRowRefusedError } from './outbox-errors.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';

@@ -1,8 +1,8 @@
 import { type Clock, HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { checkedMs, checkInteger } from '@holdfast/contract/rules';
+import { pause, retryPauseMs } from '../queue/delays.js';
 import { warn } from '../queue/emitter.js';
-import type { JobOptions } from '../queue/job-options.js';
-import { pause, retryPauseMs } from '../queue/retry-pause.js';
+import type { JobOptions } from '../queue/producer/job-options.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
 import { OutboxFailedError, OutboxRowRefusedError } from './outbox-errors.js';
 

@@ -1,4 +1,4 @@
-import type { PayloadCodec } from '../queue/payload-codec.js';
+import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
 import type { OutboxRowRefusedError } from './outbox-errors.js';
 
 /** A job that the application's database keeps until it is in the queue. */

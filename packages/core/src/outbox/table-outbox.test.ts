@@ -1,7 +1,7 @@
 import { InvalidArgumentError, InvalidJobError, PayloadNotJsonError } from '@holdfast/contract';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { JobOptions } from '../queue/job-options.js';
-import { richCodec } from '../queue/rich-codec.js';
+import { richCodec } from '../queue/codecs/rich-codec.js';
+import type { JobOptions } from '../queue/producer/job-options.js';
 import { mysqlOutbox, mysqlOutboxTable } from './mysql-outbox.js';
 import { OutboxRowRefusedError } from './outbox-errors.js';
 import { type PgOutboxClient, pgOutbox, pgOutboxTable } from './pg-outbox.js';

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { cutText } from '@holdfast/contract/rules';
-import { defaultCodec } from '../queue/default-codec.js';
-import type { JobMap, JobName, JobOptions } from '../queue/job-options.js';
-import type { PayloadCodec } from '../queue/payload-codec.js';
+import { defaultCodec } from '../queue/codecs/default-codec.js';
+import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
+import type { JobMap, JobName, JobOptions } from '../queue/producer/job-options.js';
 import { newRow } from './new-row.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
 

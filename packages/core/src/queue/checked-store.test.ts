@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { createWorker } from '../start-worker.js';
-import { Queue } from './queue.js';
+import { Queue } from './producer/queue.js';
 
 it.each([undefined, null, 'data/queue', {}, Promise.resolve({})])(
   'a queue and a worker ask for an open store at once, and whether it was awaited: %s',

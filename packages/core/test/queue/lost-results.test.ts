@@ -1,8 +1,8 @@
 import { ResultLostError } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { Queue } from '../../src/queue/queue.js';
-import { Worker } from '../../src/queue/worker.js';
+import { Queue } from '../../src/queue/producer/queue.js';
+import { Worker } from '../../src/queue/worker/worker.js';
 import { LogStoreRig } from '../conformance/log-store-rig.js';
 
 const RESERVE_BYTES = 128 * 1024;

@@ -20,8 +20,8 @@ import {
   type Selection,
   type SettleResult,
 } from '@holdfast/contract';
-import type { QueueStore } from '../../src/queue/queue.js';
-import type { WorkerStore } from '../../src/queue/worker-options.js';
+import type { QueueStore } from '../../src/queue/producer/queue.js';
+import type { WorkerStore } from '../../src/queue/worker/worker-options.js';
 
 interface MemoryJob {
   readonly id: string;
@@ -132,7 +132,7 @@ export class MemoryStore implements QueueStore, WorkerStore {
     return { matched: chosen.length, done: dead.length, skipped: {} };
   }
 
-  /** Other acts are tried on a real store: see queue-acts.test.ts. */
+  /** Other acts are tried on a real store: see queue-actions.test.ts. */
   readonly cancel = refuse;
   readonly remove = refuse;
   readonly runNow = refuse;

@@ -1,9 +1,9 @@
 import { settled, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import { openInThreadStore } from '../../src/open-in-thread-store.js';
-import type { Handler } from '../../src/queue/handler.js';
-import { Queue } from '../../src/queue/queue.js';
-import { Worker } from '../../src/queue/worker.js';
+import { Queue } from '../../src/queue/producer/queue.js';
+import type { Handler } from '../../src/queue/worker/handler.js';
+import { Worker } from '../../src/queue/worker/worker.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { type FaultPlan, SimFileSystem } from '../sim/sim-file-system.js';

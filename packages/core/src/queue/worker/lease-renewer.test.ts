@@ -1,0 +1,71 @@
+import { StoreClosedError } from '@holdfast/contract';
+import { settled, VirtualClock } from '@holdfast/testing';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { Queue } from '../producer/queue.js';
+import type { Handler } from './handler.js';
+import { Worker } from './worker.js';
+
+const LEASE_MS = 3000;
+
+let clock: VirtualClock;
+let store: MemoryStore;
+let errors: unknown[];
+
+beforeEach(() => {
+  clock = new VirtualClock();
+  store = new MemoryStore(clock);
+  errors = [];
+});
+
+async function run(handler: Handler): Promise<void> {
+  const worker = new Worker({
+    store,
+    queue: 'mail',
+    handler,
+    name: 'tester',
+    clock,
+    leaseMs: LEASE_MS,
+    concurrency: 1,
+  });
+  worker.on('error', ({ error }) => errors.push(error));
+  worker.start();
+  await new Queue('mail', { store }).enqueue('send', null);
+  await settled();
+}
+
+/** Runs a handler that waits for its signal. @returns why it was aborted, once it is */
+async function runUntilAborted(leaseMs: number): Promise<string[]> {
+  const reasons: string[] = [];
+  await run(async (_, { extend, signal }) => {
+    await extend(leaseMs);
+    await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    reasons.push(signal.reason.reason);
+  });
+  return reasons;
+}
+
+describe('a lease', () => {
+  it('is kept while the end of its attempt waits to be written', async () => {
+    store.disturb = (call) =>
+      call === 'ack' ? new Promise<void>((resolve) => clock.setTimer(2 * LEASE_MS, resolve)) : undefined;
+    await run(() => undefined);
+    await clock.advance(3 * LEASE_MS);
+    expect(store.jobs).toMatchObject([{ state: 'completed', attempts: 1 }]);
+  });
+
+  it('that a handler has made long is still known to be lost within a third of the usual one', async () => {
+    const reasons = await runUntilAborted(3_600_000);
+    store.jobs[0]!.token = 'of somebody else';
+    await clock.advance(LEASE_MS / 3);
+    expect(reasons).toEqual(['leaseLost']);
+  });
+
+  it('is lost with a store that is closed, which is said once', async () => {
+    const reasons = await runUntilAborted(LEASE_MS);
+    store.disturb = (call) => (call === 'extend' ? Promise.reject(new StoreClosedError()) : undefined);
+    await clock.advance((2 * LEASE_MS) / 3);
+    expect(reasons).toEqual(['leaseLost']);
+    expect(errors).toEqual([expect.any(StoreClosedError)]);
+  });
+});

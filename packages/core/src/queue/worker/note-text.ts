@@ -1,0 +1,23 @@
+import { InvalidArgumentError } from '@holdfast/contract';
+import { cutText } from '@holdfast/contract/rules';
+import { LIMITS } from '../../limits.js';
+import { writeJson } from '../codecs/json-writer.js';
+import { describeValue } from '../errors/error-cause.js';
+
+/**
+ * The JSON of a progress value, or `undefined` where there is nothing to show: `undefined` itself, or a share such as
+ * 0 / 0.
+ * @throws PayloadNotJsonError, InvalidArgumentError
+ */
+export function progressJson(value: unknown): string | undefined {
+  if (value === undefined || (typeof value === 'number' && !Number.isFinite(value))) return undefined;
+  const json = writeJson(value, 'progress', { allowsNonFinite: true });
+  const bytes = Buffer.byteLength(json);
+  if (bytes <= LIMITS.progressBytesMax) return json;
+  throw new InvalidArgumentError('progress', `${bytes} bytes of JSON`, `at most ${LIMITS.progressBytesMax} bytes`);
+}
+
+/** The stored text of a log line. Never throws, also where a JavaScript caller passes something else than a string. */
+export function logLineText(line: unknown): string {
+  return cutText(describeValue(line), LIMITS.logLineBytesMax);
+}

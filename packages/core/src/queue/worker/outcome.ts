@@ -1,0 +1,75 @@
+import {
+  CancelJob,
+  type FailItem,
+  type JobAbortedError,
+  JobTimeoutError,
+  type LeasedJob,
+  type Payload,
+  RetryAfter,
+  Snooze,
+  UnrecoverableError,
+} from '@holdfast/contract';
+import { causesOf, isError, readOr } from '../errors/error-cause.js';
+
+/** How an attempt ends, before the store is told. */
+export type Outcome =
+  | { readonly kind: 'completed'; readonly result?: Payload; readonly resultLost?: true }
+  | { readonly kind: 'failed'; readonly thrown: unknown; readonly next: Exclude<FailItem['then'], 'cancel'> }
+  | { readonly kind: 'cancelled'; readonly thrown: unknown }
+  | { readonly kind: 'released'; readonly delayMs?: number };
+
+/** What a handler says by what it throws. One that gives up because its worker closes has not failed. */
+export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undefined, timeout: Timeout): Outcome {
+  if (aborted !== undefined && isCausedByAbort(thrown, aborted)) {
+    if (aborted.reason === 'shutdown') return { kind: 'released' };
+    if (aborted.reason === 'timeout') return timedOut(timeout);
+  }
+  return readOr({ kind: 'failed', thrown, next: 'backoff' }, () => outcomeOfClass(thrown));
+}
+
+export interface Timeout {
+  readonly job: LeasedJob;
+  /** Infinity: none. */
+  readonly timeoutMs: number;
+}
+
+export function timedOut({ job, timeoutMs }: Timeout): Outcome {
+  return { kind: 'failed', thrown: new JobTimeoutError(job.id, timeoutMs), next: 'backoff' };
+}
+
+function outcomeOfClass(thrown: unknown): Outcome {
+  if (thrown instanceof Snooze) return { kind: 'released', delayMs: thrown.delayMs };
+  if (thrown instanceof CancelJob) return { kind: 'cancelled', thrown };
+  if (thrown instanceof RetryAfter) return { kind: 'failed', thrown, next: { retryInMs: thrown.delayMs } };
+  return { kind: 'failed', thrown, next: isUnrecoverable(thrown) ? 'dead' : 'backoff' };
+}
+
+/** Also by the name: that of another queue means the same, and so does ours where it was loaded twice. */
+export function isUnrecoverable(thrown: unknown): boolean {
+  if (typeof thrown !== 'object' || thrown === null) return false;
+  return readOr(
+    false,
+    () => thrown instanceof UnrecoverableError || ('name' in thrown && thrown.name === 'UnrecoverableError'),
+  );
+}
+
+/**
+ * `fetch` rejects with the signal's reason; timers and streams with an AbortError, mostly with the reason as its cause.
+ * Axios has an error of its own, without a cause.
+ */
+function isEchoOf(thrown: unknown, aborted: JobAbortedError): boolean {
+  if (thrown === aborted) return true;
+  return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
+}
+
+/** Whether a handler gave up because its signal was aborted. */
+export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
+  if (aborted === undefined) return false;
+  return readOr(false, () => {
+    // A handler that says that its job must not run again is obeyed, whatever made it say so.
+    if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
+    return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isEchoOf(error, aborted));
+  });
+}
+
+const CAUSES_MAX = 3;

@@ -1,0 +1,46 @@
+import type { AckItem, Clock, FailItem, JobStore, LeasedJob, ReleaseItem } from '@holdfast/contract';
+import { toJobError } from '../errors/job-error.js';
+import type { Outcome } from './outcome.js';
+import { SettleBatch, type SettleListener } from './settle-batch.js';
+
+export interface SettlementOptions {
+  readonly store: Pick<JobStore, 'ack' | 'fail' | 'release'>;
+  readonly clock: Clock;
+  readonly workerName: string;
+  /** How many calls of each kind may be under way at a time. */
+  readonly callsMax: number;
+  readonly stopped: AbortSignal;
+  readonly onRetry: (error: unknown) => void;
+}
+
+/** Tells the store how attempts ended. */
+export class Settlement {
+  readonly #acks: SettleBatch<AckItem>;
+  readonly #fails: SettleBatch<FailItem>;
+  readonly #releases: SettleBatch<ReleaseItem>;
+
+  constructor({ store, ...shared }: SettlementOptions) {
+    this.#acks = new SettleBatch({ ...shared, settle: (items) => store.ack(items), bytesOf: resultBytesMax });
+    this.#fails = new SettleBatch({ ...shared, settle: (items) => store.fail(items) });
+    this.#releases = new SettleBatch({ ...shared, settle: (items) => store.release(items) });
+  }
+
+  settle({ id, token }: LeasedJob, outcome: Outcome, listener: SettleListener): void {
+    if (outcome.kind === 'completed') {
+      const { result, resultLost } = outcome;
+      if (resultLost) this.#acks.settle({ id, token, resultLost }, listener);
+      else this.#acks.settle(result === undefined ? { id, token } : { id, token, result }, listener);
+    } else if (outcome.kind === 'released') {
+      const { delayMs } = outcome;
+      this.#releases.settle(delayMs === undefined ? { id, token } : { id, token, delayMs }, listener);
+    } else {
+      const then = outcome.kind === 'failed' ? outcome.next : 'cancel';
+      this.#fails.settle({ id, token, error: toJobError(outcome.thrown), then }, listener);
+    }
+  }
+}
+
+/** Counted roughly, and at most: no UTF-16 unit has more bytes in UTF-8. */
+function resultBytesMax({ result }: AckItem): number {
+  return 3 * (result?.length ?? 0);
+}
