@@ -8,7 +8,7 @@ type EndStore = Pick<JobStore, 'waitForEnd' | 'events' | 'job'>;
 const RETRIES_MAX = 3;
 
 /** Waits for jobs of one queue to end: with the store's `waitForEnd`, or else by its events. */
-export class JobEnds {
+export class JobEndWaiter {
   readonly #store: EndStore;
   readonly #queue: string;
   readonly #events: EndEvents;

@@ -21,7 +21,7 @@ import { checkedStore } from '../checked-store.js';
 import { defaultCodec } from '../codecs/default-codec.js';
 import { checkCodec, type PayloadCodec } from '../codecs/payload-codec.js';
 import { type AnySchemas, checkPayload, checkSchemas, type InputSchemas, schemaOf } from '../codecs/schemas.js';
-import { JobEnds } from './job-end-waiter.js';
+import { JobEndWaiter } from './job-end-waiter.js';
 import {
   type AnyJobToEnqueue,
   BESIDE_OF_CALL,
@@ -92,7 +92,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   readonly codec: PayloadCodec;
   readonly #defaults: JobDefaults | undefined;
   readonly #schemas: InputSchemas<Jobs> | undefined;
-  readonly #ends: JobEnds;
+  readonly #ends: JobEndWaiter;
 
   /** @throws InvalidArgumentError when the name or the store is none; InvalidDefaultsError when no job could be stored with the defaults. */
   constructor(name: string, options: QueueOptions<Jobs, Transaction>) {
@@ -101,7 +101,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     this.store = checkedStore(options.store, 'enqueue');
     this.codec = options.codec ?? defaultCodec;
     this.#schemas = options.schemas;
-    this.#ends = new JobEnds(options.store, name);
+    this.#ends = new JobEndWaiter(options.store, name);
     this.#defaults = options.defaults;
   }
 

@@ -10,7 +10,7 @@ import { LIMITS } from '../../limits.js';
 import type { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
 
-export interface LeaseKeeperOptions {
+export interface LeaseRenewerOptions {
   readonly store: Pick<JobStore, 'extend'> & Partial<Pick<JobStore, 'health'>>;
   readonly clock: Clock;
   readonly leaseMs: number;
@@ -26,8 +26,8 @@ export interface LeaseKeeperOptions {
  * Keeps the leases of running jobs alive until the store knows how they ended: every third of a lease, one call extends all of them, so a
  * lease survives one call that fails. A running job keeps its process alive by this timer; an idle keeper has none.
  */
-export class LeaseKeeper {
-  readonly #options: LeaseKeeperOptions;
+export class LeaseRenewer {
+  readonly #options: LeaseRenewerOptions;
   #timerSet = false;
   #stopped = false;
   /** The extension of all. */
@@ -36,7 +36,7 @@ export class LeaseKeeper {
   #missed = false;
   #stop: (() => void) | undefined;
 
-  constructor(options: LeaseKeeperOptions) {
+  constructor(options: LeaseRenewerOptions) {
     this.#options = options;
   }
 

@@ -13,7 +13,7 @@ import { type AnySchemas, checkPayload, schemaOf } from '../codecs/schemas.js';
 import { LostResult } from '../lost-result.js';
 import type { Handler, Job } from './handler.js';
 import type { JobNotes } from './job-notes.js';
-import type { LeaseKeeper } from './lease-renewer.js';
+import type { LeaseRenewer } from './lease-renewer.js';
 import { type Backoffs, namedWait } from './named-backoff.js';
 import { type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
 import { type EndParts, RunEnd } from './run-end.js';
@@ -25,7 +25,7 @@ import type { Settlement } from './settlement.js';
 export interface RunParts extends EndParts {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
-  readonly leases: LeaseKeeper;
+  readonly leases: LeaseRenewer;
   readonly notes: JobNotes;
   readonly settlement: Settlement;
   readonly handlerOf: (name: string) => Handler;

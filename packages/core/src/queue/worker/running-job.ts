@@ -1,7 +1,7 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import type { JobContext } from './handler.js';
 import type { JobNotes } from './job-notes.js';
-import type { LeaseKeeper } from './lease-renewer.js';
+import type { LeaseRenewer } from './lease-renewer.js';
 import type { Outcome } from './outcome.js';
 
 /**
@@ -28,10 +28,10 @@ export class RunningJob implements JobContext {
   hasNotes = false;
   /** What the handler comes to, whoever still waits for it. Never rejects. */
   work: Promise<Outcome> | undefined;
-  readonly #leases: LeaseKeeper;
+  readonly #leases: LeaseRenewer;
   readonly #notes: JobNotes;
 
-  constructor(leased: LeasedJob, worker: string, leases: LeaseKeeper, notes: JobNotes, nowMs: number) {
+  constructor(leased: LeasedJob, worker: string, leases: LeaseRenewer, notes: JobNotes, nowMs: number) {
     this.leased = leased;
     this.worker = worker;
     this.startedAtMs = nowMs;

@@ -5,7 +5,7 @@ import type { JobMap } from '../producer/job-options.js';
 import { type CancelledRuns, cancelledRunsOf } from './cancelled-runs.js';
 import { claimUntilStopped } from './claim-loop.js';
 import { JobNotes } from './job-notes.js';
-import { LeaseKeeper } from './lease-renewer.js';
+import { LeaseRenewer } from './lease-renewer.js';
 import { type RunParts, runJob } from './run-job.js';
 import { ABORT_MS, type Runaway, Runaways } from './runaways.js';
 import { RunningJob } from './running-job.js';
@@ -27,7 +27,7 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #slots: Slots;
   readonly #events = new Emitter<WorkerEvents>();
   readonly #runaways: Runaways;
-  readonly #leases: LeaseKeeper;
+  readonly #leases: LeaseRenewer;
   readonly #notes: JobNotes;
   readonly #settlement: Settlement;
   readonly #cancelledRuns: CancelledRuns;
@@ -46,7 +46,7 @@ export class Worker<Jobs extends object = JobMap> {
     const { store, clock, leaseMs, name } = this.#plan;
     this.#runaways = new Runaways(clock, this.#events);
     this.#cancelledRuns = cancelledRunsOf(store);
-    this.#leases = new LeaseKeeper({
+    this.#leases = new LeaseRenewer({
       store,
       clock,
       leaseMs,
