@@ -8,7 +8,7 @@ import type { AfterOverdueWork } from './client/port-client.js';
 import { LogEngine } from './engine/log-engine.js';
 import { EngineHost } from './host/engine-host.js';
 import { LIMITS } from './limits.js';
-import type { FileSystem } from './log/file-system.js';
+import type { FileSystem } from './log/disk/file-system.js';
 import { openPortPair } from './protocol/port-pair.js';
 
 export interface InThreadStoreOptions {

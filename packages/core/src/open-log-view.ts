@@ -5,8 +5,8 @@ import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { LogViewStore } from './client/log-view-store.js';
 import { afterOverdueWork } from './client/overdue-work.js';
-import { LogSnapshot } from './log/log-snapshot.js';
 import { NodeFileSystem } from './log/node-file-system.js';
+import { LogSnapshot } from './log/reading/log-snapshot.js';
 import { systemClock } from './system-clock.js';
 
 export interface LogViewOptions {

@@ -70,7 +70,7 @@ describe('imports inside core', () => {
     coreLayerFindings(parseSourceFile(`packages/core/src/${path}`, text)).map(({ line }) => line);
 
   it.each([
-    ['log/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
+    ['log/recovery/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
     ['state/jobs/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
     ['state/jobs/job-table.ts', `import type { Stats } from 'node:fs';`],
     ['engine/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
@@ -152,7 +152,7 @@ describe('sizes', () => {
 
 describe('words and names', () => {
   it('finds a word of the queue in the log', () => {
-    const path = 'packages/core/src/log/frame-codec.ts';
+    const path = 'packages/core/src/log/format/frame-codec.ts';
     expect(places(logWordFindings({ path, text: '// bytes\n// of a Job\n' }))).toEqual([`${path}:2`]);
     expect(logWordFindings({ path: 'packages/core/src/state/jobs/job-table.ts', text: '// a job' })).toEqual([]);
   });

@@ -1,5 +1,5 @@
 import { type Clock, type CompactionReport, LogCorruptError } from '@holdfast/contract';
-import type { SealedSegment } from '../log/recovery.js';
+import type { SealedSegment } from '../log/recovery/recovery.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import { STATE } from '../state/jobs/job-state.js';
 import type { JobTable } from '../state/jobs/job-table.js';

@@ -1,6 +1,6 @@
 import type { Clock, HoldfastError, Random, Retention } from '@holdfast/contract';
-import type { FileSystem } from '../log/file-system.js';
-import type { StartPrefetch } from '../log/prefetch.js';
+import type { FileSystem } from '../log/disk/file-system.js';
+import type { StartPrefetch } from '../log/prefetch/prefetch.js';
 import type { EngineLeaseRef } from './engine-calls.js';
 
 export interface EngineOptions {

@@ -1,8 +1,8 @@
 import { type MessagePort, workerData } from 'node:worker_threads';
 import type { Retention } from '@holdfast/contract';
 import { LogView } from '../engine/log-view.js';
-import { LogSnapshot } from '../log/log-snapshot.js';
 import { NodeFileSystem } from '../log/node-file-system.js';
+import { LogSnapshot } from '../log/reading/log-snapshot.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { systemClock } from '../system-clock.js';
 import { newKeySeed } from '../system-random.js';

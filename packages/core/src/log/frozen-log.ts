@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { type RecoveryReport, type SegmentReport, StoreOpenError } from '@holdfast/contract';
-import type { FileSystem } from './file-system.js';
-import { examineLog, type LogExamination, replayVisitor } from './log-examination.js';
+import type { FileSystem } from './disk/file-system.js';
+import type { SegmentHeader } from './format/segment-header.js';
+import { locationOffset, locationSegment, makeLocation, segmentName } from './format/segment-name.js';
 import type { LogRecord, LogReplay, RecordSource } from './log-record.js';
-import { ReadAhead } from './read-ahead.js';
-import { RecordReader, readRecord } from './record-reader.js';
-import type { SegmentHeader } from './segment-header.js';
-import { locationOffset, locationSegment, makeLocation, segmentName } from './segment-name.js';
+import { ReadAhead } from './reading/read-ahead.js';
+import { RecordReader, readRecord } from './reading/record-reader.js';
+import { examineLog, type LogExamination, replayVisitor } from './recovery/log-examination.js';
 
 export interface FrozenLogOptions {
   readonly directory: string;

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { segmentName } from './format/segment-name.js';
 import { LogBackup } from './log-backup.js';
-import { examineLog } from './log-examination.js';
 import { NodeFileSystem } from './node-file-system.js';
-import { segmentName } from './segment-name.js';
+import { examineLog } from './recovery/log-examination.js';
 
 const NEXT = {
   compatibleFeatures: 0,

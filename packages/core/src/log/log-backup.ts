@@ -1,12 +1,12 @@
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import type { Random, SnapshotReport } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
+import type { FileSystem, LogFile } from './disk/file-system.js';
 import { codeOf } from './error-code.js';
-import type { FileSystem, LogFile } from './file-system.js';
-import { randomSalt } from './recovery.js';
-import type { SegmentHeader } from './segment-header.js';
-import { COPY_SUFFIX, segmentName, TEMPORARY_SUFFIX } from './segment-name.js';
-import { createSegment, writeFully } from './segment-writer.js';
+import type { SegmentHeader } from './format/segment-header.js';
+import { COPY_SUFFIX, segmentName, TEMPORARY_SUFFIX } from './format/segment-name.js';
+import { randomSalt } from './recovery/recovery.js';
+import { createSegment, writeFully } from './writing/segment-writer.js';
 
 /** Segments that nobody changes any more, oldest first, and the facts for the one that a copy of them goes on with. */
 export interface BackupPlan {

@@ -1,6 +1,6 @@
 import type { Random } from '@holdfast/contract';
-import type { FileSystem } from './file-system.js';
-import type { StartPrefetch } from './prefetch.js';
+import type { FileSystem } from './disk/file-system.js';
+import type { StartPrefetch } from './prefetch/prefetch.js';
 
 export interface LogOptions {
   readonly directory: string;

@@ -22,14 +22,14 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
-import { findDataEnd } from './data-end.js';
-import { isDiskFull } from './disk-full.js';
+import { findDataEnd } from './disk/data-end.js';
+import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from './disk/file-system.js';
+import { isDiskFull } from './disk/system-error.js';
+import { cannotFlushDirectory, retryWhileInUse } from './disk/windows-files.js';
 import { codeOf } from './error-code.js';
-import { tryLockFile } from './file-lock.js';
-import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from './file-system.js';
-import { readHolderPid } from './lock-note.js';
+import { tryLockFile } from './locking/file-lock.js';
+import { readHolderPid } from './locking/holder-pid.js';
 import { type SyncDone, SyncThreadOwner } from './sync-thread-owner.js';
-import { cannotFlushDirectory, retryWhileInUse } from './windows-files.js';
 
 const IS_WINDOWS = process.platform === 'win32';
 // Windows has no O_NOFOLLOW or O_NONBLOCK; there they are undefined and add nothing to the flags.

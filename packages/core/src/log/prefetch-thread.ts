@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { type FilledSegments, fillPieces } from './piece-filler.js';
-import { PieceRing, type RingMemory } from './piece-ring.js';
-import { prefault } from './prefault.js';
+import { type FilledSegments, fillPieces } from './prefetch/chunk-producer.js';
+import { PieceRing, type RingMemory } from './prefetch/chunk-ring.js';
+import { prefault } from './prefetch/prefault.js';
 
 export interface PrefetchThreadData extends Omit<FilledSegments, 'open'> {
   readonly memory: RingMemory;

@@ -10,10 +10,10 @@ import { SeededRandom } from '../../test/sim/seeded-random.js';
 import { SimDisk } from '../../test/sim/sim-disk.js';
 import { SimFileSystem } from '../../test/sim/sim-file-system.js';
 import { LIMITS } from '../limits.js';
-import { encodeFrameHeader, FRAME_TYPE } from './frame-codec.js';
-import { examineLog } from './log-examination.js';
-import { LogSnapshot } from './log-snapshot.js';
-import { encodeSegmentHeader } from './segment-header.js';
+import { encodeFrameHeader, FRAME_TYPE } from './format/frame-codec.js';
+import { encodeSegmentHeader } from './format/segment-header.js';
+import { LogSnapshot } from './reading/log-snapshot.js';
+import { examineLog } from './recovery/log-examination.js';
 import { SegmentedLog } from './segmented-log.js';
 
 const KIND = 9;

@@ -1,23 +1,23 @@
 import { join } from 'node:path';
 import type { SegmentReport, StoreFailedError } from '@holdfast/contract';
 import { invariant } from '../invariant.js';
-import type { DiskSpace } from './disk-space.js';
-import type { FileLock } from './file-system.js';
-import { FrameBuffer } from './frame-buffer.js';
-import { encodeFrameHeader, FRAME_HEADER_BYTES, FRAME_TYPE } from './frame-codec.js';
+import type { DiskSpace } from './disk/disk-space.js';
+import type { FileLock } from './disk/file-system.js';
+import { encodeFrameHeader, FRAME_HEADER_BYTES, FRAME_TYPE } from './format/frame-codec.js';
+import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName } from './format/segment-name.js';
 import { headerApart, LogBackup, prepareTarget } from './log-backup.js';
 import type { LogOptions } from './log-options.js';
 import type { LogRecord, LogRecovery, LogReplay } from './log-record.js';
-import { type OpenedLog, openLog } from './open-sequence.js';
-import { Poison } from './poison.js';
-import { Presence } from './presence.js';
-import { FilePiece, ReadAhead } from './read-ahead.js';
-import { checkedRecord, RecordReader, readRecord } from './record-reader.js';
-import { SealedSegments } from './sealed-segments.js';
-import { missingSegment } from './segment-chain.js';
-import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName } from './segment-name.js';
-import { startNextSegment } from './segment-rotation.js';
-import type { SegmentWriter } from './segment-writer.js';
+import { FilePiece, ReadAhead } from './reading/read-ahead.js';
+import { checkedRecord, RecordReader, readRecord } from './reading/record-reader.js';
+import { type OpenedLog, openLog } from './recovery/open-log.js';
+import { missingSegment } from './recovery/segment-chain.js';
+import { Presence } from './writing/file-identity-check.js';
+import { FrameBuffer } from './writing/frame-buffer.js';
+import { Poison } from './writing/poison.js';
+import { SealedSegments } from './writing/sealed-segments.js';
+import { startNextSegment } from './writing/segment-rotation.js';
+import type { SegmentWriter } from './writing/segment-writer.js';
 
 /**
  * The log of one directory. Records are reserved and filled in place, then written together as one frame. All calls are

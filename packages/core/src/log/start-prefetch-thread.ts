@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { PieceRing, ringMemory } from './piece-ring.js';
-import { Prefetch, type StartPrefetch } from './prefetch.js';
+import { SEGMENT_HEADER_BYTES } from './format/segment-header.js';
+import { PieceRing, ringMemory } from './prefetch/chunk-ring.js';
+import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';
 import type { PrefetchThreadData } from './prefetch-thread.js';
-import { SEGMENT_HEADER_BYTES } from './segment-header.js';
 
 const MIB = 1024 * 1024;
 /** A shorter log is read before another thread has made up for its start. */

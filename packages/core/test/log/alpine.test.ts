@@ -4,8 +4,8 @@ import { createRequire } from 'node:module';
 import { machine, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { loadTryLock } from '../../src/log/addons.js';
-import { tryLockFile } from '../../src/log/file-lock.js';
+import { tryLockFile } from '../../src/log/locking/file-lock.js';
+import { loadTryLock } from '../../src/log/native-addons.js';
 
 const require = createRequire(import.meta.url);
 const MUSL_LOADER = `/lib/ld-musl-${machine()}.so.1`;

@@ -1,6 +1,6 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { FRAME_HEADER_BYTES } from '../../src/log/frame-codec.js';
+import { FRAME_HEADER_BYTES } from '../../src/log/format/frame-codec.js';
 import { SegmentedLog } from '../../src/log/index.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';

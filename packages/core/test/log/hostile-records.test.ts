@@ -1,9 +1,9 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameHeader } from '../../src/log/frame-codec.js';
+import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameHeader } from '../../src/log/format/frame-codec.js';
+import { finishRecord, RECORD_HEADER_BYTES } from '../../src/log/format/record-codec.js';
+import { locationOffset, locationSegment, segmentName } from '../../src/log/format/segment-name.js';
 import { crc32c, examineLog } from '../../src/log/index.js';
-import { finishRecord, RECORD_HEADER_BYTES } from '../../src/log/record-codec.js';
-import { locationOffset, locationSegment, segmentName } from '../../src/log/segment-name.js';
 import type { EngineRig } from '../model/engine-rig.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { filesOf, liveGolden, openFiles } from './golden-life.js';

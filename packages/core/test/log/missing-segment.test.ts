@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { makeLocation } from '../../src/log/format/segment-name.js';
 import { FrozenLog } from '../../src/log/frozen-log.js';
 import { LogSnapshot, SegmentedLog } from '../../src/log/index.js';
-import { makeLocation } from '../../src/log/segment-name.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem } from '../sim/sim-file-system.js';

@@ -2,7 +2,7 @@ import { checkedRetention } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LogView } from '../../src/engine/log-view.js';
-import { LogSnapshot } from '../../src/log/log-snapshot.js';
+import { LogSnapshot } from '../../src/log/reading/log-snapshot.js';
 import { EngineLife } from './engine-life.js';
 import type { EngineRig } from './engine-rig.js';
 import { operation } from './operations.js';

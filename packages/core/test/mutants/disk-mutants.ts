@@ -5,7 +5,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'short-write-ignored',
     mistake: 'A write that the disk took in part counts as whole.',
-    file: 'packages/core/src/log/segment-writer.ts',
+    file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'done += count;',
     replacement: 'done = bytes.length + 0 * count;',
     caughtBy: {
@@ -16,7 +16,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'short-read-ignored',
     mistake: 'A read that gave a part is taken for the end of the file.',
-    file: 'packages/core/src/log/read-window.ts',
+    file: 'packages/core/src/log/reading/read-window.ts',
     text: 'while (length < bytes) {',
     replacement: 'for (; length === 0; ) {',
     caughtBy: {
@@ -27,7 +27,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'new-segment-unsynced',
     mistake: 'The header of a new segment is not synced before the segment gets its name.',
-    file: 'packages/core/src/log/segment-writer.ts',
+    file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'file.sync();',
     replacement: '',
     caughtBy: {
@@ -38,7 +38,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'directory-unsynced',
     mistake: 'The directory is not synced after a file was made and renamed.',
-    file: 'packages/core/src/log/segment-writer.ts',
+    file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'fileSystem.syncDirectory(dirname(path));',
     replacement: '',
     caughtBy: {
@@ -60,7 +60,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'sealed-too-early',
     mistake: 'A segment is sealed before the next one is durable.',
-    file: 'packages/core/src/log/segment-rotation.ts',
+    file: 'packages/core/src/log/writing/segment-rotation.ts',
     text: 'const seal = planSeal(place);',
     replacement: 'const seal = planSeal(place); old.append(seal.bytes); old.file.syncData(); old.append = () => {};',
     caughtBy: {
@@ -71,7 +71,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'seal-unsynced',
     mistake: 'Frames go into the next segment although the seal of the one before is not durable.',
-    file: 'packages/core/src/log/segment-rotation.ts',
+    file: 'packages/core/src/log/writing/segment-rotation.ts',
     text: 'old.file.syncData();',
     replacement: '',
     caughtBy: {
@@ -115,7 +115,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'failure-forgotten',
     mistake: 'The log goes on after a write that failed.',
-    file: 'packages/core/src/log/poison.ts',
+    file: 'packages/core/src/log/writing/poison.ts',
     text: "this.#failure ??= new StoreFailedError('unknown', detail, { cause });\n    return this.#failure;",
     replacement: "return new StoreFailedError('unknown', detail, { cause });",
     caughtBy: {
@@ -126,7 +126,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'torn-tail-not-kept',
     mistake: 'The bytes of a torn tail are cut off and not kept.',
-    file: 'packages/core/src/log/quarantine.ts',
+    file: 'packages/core/src/log/recovery/quarantine.ts',
     text: 'writeFully(target, piece.subarray(0, count), done);',
     replacement: '',
     caughtBy: {
@@ -137,7 +137,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'tail-mended-in-place',
     mistake: 'A torn segment is mended in place, not replaced by a durable copy.',
-    file: 'packages/core/src/log/segment-rewrite.ts',
+    file: 'packages/core/src/log/recovery/segment-rewrite.ts',
     text: 'makeWhole(target.fileSystem, target.directory, segment.file, fill).close();',
     replacement:
       "const file = target.fileSystem.open(segment.file, 'write'); fill(file); file.syncData(); void makeWhole;",
@@ -149,7 +149,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'tail-added-to',
     mistake: 'A log that was cut off is added to as if it had been closed in order.',
-    file: 'packages/core/src/log/recovery.ts',
+    file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'tail === undefined || examination.clean ? tail?.header.salt : randomSalt(options.random);',
     replacement: 'tail?.header.salt; (examination as { clean: boolean }).clean = true;',
     caughtBy: {
@@ -160,7 +160,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'retired-removed-first',
     mistake: 'Retired segments are removed before the header that retires them is durable.',
-    file: 'packages/core/src/log/recovery.ts',
+    file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'const tail = examination.segments.at(-1);\n  const salt',
     replacement:
       'for (const { file } of examination.retired.splice(0)) fileSystem.remove(file);\n  const tail = examination.segments.at(-1);\n  const salt',
@@ -172,7 +172,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'leftovers-left',
     mistake: 'A file that was being made when the process ended stays for ever.',
-    file: 'packages/core/src/log/recovery.ts',
+    file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'for (const name of examination.temporary) removeLeftover(fileSystem, join(directory, name));',
     replacement: '',
     caughtBy: {
@@ -183,7 +183,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'leftover-must-be-there',
     mistake: 'A file that another thread is removing keeps the log from being opened.',
-    file: 'packages/core/src/log/recovery.ts',
+    file: 'packages/core/src/log/recovery/recovery.ts',
     text: "codeOf(error) !== 'ENOENT' && !isPinned",
     replacement: '!isPinned',
     caughtBy: {
@@ -194,7 +194,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'removed-under-its-name',
     mistake: 'A retired segment is removed in the background under its own name, which an open still reads.',
-    file: 'packages/core/src/log/sealed-segments.ts',
+    file: 'packages/core/src/log/writing/sealed-segments.ts',
     text: 'fileSystem.rename(segment.file, gone);\n    fileSystem.removeInBackground(gone);',
     replacement: 'fileSystem.removeInBackground(segment.file);',
     caughtBy: {
@@ -205,7 +205,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'epoch-not-raised',
     mistake: 'An open goes on in the epoch of the one before.',
-    file: 'packages/core/src/log/open-sequence.ts',
+    file: 'packages/core/src/log/recovery/open-log.ts',
     text: '1 + largest(headers, ({ epoch: used }) => used)',
     replacement: 'Math.max(1, largest(headers, ({ epoch: used }) => used))',
     caughtBy: {
@@ -227,7 +227,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'id-floor-not-read',
     mistake: 'An open overlooks the id floor in the headers of the segments.',
-    file: 'packages/core/src/log/open-sequence.ts',
+    file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'largest(headers, (header) => header.idFloor),',
     replacement: '0,',
     caughtBy: {
@@ -238,7 +238,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'lock-ignored',
     mistake: 'A directory is opened although somebody else holds its lock.',
-    file: 'packages/core/src/log/directory-lock.ts',
+    file: 'packages/core/src/log/locking/directory-lock.ts',
     text: "if ('holderPid' in lock) throw new StoreLockedError(directory, lock.holderPid);",
     replacement: "if ('holderPid' in lock) return { unlock: () => void StoreLockedError };",
     caughtBy: {
@@ -260,7 +260,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'lock-kept',
     mistake: 'An open that fails keeps the lock.',
-    file: 'packages/core/src/log/open-sequence.ts',
+    file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'lock.unlock();',
     replacement: '',
     caughtBy: { file: 'packages/core/src/log/segmented-log.test.ts', title: 'gives the lock back when an open fails' },
@@ -268,7 +268,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'removal-unnoticed',
     mistake: 'A store goes on when its last segment was removed or replaced under it.',
-    file: 'packages/core/src/log/presence.ts',
+    file: 'packages/core/src/log/writing/file-identity-check.ts',
     text: 'if (!active.file.isAt(path)) throw goneError(path);',
     replacement: 'void path;',
     caughtBy: { file: 'packages/core/test/log/presence.test.ts', title: 'looks at most ten times a second' },
@@ -276,7 +276,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'other-store-taken',
     mistake: 'A store that is opened again takes whatever is in its directory now, also nothing.',
-    file: 'packages/core/src/log/open-sequence.ts',
+    file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'requireFormer(headers[0]?.storeId, options);',
     replacement: 'void requireFormer;',
     caughtBy: {

@@ -5,15 +5,18 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'sum-of-zlib',
     mistake: 'The checksum is the one of zlib, not CRC-32C.',
-    file: 'packages/core/src/log/crc32c.ts',
+    file: 'packages/core/src/log/format/crc32c.ts',
     text: '0x82f63b78',
     replacement: '0xedb88320',
-    caughtBy: { file: 'packages/core/src/log/crc32c.test.ts', title: 'is CRC-32C: Castagnoli, not the sum of zlib' },
+    caughtBy: {
+      file: 'packages/core/src/log/format/crc32c.test.ts',
+      title: 'is CRC-32C: Castagnoli, not the sum of zlib',
+    },
   },
   {
     name: 'no-room-for-padding',
     mistake: 'The buffer of frames grows to a length at which the records of a later frame fit, but not its padding.',
-    file: 'packages/core/src/log/frame-buffer.ts',
+    file: 'packages/core/src/log/writing/frame-buffer.ts',
     text: 'frameBytes(needed - FRAME_HEADER_BYTES)',
     replacement: 'needed + 8',
     caughtBy: {
@@ -24,7 +27,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'prefetch-not-summed',
     mistake: 'Frames that were read ahead are summed by neither thread.',
-    file: 'packages/core/src/log/piece-filler.ts',
+    file: 'packages/core/src/log/prefetch/chunk-producer.ts',
     text: 'if (crc32c(buffer, start, start + header.recordsBytes, 0, view) !== header.recordsCrc) break;',
     replacement: '',
     caughtBy: {
@@ -35,7 +38,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'frame-sum-skipped',
     mistake: 'The checksum over the records of a frame is not compared.',
-    file: 'packages/core/src/log/frame-reader.ts',
+    file: 'packages/core/src/log/reading/frame-reader.ts',
     text: "if (!matches) return 'records do not match their checksum';",
     replacement: '',
     caughtBy: {
@@ -47,7 +50,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'header-sum-skipped',
     mistake: 'The checksum of a frame header is not compared.',
-    file: 'packages/core/src/log/frame-codec.ts',
+    file: 'packages/core/src/log/format/frame-codec.ts',
     text: 'if (frameHeaderCrc(view, at) !== crc32c(bytes, at, at + HEADER_CRC_AT, 0, view)) return undefined;',
     replacement: '',
     caughtBy: {
@@ -59,18 +62,18 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'segment-sum-skipped',
     mistake: 'The checksum of a segment header is not compared.',
-    file: 'packages/core/src/log/segment-header.ts',
+    file: 'packages/core/src/log/format/segment-header.ts',
     text: 'if (view.getUint32(HEADER_CRC_AT, true) !== crc32c(bytes, 0, HEADER_CRC_AT)) {',
     replacement: 'if (bytes.length === 0) {',
     caughtBy: {
-      file: 'packages/core/src/log/segment-header.test.ts',
+      file: 'packages/core/src/log/format/segment-header.test.ts',
       title: 'refuses a header whose segmentNumber (byte 40) changed',
     },
   },
   {
     name: 'record-sum-skipped',
     mistake: 'A single record is handed out without a look at its checksum.',
-    file: 'packages/core/src/log/record-reader.ts',
+    file: 'packages/core/src/log/reading/record-reader.ts',
     text: '!recordMatches(bytes, view, at, cursor.recordBytes)',
     replacement: 'false',
     caughtBy: {
@@ -81,29 +84,29 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'length-trusted',
     mistake: 'Room is made for the length that a frame header names, without a look at the size of the file.',
-    file: 'packages/core/src/log/frame-reader.ts',
+    file: 'packages/core/src/log/reading/frame-reader.ts',
     text: "if (bytes > this.#size - this.position) return 'a frame is cut off';",
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/log/frame-reader.test.ts',
+      file: 'packages/core/src/log/reading/frame-reader.test.ts',
       title: 'compares a length with the file before it makes room for it',
     },
   },
   {
     name: 'record-length-trusted',
     mistake: 'A record may be longer than its frame.',
-    file: 'packages/core/src/log/record-codec.ts',
+    file: 'packages/core/src/log/format/record-codec.ts',
     text: ' || this.recordBytes > room',
     replacement: '',
     caughtBy: {
-      file: 'packages/core/src/log/record-codec.test.ts',
+      file: 'packages/core/src/log/format/record-codec.test.ts',
       title: 'reports a length beyond the frame before anything of that size is touched',
     },
   },
   {
     name: 'cut-despite-proof',
     mistake: 'A log is cut at its first bad frame although a later one proves that it had been durable.',
-    file: 'packages/core/src/log/log-examination.ts',
+    file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (proof === undefined) return;',
     replacement: 'if (proof !== -1) return;',
     caughtBy: {
@@ -115,7 +118,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'proof-overlooked-once',
     mistake: 'The last commit that a frame proves is not taken for proven.',
-    file: 'packages/core/src/log/frame-reader.ts',
+    file: 'packages/core/src/log/reading/frame-reader.ts',
     text: 'if (header.durableUpTo >= tail.seq) return position;',
     replacement: 'if (header.durableUpTo > tail.seq) return position;',
     caughtBy: {
@@ -127,7 +130,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'payload-is-proof',
     mistake: 'A frame that lies inside of a payload is taken for proof.',
-    file: 'packages/core/src/log/frame-reader.ts',
+    file: 'packages/core/src/log/reading/frame-reader.ts',
     text: ' || header.offset !== position) continue;',
     replacement: ') continue;',
     caughtBy: {
@@ -149,7 +152,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'segment-unchained',
     mistake: 'That a segment is missing in the middle is not noticed.',
-    file: 'packages/core/src/log/segment-chain.ts',
+    file: 'packages/core/src/log/recovery/segment-chain.ts',
     text: 'if (header.segmentNumber !== expected) {',
     replacement: 'if (header.segmentNumber < expected) {',
     caughtBy: {
@@ -160,7 +163,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'end-unchecked',
     mistake: 'That the segment after a sealed one is missing is not noticed.',
-    file: 'packages/core/src/log/log-examination.ts',
+    file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (!hasUnusedSuccessor) {',
     replacement: 'if (position < 0) {',
     caughtBy: {
@@ -171,7 +174,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'foreign-segment-taken',
     mistake: 'A segment of another store is read along.',
-    file: 'packages/core/src/log/segment-chain.ts',
+    file: 'packages/core/src/log/recovery/segment-chain.ts',
     text: 'if (!header.storeId.every((byte, index) => byte === first.storeId[index])) {',
     replacement: 'if (first.storeId.length === 0) {',
     caughtBy: {
@@ -182,7 +185,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'retired-read-again',
     mistake: 'Segments that were retired and came back after a crash are read again.',
-    file: 'packages/core/src/log/log-examination.ts',
+    file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'found.header.segmentNumber >= minSegment',
     replacement: 'minSegment >= 0',
     caughtBy: {
@@ -193,7 +196,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'gap-taken-for-end',
     mistake: 'Where no frame begins the log ends, whatever lies behind.',
-    file: 'packages/core/src/log/log-examination.ts',
+    file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (position >= dataEnd) return;',
     replacement: "if (position >= dataEnd || reader.problem === 'there is no frame header') return;",
     caughtBy: {
@@ -204,7 +207,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'room-left-behind-the-seal',
     mistake: 'What was written ahead stays behind the last frame of a segment.',
-    file: 'packages/core/src/log/segment-writer.ts',
+    file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'if (this.#roomEnd > this.end) this.#cutRoom();',
     replacement: '',
     caughtBy: {
@@ -215,18 +218,18 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'refused-room-forgotten',
     mistake: 'A disk that refused to write ahead is taken to have written nothing.',
-    file: 'packages/core/src/log/segment-writer.ts',
+    file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'this.#roomEnd = this.end + wanted;',
     replacement: 'this.#roomEnd = this.end;',
     caughtBy: {
-      file: 'packages/core/src/log/segment-writer.test.ts',
+      file: 'packages/core/src/log/writing/segment-writer.test.ts',
       title: 'asks a disk that has no room once, and cuts off what that may have left',
     },
   },
   {
     name: 'cut-not-made-again',
     mistake: 'A cut whose sync failed is taken for durable.',
-    file: 'packages/core/src/log/recovery.ts',
+    file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'file.truncate(seal.offset + FRAME_HEADER_BYTES);',
     replacement: '',
     caughtBy: {
@@ -237,11 +240,11 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'room-remembered',
     mistake: 'Zeros that were read behind the end of the log are handed out where records were written since.',
-    file: 'packages/core/src/log/read-ahead.ts',
+    file: 'packages/core/src/log/reading/read-ahead.ts',
     text: 'Math.min(wanted, writtenEnd - offset)',
     replacement: 'wanted',
     caughtBy: {
-      file: 'packages/core/src/log/read-ahead.test.ts',
+      file: 'packages/core/src/log/reading/read-ahead.test.ts',
       title: 'remembers nothing behind the end of what was written, where zeros may stand for what is to come',
     },
   },

@@ -1,5 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
-import { RESERVE_NAME } from '../../src/log/disk-reserve.js';
+import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
 import { InvariantViolation } from './invariants.js';
 import type { Ledger } from './ledger.js';
 import { endsInOpen, openAndLook } from './opened-store.js';

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
-import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from '../../src/log/file-system.js';
-import { GONE_SUFFIX } from '../../src/log/segment-name.js';
+import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from '../../src/log/disk/file-system.js';
+import { GONE_SUFFIX } from '../../src/log/format/segment-name.js';
 import type { SeededRandom } from './seeded-random.js';
 import { SimDirectory, type SimDisk, systemError } from './sim-disk.js';
 import { SimInode } from './sim-inode.js';

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { RESERVE_NAME } from '../../src/log/disk-reserve.js';
+import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
 import { CrashStates, type Depth, type StateTally } from './crash-states.js';
 import { checkLeases, drain } from './drain.js';
 import { type Checks, InvariantViolation } from './invariants.js';

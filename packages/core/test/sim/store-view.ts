@@ -3,7 +3,7 @@ import type { JobDetail, JobRow, JobState, QueuePause, RecoveryReport, SegmentRe
 import { processEndedError } from '@holdfast/contract/rules';
 import type { LogEngine } from '../../src/engine/log-engine.js';
 import { parseId } from '../../src/identity.js';
-import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log/segment-header.js';
+import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log/format/segment-header.js';
 import type { SimDisk } from './sim-disk.js';
 
 /** `waiting`: scheduled or ready, which of the two is up to the clock. */

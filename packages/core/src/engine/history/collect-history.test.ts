@@ -1,6 +1,6 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { makeLocation } from '../../log/segment-name.js';
+import { makeLocation } from '../../log/format/segment-name.js';
 import { encodeNote, noteBodyBytes } from '../../state/records/note-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { collectHistory } from './collect-history.js';

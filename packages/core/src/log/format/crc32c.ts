@@ -1,0 +1,85 @@
+import { loadCrc32c, type NativeCrc32c } from '../native-addons.js';
+
+/**
+ * Up to this size the loop below is faster than a native call, which costs about 160 ns before its first byte and leaves a view
+ * to the garbage collector (Node 20: 128 bytes 64 ns against 159; 200 bytes 108 against 171; 512 bytes 257 against 224).
+ */
+const LOOP_BYTES_MAX = 384;
+
+/** Slicing by 16: table k says what a byte does to the sum k bytes later. */
+const STEP = 16;
+const TABLES = makeTables();
+
+function makeTables(): Int32Array {
+  const tables = new Int32Array(STEP * 256);
+  for (let byte = 0; byte < 256; byte++) {
+    let sum = byte;
+    for (let bit = 0; bit < 8; bit++) sum = sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1;
+    tables[byte] = sum;
+  }
+  for (let index = 256; index < tables.length; index++) {
+    const before = tables[index - 256]!;
+    tables[index] = tables[before & 255]! ^ (before >>> 8);
+  }
+  return tables;
+}
+
+/** Loaded by the first long input. */
+let longCrc32c: NativeCrc32c | undefined;
+
+let lastBytes = new Uint8Array(0);
+let lastView = new DataView(lastBytes.buffer);
+
+/** The log sums piece after piece of one buffer, so the last one is remembered. */
+function viewOf(bytes: Uint8Array): DataView<ArrayBufferLike> {
+  if (bytes !== lastBytes) {
+    lastBytes = bytes as Uint8Array<ArrayBuffer>;
+    lastView = new DataView(lastBytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+  return lastView;
+}
+
+/**
+ * CRC-32C (Castagnoli) of bytes[start, end). `previous` is the sum of the bytes before, to sum in pieces.
+ * @param view of the same bytes, where there is one already
+ */
+export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0, view?: DataView): number {
+  if (end - start <= LOOP_BYTES_MAX) return loopCrc32c(bytes, view ?? viewOf(bytes), start, end, previous);
+  longCrc32c ??= loadCrc32c() ?? fallbackCrc32c;
+  return longCrc32c(bytes.subarray(start, end), previous);
+}
+
+function fallbackCrc32c(bytes: Uint8Array, previous: number): number {
+  return loopCrc32c(bytes, new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0, bytes.length, previous);
+}
+
+function loopCrc32c(bytes: Uint8Array, view: DataView, start: number, end: number, previous: number): number {
+  const t = TABLES;
+  let sum = ~previous;
+  let at = start;
+  for (const last = end - STEP; at <= last; at += STEP) {
+    const a = sum ^ view.getInt32(at, true);
+    const b = view.getInt32(at + 4, true);
+    const c = view.getInt32(at + 8, true);
+    const d = view.getInt32(at + 12, true);
+    sum =
+      t[3840 | (a & 255)]! ^
+      t[3584 | ((a >>> 8) & 255)]! ^
+      t[3328 | ((a >>> 16) & 255)]! ^
+      t[3072 | (a >>> 24)]! ^
+      t[2816 | (b & 255)]! ^
+      t[2560 | ((b >>> 8) & 255)]! ^
+      t[2304 | ((b >>> 16) & 255)]! ^
+      t[2048 | (b >>> 24)]! ^
+      t[1792 | (c & 255)]! ^
+      t[1536 | ((c >>> 8) & 255)]! ^
+      t[1280 | ((c >>> 16) & 255)]! ^
+      t[1024 | (c >>> 24)]! ^
+      t[768 | (d & 255)]! ^
+      t[512 | ((d >>> 8) & 255)]! ^
+      t[256 | ((d >>> 16) & 255)]! ^
+      t[d >>> 24]!;
+  }
+  for (; at < end; at++) sum = t[(sum ^ bytes[at]!) & 255]! ^ (sum >>> 8);
+  return ~sum >>> 0;
+}
