@@ -73,8 +73,8 @@ describe('imports inside core', () => {
     ['log/recovery/recovery.ts', `import { JobTable } from '../state/job-table.js';`],
     ['state/jobs/job-table.ts', `import { scan } from '../log/segmented-log.js';`],
     ['state/jobs/job-table.ts', `import type { Stats } from 'node:fs';`],
-    ['engine/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
-    ['engine/claims.ts', `import { Queue } from '../queue/queue.js';`],
+    ['engine/leases/claims.ts', `import { SegmentWriter } from '../log/segment-writer.js';`],
+    ['engine/leases/claims.ts', `import { Queue } from '../queue/queue.js';`],
     ['protocol/messages.ts', `import { LogEngine } from '../engine/log-engine.js';`],
     ['host/port-server.ts', `import { LogStoreClient } from '../client/log-store-client.js';`],
     ['client/port-client.ts', `import { LogEngine } from '../engine/log-engine.js';`],
@@ -87,8 +87,8 @@ describe('imports inside core', () => {
   });
 
   it.each([
-    ['engine/claims.ts', `import type { FileSystem } from '../log/file-system.js';`],
-    ['engine/claims.ts', `import { JobTable } from '../state/job-table.js';`],
+    ['engine/leases/claims.ts', `import type { FileSystem } from '../log/file-system.js';`],
+    ['engine/leases/claims.ts', `import { JobTable } from '../state/job-table.js';`],
     ['open-log-store.ts', `import { systemClock } from './system-clock.js';`],
     ['host/engine-thread.ts', `import { NodeFileSystem } from '../log/node-file-system.js';`],
     ['log/index.ts', `export { NodeFileSystem } from './node-file-system.js';`],
@@ -105,7 +105,7 @@ describe('time and chance', () => {
   it('finds each use outside of the seams', () => {
     const text =
       'const a = Date.now();\nconst b = Math.random();\nconst c = performance.now();\nconst d = new Date();\n';
-    expect(names('packages/core/src/engine/claims.ts', text)).toEqual([
+    expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([
       '1 uses Date.now; take it by argument',
       '2 uses Math.random; take it by argument',
       '3 uses performance.now; take it by argument',
@@ -116,7 +116,7 @@ describe('time and chance', () => {
 
   it('lets a date be made of a number, but not in state/, which also has no timers', () => {
     const text = 'const a = new Date(nowMs);\nsetTimeout(wake, 5);\nconst b = Math.max(1, 2);\n';
-    expect(names('packages/core/src/engine/claims.ts', text)).toEqual([]);
+    expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([]);
     expect(names('packages/core/src/state/jobs/lease-table.ts', text)).toEqual([
       '1 uses new Date(…); take it by argument',
       '2 uses setTimeout; take it by argument',

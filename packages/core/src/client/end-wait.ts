@@ -1,6 +1,6 @@
 import type { JobEnd } from '@holdfast/contract';
 import type { EngineEndWait } from '../engine/engine-calls.js';
-import type { JobCalls } from '../protocol/job-calls.js';
+import type { JobCalls } from '../protocol/store-messages.js';
 import { listenForAbort } from './abort-listener.js';
 import type { PortClient } from './port-client.js';
 

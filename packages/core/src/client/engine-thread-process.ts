@@ -3,7 +3,7 @@ import type { EngineThreadData } from '../host/engine-thread.js';
 import type { ViewThreadData } from '../host/view-thread.js';
 import { ThreadPort } from '../protocol/thread-port.js';
 import { threadEntry } from '../thread-entry.js';
-import type { EngineProcess } from './engine-process.js';
+import type { EngineProcess } from './supervisor/engine-process.js';
 
 /** Starts an engine on a thread of its own. */
 export function startEngineThread(options: Omit<EngineThreadData, 'port'>): EngineProcess {

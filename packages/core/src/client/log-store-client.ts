@@ -72,26 +72,32 @@ import type { JobAct } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
-import type { ClaimedBatch, EngineGreeting, EngineNotice, JobCalls } from '../protocol/job-calls.js';
 import { readLeases } from '../protocol/lease-columns.js';
-import type { CallNames } from '../protocol/turn-messages.js';
+import type { CallNames } from '../protocol/messages.js';
+import type { ClaimedBatch, EngineGreeting, EngineNotice, JobCalls } from '../protocol/store-messages.js';
 import { listenForAbort } from './abort-listener.js';
+import { EnqueueBacklog } from './batching/enqueue-backlog.js';
+import { EnqueueBatching } from './batching/enqueue-batching.js';
+import { RepeatableEnqueues } from './batching/idempotent-enqueues.js';
+import { MergedCalls } from './batching/merged-calls.js';
+import {
+  AckBatching,
+  ExtendBatching,
+  FailBatching,
+  NoteBatching,
+  ReleaseBatching,
+} from './batching/settle-batching.js';
 import { directoryPath } from './directory-path.js';
 import { waitForEnd } from './end-wait.js';
-import { EngineKeeper } from './engine-keeper.js';
-import type { EngineProcess } from './engine-process.js';
-import { EnqueueBacklog } from './enqueue-backlog.js';
-import { EnqueueBatching } from './enqueue-batching.js';
-import type { HealthListener } from './health-report.js';
 import { LOG_CAPABILITIES } from './log-capabilities.js';
 import type { LogStore } from './log-store.js';
-import { MergedCalls } from './merged-calls.js';
 import { type AfterOverdueWork, type PendingCall, PortClient } from './port-client.js';
-import { type AskForQueues, allQueues, namedQueues } from './queues-in-parts.js';
-import { RepeatableEnqueues } from './repeatable-enqueues.js';
-import { Searches } from './searches.js';
-import { AckBatching, ExtendBatching, FailBatching, NoteBatching, ReleaseBatching } from './settle-batching.js';
+import { type AskForQueues, allQueues, namedQueues } from './queries/list-queues.js';
+import { Searches } from './queries/searches.js';
 import { StoreEvents } from './store-events.js';
+import type { EngineProcess } from './supervisor/engine-process.js';
+import { EngineKeeper } from './supervisor/engine-supervisor.js';
+import type { HealthListener } from './supervisor/health-report.js';
 
 export interface LogStoreClientOptions {
   /** @param formerStoreTag of the store that this client had open before: the engine opens that one or none. */

@@ -1,5 +1,5 @@
 import type { JobStore, SnapshotReport } from '@holdfast/contract';
-import type { HealthListener } from './health-report.js';
+import type { HealthListener } from './supervisor/health-report.js';
 
 type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms';
 

@@ -2,9 +2,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { StoreFailedError, type StoreHealth } from '@holdfast/contract';
 import { VirtualClock } from '@holdfast/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import type { HealthListener } from './health-report.js';
 import type { LogStoreClient } from './log-store-client.js';
 import { LogViewStore } from './log-view-store.js';
+import type { HealthListener } from './supervisor/health-report.js';
 
 /** The part of a reading that the view looks at without being asked. */
 function reading(

@@ -1,8 +1,8 @@
 import { type CallOutcome, type HoldfastError, StoreFailedError } from '@holdfast/contract';
 import { fromErrorData } from '../protocol/error-data.js';
+import type { AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
-import type { AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/turn-messages.js';
 
 /** Told once how a call went. */
 export interface PendingCall {

@@ -1,7 +1,7 @@
 import { VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
 import { EngineTimer } from './engine-timer.js';
-import { Metrics } from './metrics.js';
+import { Metrics } from './metrics/metrics.js';
 
 function idleTimer() {
   const [clock, metrics, call] = [new VirtualClock(), new Metrics(), vi.fn()];

@@ -1,5 +1,5 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
-import type { Metrics } from './metrics.js';
+import type { Metrics } from './metrics/metrics.js';
 
 /** Node's timers are no more exact. */
 const LATE_MS = 1;

@@ -1,6 +1,6 @@
 import { StoreClosedError, StoreOpenError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn } from '../../test/model/engine-rig.js';
+import { EngineRig, newAnswer, noteIn } from '../../test/model/engine-harness.js';
 import { SegmentedLog } from '../log/segmented-log.js';
 
 describe('time', () => {

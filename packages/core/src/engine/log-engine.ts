@@ -30,9 +30,9 @@ import type { EventsPage } from '@holdfast/contract/rules';
 import { storeTag } from '../identity.js';
 import { SegmentedLog } from '../log/segmented-log.js';
 import { JobTable } from '../state/jobs/job-table.js';
-import { cloneJob } from './clones.js';
-import type { Call } from './commits.js';
-import { deadGroupList } from './dead-group-list.js';
+import { cloneJob } from './actions/clones.js';
+import type { Call } from './commit/commits.js';
+import { bytesToWorkOff, fullDetail } from './disk-space/store-full.js';
 import type {
   ClaimedJob,
   CloneResult,
@@ -60,11 +60,11 @@ import { callOnce, failureOf, notApplied } from './engine-failure.js';
 import type { EngineOptions } from './engine-options.js';
 import { type EngineParts, makeEngineParts } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
+import { deadGroupList } from './queries/dead-group-list.js';
+import { endReplay } from './recovery/finish-replay.js';
+import { endFormerLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
 import { Replay } from './recovery/replay.js';
-import { endFormerLeases, recoveryReport, storageReport } from './recovery-report.js';
-import { endReplay } from './replay-end.js';
-import { bytesToWorkOff, fullDetail } from './store-full.js';
-import { nextWallMs } from './wall-waits.js';
+import { nextWallMs } from './wall-clock-deadlines.js';
 
 export type { EngineOptions };
 

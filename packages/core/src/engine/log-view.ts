@@ -21,17 +21,17 @@ import {
 import { storeTag } from '../identity.js';
 import { FrozenLog, type FrozenLogOptions } from '../log/frozen-log.js';
 import { JobTable } from '../state/jobs/job-table.js';
-import { deadGroupList } from './dead-group-list.js';
 import type { Done, EnginePlan, PendingClaim, PlanPart } from './engine-calls.js';
-import { JobSearch } from './job-search.js';
 import type { LogEngine } from './log-engine.js';
-import { Metrics } from './metrics.js';
-import { Payloads } from './payloads.js';
-import { Reads } from './reads.js';
+import { Metrics } from './metrics/metrics.js';
+import { Payloads } from './payloads/payloads.js';
+import { deadGroupList } from './queries/dead-group-list.js';
+import { Reads } from './queries/job-reader.js';
+import { JobSearch } from './queries/job-search.js';
+import { endReplay } from './recovery/finish-replay.js';
+import { withLive } from './recovery/recovery-report.js';
 import { Replay } from './recovery/replay.js';
-import { withLive } from './recovery-report.js';
-import { endReplay } from './replay-end.js';
-import { letTimePass } from './wall-waits.js';
+import { letTimePass } from './wall-clock-deadlines.js';
 
 export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly clock: Clock;

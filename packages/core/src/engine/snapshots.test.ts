@@ -1,9 +1,9 @@
 import { SnapshotFailedError, type SnapshotReport } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { type Answer, answered, EngineRig, newAnswer, noteIn } from '../../test/model/engine-rig.js';
-import { keeping } from '../../test/model/keeping.js';
+import { type Answer, answered, EngineRig, newAnswer, noteIn } from '../../test/model/engine-harness.js';
+import { keeping } from '../../test/model/retain-last.js';
 import { SimFileSystem } from '../../test/sim/sim-file-system.js';
-import { inColumns } from './engine-jobs.js';
+import { inColumns } from './enqueue/engine-jobs.js';
 import { LogEngine } from './log-engine.js';
 
 const TARGET = '/backup';

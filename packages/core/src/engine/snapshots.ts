@@ -1,9 +1,9 @@
 import { type Clock, type HoldfastError, SnapshotFailedError, type SnapshotReport } from '@holdfast/contract';
 import type { LogBackup } from '../log/log-backup.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
-import type { Call, Commits } from './commits.js';
+import type { Call, Commits } from './commit/commits.js';
+import type { LastRoom } from './disk-space/disk-budget.js';
 import type { Done } from './engine-calls.js';
-import type { LastRoom } from './last-room.js';
 
 export interface SnapshotParts {
   readonly log: SegmentedLog;

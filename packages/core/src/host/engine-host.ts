@@ -4,11 +4,11 @@ import type { EngineOptions } from '../engine/log-engine.js';
 import { parseId, parseToken } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { toErrorData } from '../protocol/error-data.js';
-import type { EngineGreeting, EngineNotice, JobCalls } from '../protocol/job-calls.js';
 import { writeLeases } from '../protocol/lease-columns.js';
 import type { Port } from '../protocol/port.js';
-import { type HostedEngine, jobCallHandlers } from './job-call-handlers.js';
+import type { EngineGreeting, EngineNotice, JobCalls } from '../protocol/store-messages.js';
 import { PortServer, type Reply } from './port-server.js';
+import { type HostedEngine, jobCallHandlers } from './store-call-handlers.js';
 
 /** What an engine tells whoever hosts it. */
 export type EngineHooks = Pick<EngineOptions, 'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled'>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { Answer, CallsMessage } from '../protocol/messages.js';
 import { openPortPair } from '../protocol/port-pair.js';
-import type { Answer, CallsMessage } from '../protocol/turn-messages.js';
 import { PortServer, type Reply } from './port-server.js';
 
 type EchoCalls = { readonly echo: { args: string; answer: string } };

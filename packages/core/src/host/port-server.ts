@@ -1,8 +1,8 @@
 import { HoldfastError } from '@holdfast/contract';
 import { toErrorData } from '../protocol/error-data.js';
+import type { Answer, AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
-import type { Answer, AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/turn-messages.js';
 
 /** Answers a call, once, now or later. The buffers move with the answer. */
 export type Reply<Value> = (error: unknown, answer?: Value, transfer?: readonly ArrayBuffer[]) => void;

@@ -2,9 +2,9 @@ import type { LeasedJob } from '@holdfast/contract';
 import type { ClaimedJob } from '../engine/engine-calls.js';
 import { formatId, formatToken } from '../identity.js';
 import type { Writable } from '../writable.js';
-import type { ClaimedBatch } from './job-calls.js';
 import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter, shapeAt } from './shape-column.js';
+import type { ClaimedBatch } from './store-messages.js';
 
 /** The numbers of a job, in this order. They share one array, because each array of a message is memory outside the heap, on both threads. */
 const ID = 0;

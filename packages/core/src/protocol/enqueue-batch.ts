@@ -9,10 +9,10 @@ import type {
 } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { invariant } from '../invariant.js';
-import type { EnqueueBatch, EnqueuedBatch } from './job-calls.js';
 import { RareColumn } from './number-columns.js';
 import { PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter } from './shape-column.js';
+import type { EnqueueBatch, EnqueuedBatch } from './store-messages.js';
 
 /** Bytes that a job costs the engine besides its payload, roughly. */
 const JOB_WEIGHT = 128;

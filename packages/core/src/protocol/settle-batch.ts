@@ -2,6 +2,8 @@ import type { JobError, Payload, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type { EngineAck, EngineExtend, EngineFail, EngineNote, EngineRelease } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
+import { DoubleColumn } from './number-columns.js';
+import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import type {
   AckBatch,
   ExtendBatch,
@@ -10,9 +12,7 @@ import type {
   NoteBatch,
   ReleaseBatch,
   SettledBatch,
-} from './job-calls.js';
-import { DoubleColumn } from './number-columns.js';
-import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
+} from './store-messages.js';
 
 /** Bytes that one settled lease costs the engine, roughly. */
 const LEASE_WEIGHT = 64;

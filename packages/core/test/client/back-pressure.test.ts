@@ -1,6 +1,6 @@
 import { settled } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { ClientRig } from './client-rig.js';
+import { ClientRig } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const MEBIBYTE = [{ ...JOB, payload: 'p'.repeat(1024 * 1024) }];

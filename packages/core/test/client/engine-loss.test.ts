@@ -7,7 +7,7 @@ import {
 } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
-import { ClientRig } from './client-rig.js';
+import { ClientRig } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 

@@ -32,7 +32,7 @@ import type {
   PlanPart,
   SettleDone,
 } from '../../src/engine/engine-calls.js';
-import type { HostedEngine } from '../../src/host/job-call-handlers.js';
+import type { HostedEngine } from '../../src/host/store-call-handlers.js';
 import { listedJobs } from './listed-jobs.js';
 
 /** What a fake engine was told, in order: a word for each call. */

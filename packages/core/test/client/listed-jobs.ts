@@ -1,5 +1,5 @@
 import type { EngineJob, EngineJobs } from '../../src/engine/engine-calls.js';
-import { countOf, shapeOf } from '../../src/engine/engine-jobs.js';
+import { countOf, shapeOf } from '../../src/engine/enqueue/engine-jobs.js';
 import { PayloadColumnReader } from '../../src/protocol/payload-column.js';
 
 /** Jobs that crossed in columns, one by one. */

@@ -3,7 +3,7 @@ import { settled } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import type { ClaimedJob } from '../../src/engine/engine-calls.js';
 import { formatToken, makeToken } from '../../src/identity.js';
-import { ClientRig } from './client-rig.js';
+import { ClientRig } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 1000, waitMs: 5000, worker: 'w' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ClientRig } from './client-rig.js';
+import { ClientRig } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const SEARCH = { state: 'dead', errorText: 'refused' } as const;

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { SEGMENT_HEADER_BYTES } from '../../src/log/index.js';
-import { allJobs, compact, stage } from '../model/compaction-stage.js';
-import { EngineRig } from '../model/engine-rig.js';
+import { allJobs, compact, stage } from '../model/compaction/staged-store.js';
+import { EngineRig } from '../model/engine-harness.js';
 import {
   afterCut,
   afterFlip,

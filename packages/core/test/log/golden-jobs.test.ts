@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { inColumns } from '../../src/engine/engine-jobs.js';
+import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { crc32c, examineLog, type FileSystem, NodeFileSystem } from '../../src/log/index.js';
 import { RECORD } from '../../src/state/records/record-kinds.js';
-import { allJobs } from '../model/compaction-stage.js';
-import { eachOf, newAnswer, noteIn, SHAPE } from '../model/engine-rig.js';
+import { allJobs } from '../model/compaction/staged-store.js';
+import { eachOf, newAnswer, noteIn, SHAPE } from '../model/engine-harness.js';
 import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-life.js';
 
 interface LogPlace {

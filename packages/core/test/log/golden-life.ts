@@ -1,6 +1,6 @@
-import { inColumns } from '../../src/engine/engine-jobs.js';
-import { allJobs, compact, stage, YEAR_MS } from '../model/compaction-stage.js';
-import { answered, EngineRig, newAnswer, noteIn, SHAPE } from '../model/engine-rig.js';
+import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
+import { allJobs, compact, stage, YEAR_MS } from '../model/compaction/staged-store.js';
+import { answered, EngineRig, newAnswer, noteIn, SHAPE } from '../model/engine-harness.js';
 import { SimInode } from '../sim/sim-inode.js';
 
 const HOUR_MS = 3_600_000;

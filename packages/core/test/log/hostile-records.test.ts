@@ -4,7 +4,7 @@ import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameHeader } from '../../s
 import { finishRecord, RECORD_HEADER_BYTES } from '../../src/log/format/record-codec.js';
 import { locationOffset, locationSegment, segmentName } from '../../src/log/format/segment-name.js';
 import { crc32c, examineLog } from '../../src/log/index.js';
-import type { EngineRig } from '../model/engine-rig.js';
+import type { EngineRig } from '../model/engine-harness.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { filesOf, liveGolden, openFiles } from './golden-life.js';
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 
-const { inColumns } = await import(new URL('../../dist/engine/engine-jobs.js', import.meta.url).href);
+const { inColumns } = await import(new URL('../../dist/engine/enqueue/engine-jobs.js', import.meta.url).href);
 const { LogEngine } = await import(new URL('../../dist/engine/log-engine.js', import.meta.url).href);
 const { NodeFileSystem } = await import(new URL('../../dist/log/index.js', import.meta.url).href);
 const { systemClock } = await import(new URL('../../dist/system-clock.js', import.meta.url).href);

@@ -1,6 +1,6 @@
 // What one measured value costs: node packages/core/test/log/measure-histograms.mjs (after a build).
 import { performance } from 'node:perf_hooks';
-import { HistogramTiers } from '../../dist/engine/histogram-tiers.js';
+import { HistogramTiers } from '../../dist/engine/metrics/histogram-tiers.js';
 
 const VALUES = 10_000_000;
 const START_MS = 1_700_000_000_000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseSeed } from '../sim/seeded-random.js';
-import { CrashLife } from './crash-life.js';
+import { CrashLife } from './crash-run.js';
 
 const seed = chooseSeed();
 const LIVES = Number(process.env.HOLDFAST_RUNS ?? 25);

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LogView } from '../../src/engine/log-view.js';
 import { LogSnapshot } from '../../src/log/reading/log-snapshot.js';
-import { EngineLife } from './engine-life.js';
-import type { EngineRig } from './engine-rig.js';
+import type { EngineRig } from './engine-harness.js';
+import { EngineLife } from './model-run.js';
 import { operation } from './operations.js';
 
 const given = process.env.HOLDFAST_SEED;

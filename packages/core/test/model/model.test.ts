@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { EngineLife } from './engine-life.js';
+import { EngineLife } from './model-run.js';
 import { operation } from './operations.js';
 
 /** HOLDFAST_SEED replays a run; a failure prints its seed and the shortest life that shows it. */

@@ -5,7 +5,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'answers-mixed-up',
     mistake: 'Calls that crossed together get the answers of each other.',
-    file: 'packages/core/src/client/merged-calls.ts',
+    file: 'packages/core/src/client/batching/merged-calls.ts',
     text: 'results[index] = resultAt(next++);',
     replacement: 'results[index] = resultAt(index + 0 * next);',
     caughtBy: {
@@ -16,7 +16,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'refused-call-half-sent',
     mistake: 'Of a call that is refused for its second job, the first one is enqueued.',
-    file: 'packages/core/src/client/merged-calls.ts',
+    file: 'packages/core/src/client/batching/merged-calls.ts',
     text: 'batching.cutTo(count, weight);',
     replacement: 'void [count, weight];',
     caughtBy: {
@@ -38,7 +38,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'lost-call-told-as-rejected',
     mistake: 'A call that was under way when the engine was lost is told as not applied.',
-    file: 'packages/core/src/client/merged-calls.ts',
+    file: 'packages/core/src/client/batching/merged-calls.ts',
     text: "outcomeWhenLost: 'unknown',",
     replacement: "outcomeWhenLost: 'rejected',",
     caughtBy: {
@@ -60,7 +60,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'close-leaves-calls',
     mistake: 'Calls that wait for a lost engine are not answered when the store is closed.',
-    file: 'packages/core/src/client/engine-keeper.ts',
+    file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'this.#options.calls.rejectWaiting(new StoreClosedError());',
     replacement: '',
     caughtBy: {
@@ -82,7 +82,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'damage-tried-again',
     mistake: 'A damaged log is opened again and again.',
-    file: 'packages/core/src/client/engine-keeper.ts',
+    file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'if (known !== undefined && LASTING.has(known.code)) {',
     replacement: 'if (known !== undefined && LASTING.size === 0) {',
     caughtBy: { file: 'packages/core/test/client/engine-loss.test.ts', title: 'stays failed when its log is damaged' },
@@ -90,7 +90,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
     name: 'reopened-without-pause',
     mistake: 'A lost engine is opened again at full speed.',
-    file: 'packages/core/src/client/engine-keeper.ts',
+    file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'Math.min(this.#reopenDelayMs * 2, REOPEN_DELAY_MS_MAX)',
     replacement: 'Math.min(this.#reopenDelayMs, REOPEN_DELAY_MS_MAX)',
     caughtBy: {

@@ -1,6 +1,6 @@
 import type { ActionOutcome, SettleResult } from '@holdfast/contract';
 import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
-import { inColumns } from '../../src/engine/engine-jobs.js';
+import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
 import { OUTCOME, OUTCOMES } from '../../src/state/records/enqueue-result.js';
 import { KEYED_QUEUE } from './key-ledger.js';

@@ -10,7 +10,7 @@ import type {
   JobShape,
   PendingClaim,
 } from '../../src/engine/engine-calls.js';
-import { inColumns } from '../../src/engine/engine-jobs.js';
+import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { delivered } from './delivery-check.js';
 import { KeyedClients } from './keyed-clients.js';
 import type { JobSpec, KnownJob } from './known-job.js';

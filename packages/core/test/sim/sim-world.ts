@@ -1,6 +1,6 @@
 import { VirtualClock } from '@holdfast/testing';
 import { type EngineOptions, LogEngine } from '../../src/engine/log-engine.js';
-import { keeping } from '../model/keeping.js';
+import { keeping } from '../model/retain-last.js';
 import { Checks } from './invariants.js';
 import { SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';

@@ -1,7 +1,7 @@
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { MoveContents } from '../../state/records/move-record.js';
-import { JobMover } from '../job-mover.js';
+import { JobMover } from '../compaction/job-mover.js';
 
 const NOWHERE = {
   room: () => {},

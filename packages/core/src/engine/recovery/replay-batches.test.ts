@@ -1,7 +1,7 @@
 import { LogCorruptError, LogVersionError } from '@holdfast/contract';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { beginRecord, RECORD_HEADER_BYTES, RecordCursor } from '../../log/format/record-codec.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';

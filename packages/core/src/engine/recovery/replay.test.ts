@@ -1,6 +1,6 @@
 import { LogCorruptError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';

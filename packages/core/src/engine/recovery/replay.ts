@@ -35,8 +35,8 @@ import { decodePause, decodeResume } from '../../state/records/pause-records.js'
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
-import { restoreRemembered } from '../restore-remembered.js';
 import { errorAt, fileAt } from './corrupt-record.js';
+import { restoreRemembered } from './restore-remembered.js';
 
 /** Leads the records of a log through the same calls that the live path makes; only runs of ordinary ENQUEUEs take a shorter way. */
 export class Replay implements LogReplay {

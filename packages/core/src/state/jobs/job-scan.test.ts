@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { oldestReadyAtMs } from '../scheduling/oldest-ready.js';
 import { IdIndex } from './id-index.js';
 import { countJobs, scanJobs } from './job-scan.js';

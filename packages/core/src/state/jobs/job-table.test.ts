@@ -1,6 +1,6 @@
 import { JOB_EVENTS, JOB_STATES, type JobEvent, type JobState, LIFECYCLE } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { RecordError } from '../records/record-body.js';
 import { NONE } from './job-columns.js';
 import { STATE, stateName } from './job-state.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { SegmentBytes } from '../retention/segment-bytes.js';
 import { JobColumns } from './job-columns.js';
 import { PauseTable } from './pause-table.js';

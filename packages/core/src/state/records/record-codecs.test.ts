@@ -2,7 +2,7 @@ import type { Payload } from '@holdfast/contract';
 import { payloadBytes } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { JobColumns } from '../jobs/job-columns.js';
 import { type ShapeFields, ShapeTable } from '../jobs/shape-table.js';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { NONE } from '../jobs/job-columns.js';
 import { JobTable } from '../jobs/job-table.js';
 import { LaneBatches } from './lane-batches.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/keeping.js';
+import { keeping } from '../../../test/model/retain-last.js';
 import { STATE } from '../jobs/job-state.js';
 import { JobTable } from '../jobs/job-table.js';
 

@@ -1,0 +1,65 @@
+import type { Backoff, NewJob } from '@holdfast/contract';
+import { checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from '@holdfast/contract/rules';
+import type { JobShape } from '../../engine/engine-calls.js';
+import { ShapeInterner } from '../../protocol/shape-column.js';
+
+/** With more names it starts anew, which only costs that their shapes are checked again. */
+const NAMES_MAX = 1000;
+const SHAPES_PER_NAME = 8;
+
+interface Checked {
+  readonly shape: JobShape;
+  /** As its job gave it, without what was filled in. */
+  readonly backoff: Partial<Backoff>;
+  /** The object that this is a copy of: its names were checked. */
+  readonly given: object;
+}
+
+/** Jobs of one name have few shapes (a priority or two, a queue or two), so one is checked only where it is none of the last of that name. */
+export class CheckedShapes {
+  readonly #interner = new ShapeInterner();
+  readonly #lastByName = new Map<string, Checked[]>();
+
+  /** @param index of the job in its call, for errors @throws InvalidJobError */
+  of(job: NewJob, index: number): JobShape {
+    const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
+    const backoff = job.backoff ?? DEFAULT_BACKOFF;
+    for (const last of this.#lastByName.get(name) ?? []) {
+      if (
+        queue === last.shape.queue &&
+        priority === last.shape.priority &&
+        maxAttempts === last.shape.maxAttempts &&
+        sameBackoff(backoff, last.backoff) &&
+        (backoff === last.given || hasNoOtherNames(backoff, last.backoff))
+      ) {
+        return last.shape;
+      }
+    }
+    return this.#remember(checkedShape({ queue, name, priority, maxAttempts, backoff }, index), backoff);
+  }
+
+  #remember(checked: JobShape, given: Partial<Backoff>): JobShape {
+    const { queue, name, priority, maxAttempts, backoff } = checked;
+    const shape = this.#interner.intern(queue, name, priority, maxAttempts, backoff, () => checked);
+    if (this.#lastByName.size === NAMES_MAX) this.#lastByName.clear();
+    const last = this.#lastByName.get(name) ?? [];
+    if (last.unshift({ shape, backoff: { ...given }, given }) > SHAPES_PER_NAME) last.pop();
+    this.#lastByName.set(name, last);
+    return shape;
+  }
+}
+
+function sameBackoff(one: Partial<Backoff>, other: Partial<Backoff>): boolean {
+  return (
+    one.kind === other.kind &&
+    one.baseMs === other.baseMs &&
+    one.maxMs === other.maxMs &&
+    one.jitter === other.jitter &&
+    one.name === other.name
+  );
+}
+
+function hasNoOtherNames(given: object, checked: object): boolean {
+  for (const name in given) if (!(name in checked)) return false;
+  return true;
+}

@@ -1,0 +1,81 @@
+import { type Enqueued, InvalidJobError, type NewJob } from '@holdfast/contract';
+import {
+  checkEnqueue,
+  checkExpiry,
+  checkedDedupe,
+  checkedExtras,
+  checkPayload,
+  checkStart,
+} from '@holdfast/contract/rules';
+import { formatId } from '../../identity.js';
+import { EnqueueBatchWriter, eachAt } from '../../protocol/enqueue-batch.js';
+import { buffersOf } from '../../protocol/payload-column.js';
+import type { EnqueueBatch, EnqueuedBatch } from '../../protocol/store-messages.js';
+import { CheckedShapes } from './checked-shapes.js';
+import type { Batching } from './merged-calls.js';
+
+/** Collects the jobs of a turn's enqueue calls and checks each before it is added. */
+export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedBatch, Enqueued> {
+  readonly #writer = new EnqueueBatchWriter();
+  readonly #shapes = new CheckedShapes();
+  readonly #storeTag: () => string;
+
+  constructor(storeTag: () => string) {
+    this.#storeTag = storeTag;
+  }
+
+  get count(): number {
+    return this.#writer.count;
+  }
+
+  get weight(): number {
+    return this.#writer.weight;
+  }
+
+  begin(jobs: readonly NewJob[]): void {
+    checkEnqueue(jobs);
+  }
+
+  append(job: NewJob, index: number): void {
+    if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
+    const shape = this.#shapes.of(job, index);
+    // Read once: what is checked is what is stored, also where a getter gives something else each time.
+    const { payload } = job;
+    checkPayload(payload, index);
+    const { delayMs, runAtMs, expiresInMs } = job;
+    if (delayMs !== undefined || runAtMs !== undefined) checkStart(delayMs, runAtMs, index);
+    if (expiresInMs !== undefined) checkExpiry(expiresInMs, delayMs, index);
+    this.#writer.add(
+      shape,
+      payload,
+      wholeMs(delayMs),
+      wholeMs(runAtMs),
+      wholeMs(expiresInMs),
+      checkedExtras(job, index),
+      job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index),
+    );
+  }
+
+  cutTo(count: number, weight: number): void {
+    this.#writer.cutTo(count, weight);
+  }
+
+  take(): { args: EnqueueBatch; transfer: readonly ArrayBuffer[] } {
+    const args = this.#writer.take();
+    return { args, transfer: buffersOf(args.payloads) };
+  }
+
+  result(answer: EnqueuedBatch, index: number): Enqueued {
+    const { each } = answer;
+    if (each !== undefined) return eachAt(each, index, this.#storeTag());
+    return {
+      id: formatId(this.#storeTag(), answer.firstId + index),
+      state: answer.scheduled?.[index] === 1 ? 'scheduled' : 'ready',
+      outcome: 'created',
+    };
+  }
+}
+
+function wholeMs(ms: number | undefined): number | undefined {
+  return ms === undefined ? undefined : Math.ceil(ms);
+}

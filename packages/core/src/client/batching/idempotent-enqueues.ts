@@ -1,0 +1,53 @@
+import type { Enqueued, NewJob } from '@holdfast/contract';
+import { requestFingerprint } from '@holdfast/contract/rules';
+import type { EnqueuedBatch, JobCalls } from '../../protocol/store-messages.js';
+import type { CallSource, PortClient } from '../port-client.js';
+import type { EnqueueBacklog } from './enqueue-backlog.js';
+import { EnqueueBatching } from './enqueue-batching.js';
+import { appendAll } from './merged-calls.js';
+
+/** So many cross without waiting for the end of their turn, so that the engine starts on them meanwhile. */
+const MESSAGE_CALLS_MAX = 64;
+
+/** Enqueues that may be repeated: each is a call of its own, because its answer is remembered as a whole. */
+export class RepeatableEnqueues {
+  readonly #calls: PortClient<JobCalls>;
+  readonly #before: CallSource;
+  readonly #backlog: EnqueueBacklog;
+  readonly #batching: EnqueueBatching;
+
+  /** @param before what was enqueued there earlier in the same turn crosses first */
+  constructor(calls: PortClient<JobCalls>, before: CallSource, backlog: EnqueueBacklog, storeTag: () => string) {
+    this.#calls = calls;
+    this.#before = before;
+    this.#backlog = backlog;
+    this.#batching = new EnqueueBatching(storeTag);
+  }
+
+  /** @throws InvalidArgumentError, InvalidJobError, StoreFailedError */
+  add(jobs: readonly NewJob[], requestId: string): Promise<Enqueued[]> | Enqueued[] {
+    const { refusal } = this.#backlog;
+    if (refusal !== undefined) throw refusal;
+    const batching = this.#batching;
+    appendAll(batching, jobs);
+    // The caller may change its list before the answer comes.
+    const { count, weight } = batching;
+    if (count === 0) return [];
+    const { args, transfer } = batching.take();
+    const request = { id: requestId, fingerprint: requestFingerprint(jobs) };
+    this.#before.handOver();
+    this.#backlog.add(count, weight);
+    return new Promise((resolve, reject) => {
+      const settled = (error: Error | undefined, answer: unknown) => {
+        this.#backlog.remove(count, weight);
+        if (error !== undefined) return reject(error);
+        const results = new Array<Enqueued>(count);
+        for (let index = 0; index < count; index++) results[index] = batching.result(answer as EnqueuedBatch, index);
+        resolve(results);
+      };
+      this.#calls.addMerged('enqueue', { request, ...args }, weight, { outcomeWhenLost: 'unknown', settled }, transfer);
+      if (this.#calls.waitingCalls >= MESSAGE_CALLS_MAX) this.#calls.flush();
+      else this.#calls.flushSoon();
+    });
+  }
+}

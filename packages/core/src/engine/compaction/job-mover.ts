@@ -1,0 +1,115 @@
+import { cutBytes } from '@holdfast/contract/rules';
+import { LIMITS } from '../../limits.js';
+import type { SegmentedLog } from '../../log/segmented-log.js';
+import { STATE } from '../../state/jobs/job-state.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import { bodyWithShape } from '../../state/records/enqueue-record.js';
+import {
+  decodeMove,
+  encodeMove,
+  lastActAtMs,
+  type MoveContents,
+  type MoveFields,
+  moveBodyBytes,
+} from '../../state/records/move-record.js';
+import { RecordError, readU64 } from '../../state/records/record-body.js';
+import { RECORD } from '../../state/records/record-kinds.js';
+import type { Commits } from '../commit/commits.js';
+import { type CollectedHistory, collectHistory } from '../history/collect-history.js';
+import { decodingAt } from '../recovery/corrupt-record.js';
+import { RecentRecords } from './record-cache.js';
+
+/** Kinds of records that hold a job whole. */
+const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
+const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
+
+/** Writes jobs again, whole, so that their old records are not needed any more. */
+export class JobMover {
+  readonly #table: JobTable;
+  readonly #log: Pick<SegmentedLog, 'readRecord'>;
+  readonly #commits: Pick<Commits, 'room' | 'reserve'>;
+  readonly #recent: RecentRecords;
+
+  constructor(table: JobTable, log: Pick<SegmentedLog, 'readRecord'>, commits: Pick<Commits, 'room' | 'reserve'>) {
+    this.#table = table;
+    this.#log = log;
+    this.#commits = commits;
+    this.#recent = new RecentRecords(log);
+  }
+
+  /**
+   * Reads what a MOVE of the job holds. Changes nothing.
+   * @throws LogCorruptError if a record of the job is damaged: such a job stays where it is; or what the disk says
+   */
+  read(slot: number): MoveContents {
+    const { columns } = this.#table;
+    const id = columns.id[slot]!;
+    const location = columns.enqueueLocation[slot]!;
+    const record = this.#log.readRecord(location, columns.enqueueBytes.at(slot));
+    const enqueue = decodingAt(location, () => {
+      const { buffer, view, offset, bodyBytes } = record.kind === RECORD.move ? decodeMove(record).enqueue : record;
+      const isKnown = HOMES.has(record.kind);
+      if (!isKnown || readU64(view, offset) !== id) throw new RecordError('belongs to another job');
+      return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);
+    });
+    // The history of a job that was moved before ends in the record that was just read.
+    const records = { readRecord: (at: number) => (at === location ? record : this.#recent.readRecord(at)) };
+    const history = collectHistory(records, id, columns.history[slot]!);
+    const fields = this.#fields(slot, history);
+    const worker = cutBytes(fields.worker, LIMITS.workerNameBytesMax);
+    return { fields, worker, enqueue, history: history.entries };
+  }
+
+  /** Appends the MOVE. Nothing may happen to the job between `read` and this. @returns its bytes */
+  write(slot: number, contents: MoveContents): number {
+    const bodyBytes = moveBodyBytes(contents);
+    this.#commits.room(bodyBytes);
+    const record = this.#commits.reserve(RECORD.move, bodyBytes);
+    encodeMove(record, contents);
+    this.#table.relocate(slot, record.location, record.recordBytes, lastActAtMs(record, decodeMove(record)));
+    return record.recordBytes;
+  }
+
+  /** Lets go of what it has read for the jobs to come. */
+  rest(): void {
+    this.#recent.clear();
+  }
+
+  #fields(slot: number, { recorded, cut }: CollectedHistory): MoveFields {
+    const table = this.#table;
+    const { columns } = table;
+    const state = columns.state[slot]!;
+    const isReady = state === STATE.ready;
+    const enqueuedAtMs = columns.enqueuedAtMs[slot]!;
+    // Where no later record says it, the ENQUEUE does; where the history was cut, the present must do.
+    const atFirst = { waits: columns.runAtMs[slot]! > enqueuedAtMs, atMs: enqueuedAtMs };
+    const present = { waits: false, atMs: columns.updatedAtMsOf(slot) };
+    const { waits, atMs } = recorded ?? (cut ? present : atFirst);
+    const { leasedAtMs, leaseMs, worker } = state === STATE.leased ? this.#lease(columns.position[slot]!) : NO_LEASE;
+    return {
+      state: isReady && waits ? STATE.scheduled : state,
+      attempts: columns.attemptsOf(slot),
+      runAtMs: columns.runAtMs[slot]!,
+      rankAtMs: columns.rankAtMs[slot]!,
+      updatedAtMs: isReady ? atMs : columns.updatedAtMsOf(slot),
+      priority: columns.priority[slot]!,
+      token: table.tokenOf(slot),
+      leasedAtMs,
+      leaseMs,
+      worker,
+      endedOrder: table.endedOrderOf(slot),
+      mayExpire: table.expiries.has(slot),
+      takesKey: table.keys.takes(slot),
+      historyCut: cut,
+    };
+  }
+
+  #lease(lease: number) {
+    const { leasedAtMs, leaseMs, worker } = this.#table.leases;
+    return {
+      leasedAtMs: leasedAtMs[lease]!,
+      leaseMs: leaseMs[lease]!,
+      worker: worker[lease]!,
+    };
+  }
+}

@@ -1,0 +1,34 @@
+import type { LogRecord } from '../../log/log-record.js';
+import type { SegmentedLog } from '../../log/segmented-log.js';
+import { speaksOfMany } from '../history/collect-history.js';
+
+/** The largest are acks with their results, of a mebibyte or two. */
+const BYTES_MAX = 8 * 1024 * 1024;
+
+/** Remembers the records of many jobs that were read last: each is asked for with each of its jobs. */
+export class RecentRecords {
+  readonly #log: Pick<SegmentedLog, 'readRecord'>;
+  readonly #records = new Map<number, LogRecord>();
+  #bytes = 0;
+
+  constructor(log: Pick<SegmentedLog, 'readRecord'>) {
+    this.#log = log;
+  }
+
+  /** @throws LogCorruptError; or what the disk says */
+  readRecord(location: number): LogRecord {
+    const known = this.#records.get(location);
+    if (known !== undefined) return known;
+    const record = this.#log.readRecord(location);
+    if (!speaksOfMany(record.kind)) return record;
+    if (this.#bytes >= BYTES_MAX) this.clear();
+    this.#records.set(location, record);
+    this.#bytes += record.buffer.length;
+    return record;
+  }
+
+  clear(): void {
+    this.#records.clear();
+    this.#bytes = 0;
+  }
+}

@@ -1,0 +1,35 @@
+import { VirtualClock } from '@holdfast/testing';
+import { expect, it } from 'vitest';
+import { ClockWatch } from './clock-jump-detector.js';
+
+it('takes neither a stall nor small corrections for a jump', () => {
+  const clock = new VirtualClock();
+  const watch = new ClockWatch(clock);
+  const looks = [watch.look()];
+  clock.stall(3_600_000);
+  looks.push(watch.look());
+  for (let correction = 0; correction < 3; correction++) {
+    clock.setWall(900);
+    looks.push(watch.look());
+  }
+  expect(looks).toEqual([0, 0, 0, 0, 0]);
+});
+
+it('takes no stop of its thread in the middle of a look for a jump', () => {
+  const clock = new StoppedClock();
+  const watch = new ClockWatch(clock);
+  watch.look();
+  clock.stopMs = 5000;
+  const during = watch.look();
+  clock.stopMs = 0;
+  expect([during, watch.look()]).toEqual([0, 0]);
+});
+
+class StoppedClock extends VirtualClock {
+  stopMs = 0;
+
+  override now(): number {
+    this.stall(this.stopMs);
+    return super.now();
+  }
+}

@@ -1,0 +1,100 @@
+import type { HoldfastError, JobEnd, JobError } from '@holdfast/contract';
+import { completedEnd, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
+import { parseId } from '../../identity.js';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import type { Call, Commits } from '../commit/commits.js';
+import type { Done, EngineAck, EngineEndWait, PendingClaim } from '../engine-calls.js';
+
+export interface EndWaitParts {
+  readonly table: JobTable;
+  readonly commits: Commits;
+  readonly storeTag: string;
+}
+
+class EndWaitCall implements Call {
+  readonly queue: string;
+  /** Kept here because a cancelled job may be deleted before its history can be read. */
+  lastError: JobError | undefined;
+  /** Stays `undefined` if the caller gives up. */
+  end: JobEnd | undefined;
+  readonly #done: Done<JobEnd>;
+
+  constructor(queue: string, done: Done<JobEnd>) {
+    this.queue = queue;
+    this.#done = done;
+  }
+
+  finish(error: HoldfastError | undefined): void {
+    this.#done(error, error === undefined ? this.end : undefined);
+  }
+}
+
+/**
+ * Calls that wait for a job to end. Retention can delete a job in the step that ends it, so whatever ends a job
+ * reports that here first, while the job is still in the table. The response is sent after the record is written.
+ */
+export class EndWaits {
+  readonly #parts: EndWaitParts;
+  readonly #calls = new Map<number, Set<EndWaitCall>>();
+
+  constructor(parts: EndWaitParts) {
+    this.#parts = parts;
+  }
+
+  /** @param job The job as it is now. */
+  wait({ queue, id }: EngineEndWait, job: JobOutcome | undefined, done: Done<JobEnd>): PendingClaim | undefined {
+    const { commits, storeTag } = this.#parts;
+    const call = new EndWaitCall(queue, done);
+    call.end = endOfJob(queue, job);
+    if (call.end !== undefined) {
+      commits.answerWritten(call);
+      return undefined;
+    }
+    call.lastError = job?.attemptLog.at(-1)?.error;
+    const number = parseId(storeTag, id)!;
+    const calls = this.#calls.get(number) ?? new Set();
+    this.#calls.set(number, calls.add(call));
+    return {
+      cancel: () => {
+        if (this.#calls.get(number) !== calls || !calls.delete(call)) return;
+        if (calls.size === 0) this.#calls.delete(number);
+        commits.answerWritten(call);
+      },
+    };
+  }
+
+  completed(slot: number, { result, resultLost }: EngineAck): void {
+    if (this.#calls.size > 0) this.#end(slot, () => completedEnd(result, resultLost));
+  }
+
+  /** Call before `failed` when the error ends the job. */
+  attemptFailed(slot: number, error: JobError): void {
+    for (const call of this.#calls.get(this.#parts.table.columns.id[slot]!) ?? []) call.lastError = error;
+  }
+
+  failed(slot: number, state: 'dead' | 'cancelled'): void {
+    this.#end(slot, ({ lastError }) => (lastError === undefined ? { state } : { state, lastError }));
+  }
+
+  removed(slot: number): void {
+    this.#end(slot, () => MISSING);
+  }
+
+  takeAll(): Call[] {
+    const calls = [...this.#calls.values()].flatMap((ofJob) => [...ofJob]);
+    this.#calls.clear();
+    return calls;
+  }
+
+  #end(slot: number, endOf: (call: EndWaitCall) => JobEnd): void {
+    const { table, commits } = this.#parts;
+    const id = table.columns.id[slot]!;
+    const calls = this.#calls.get(id);
+    if (calls === undefined) return;
+    this.#calls.delete(id);
+    for (const call of calls) {
+      call.end = call.queue === table.shapeOf(slot).queue ? endOf(call) : MISSING;
+      commits.answerWritten(call);
+    }
+  }
+}

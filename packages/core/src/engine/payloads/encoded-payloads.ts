@@ -1,0 +1,101 @@
+import { PAYLOAD_BYTES } from '../../state/records/enqueue-record.js';
+import type { RecordBody } from '../../state/records/record-body.js';
+import type { PayloadColumn } from '../engine-calls.js';
+
+const FIRST_BYTES = 64 * 1024;
+const FIRST_PLACES = 1024;
+/** A buffer that one large call made larger than this is not kept. */
+const KEPT_BYTES_MAX = 4 * 1024 * 1024;
+
+/**
+ * The payloads of one call as their records will hold them, one after the other. All texts are encoded at once: to ask the encoder for each
+ * costs more than the copy of its bytes. Valid until the next call.
+ */
+export class EncodedPayloads {
+  #bytes: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
+  /** Of `#bytes` alone. A view is made of it faster than by `subarray`. */
+  #memory = this.#bytes.buffer;
+  /** A payload lies from its start to the next one. */
+  starts = new Uint32Array(FIRST_PLACES);
+
+  /** Each byte of a text is a letter. */
+  isAscii = true;
+  #count = 0;
+
+  encode(column: PayloadColumn): void {
+    const { text, lengths, kinds, bytes } = column;
+    if (lengths.length >= this.starts.length) this.starts = new Uint32Array(2 * lengths.length);
+    const textBytes = Buffer.byteLength(text);
+    this.#count = lengths.length;
+    this.isAscii = textBytes === text.length;
+    this.#reserve(textBytes + (bytes?.length ?? 0));
+    if (kinds !== undefined) this.#encodeEach(column);
+    else if (this.isAscii) this.#encodeAscii(text, lengths);
+    else this.#encodeTexts(text, lengths);
+  }
+
+  bytesOf(index: number): number {
+    return this.starts[index + 1]! - this.starts[index]!;
+  }
+
+  /** A view of all of them. */
+  all(): Uint8Array {
+    return this.#bytes.subarray(0, this.starts[this.#count]!);
+  }
+
+  /** Puts a payload where its record has room for it. */
+  copy(index: number, { buffer }: RecordBody, at: number): void {
+    buffer.set(new Uint8Array(this.#memory, this.starts[index]!, this.bytesOf(index)), at);
+  }
+
+  #encodeAscii(text: string, lengths: Uint32Array): void {
+    this.#bytes.write(text, 0, 'latin1');
+    const { starts } = this;
+    let at = 0;
+    for (let index = 0; index < lengths.length; index++) {
+      starts[index] = at;
+      at += lengths[index]!;
+    }
+    starts[lengths.length] = at;
+  }
+
+  /** No text ends inside a character, so that all of them together are encoded as one by one. */
+  #encodeTexts(text: string, lengths: Uint32Array): void {
+    this.#bytes.write(text, 0, 'utf8');
+    let unit = 0;
+    let at = 0;
+    for (let index = 0; index < lengths.length; index++) {
+      this.starts[index] = at;
+      const end = unit + lengths[index]!;
+      at += Buffer.byteLength(text.slice(unit, end));
+      unit = end;
+    }
+    this.starts[lengths.length] = at;
+  }
+
+  #encodeEach({ text, lengths, kinds, bytes }: PayloadColumn): void {
+    let unit = 0;
+    let byte = 0;
+    let at = 0;
+    for (let index = 0; index < lengths.length; index++) {
+      const length = lengths[index]!;
+      this.starts[index] = at;
+      if (kinds?.[index] === PAYLOAD_BYTES) {
+        if (bytes !== undefined) this.#bytes.set(bytes.subarray(byte, byte + length), at);
+        byte += length;
+        at += length;
+      } else {
+        at += this.#bytes.write(text.slice(unit, unit + length), at, 'utf8');
+        unit += length;
+      }
+    }
+    this.starts[lengths.length] = at;
+  }
+
+  #reserve(bytes: number): void {
+    const has = this.#bytes.length;
+    if (bytes <= has && has <= KEPT_BYTES_MAX) return;
+    this.#bytes = Buffer.allocUnsafeSlow(Math.max(FIRST_BYTES, bytes));
+    this.#memory = this.#bytes.buffer;
+  }
+}

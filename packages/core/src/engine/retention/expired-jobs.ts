@@ -1,0 +1,61 @@
+import type { Clock } from '@holdfast/contract';
+import type { JobTable } from '../../state/jobs/job-table.js';
+import {
+  ACTION_PARTS,
+  actionBodyBytes,
+  encodeActionHead,
+  encodeActionItem,
+  NO_ACTOR,
+} from '../../state/records/action-records.js';
+import { RECORD } from '../../state/records/record-kinds.js';
+import type { Commits } from '../commit/commits.js';
+import type { EndWaits } from '../events/end-waits.js';
+import type { Events } from '../events/events.js';
+
+export interface ExpiredJobParts {
+  readonly table: JobTable;
+  readonly commits: Commits;
+  readonly events: Events;
+  readonly ends: EndWaits;
+  readonly clock: Clock;
+}
+
+/** Jobs that are cancelled in one turn for their age; the next turn follows at once. */
+const EXPIRED_BATCH = 10_000;
+
+/** Cancels jobs that nobody has started in time. */
+export class ExpiredJobs {
+  readonly #parts: ExpiredJobParts;
+
+  constructor(parts: ExpiredJobParts) {
+    this.#parts = parts;
+  }
+
+  /** Cancels the first of those that are due, in one record. */
+  cancelDue(): void {
+    const { table, clock } = this.#parts;
+    const { expiries } = table;
+    if (expiries.size === 0) return;
+    const atMs = clock.now();
+    if (expiries.nextMs <= atMs) this.#write(atMs, expiries.firstDue(atMs, EXPIRED_BATCH));
+  }
+
+  #write(atMs: number, slots: readonly number[]): void {
+    const { table, commits, events, ends } = this.#parts;
+    const { columns } = table;
+    const parts = ACTION_PARTS.expire;
+    const bodyBytes = actionBodyBytes(parts, NO_ACTOR, slots.length);
+    commits.room(bodyBytes);
+    const record = commits.reserve(RECORD.expire, bodyBytes);
+    const writer = encodeActionHead(record, parts, { atMs, priority: 0, count: slots.length }, NO_ACTOR);
+    for (const slot of slots) {
+      const id = columns.id[slot]!;
+      encodeActionItem(writer, parts, id, columns.history[slot]!);
+      // Those that stand behind it in its queue can be seen now.
+      table.waiting.wake(table.shapeOf(slot).lane.queue);
+      if (events.isOn) events.job('cancelled', slot);
+      ends.failed(slot, 'cancelled');
+      table.expire(slot, atMs, record.location);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+import type { SettleResult } from '@holdfast/contract';
+import { expect, it } from 'vitest';
+import type { ClaimedJob } from '../../../src/engine/engine-calls.js';
+import { chooseSeed } from '../../sim/seeded-random.js';
+import { EngineRig, newAnswer, noteIn, SHAPE } from '../engine-harness.js';
+
+const seed = chooseSeed();
+const RACES = Number(process.env.HOLDFAST_RUNS ?? 2000);
+const KEPT = 2;
+
+/** Leased jobs in an old segment, which is emptied while they are settled: which comes first is up to chance. */
+class Race {
+  readonly rig: EngineRig;
+  readonly #jobs: readonly ClaimedJob[];
+  readonly #wanted = new Map<number, string>();
+  readonly #acked: number[] = [];
+
+  constructor(raceSeed: number) {
+    this.rig = new EngineRig({ seed: raceSeed, segmentBytes: 400, compactionStepJobs: 1, completedKept: KEPT });
+    const { rig } = this;
+    rig.enqueue(...Array.from({ length: 5 }, (_, index) => ({ payload: `"${index}"`, shape: SHAPE })));
+    this.#jobs = rig.claim();
+    for (const { id } of this.#jobs) this.#wanted.set(id, 'scheduled');
+    for (let round = 0; round < 4; round++) {
+      rig.enqueue({ shape: { ...SHAPE, queue: 'noise' }, payload: `"${'n'.repeat(200)}"` });
+      rig.ack(...rig.claim({ queues: ['noise'] }));
+    }
+  }
+
+  run(): number {
+    const { rig } = this;
+    const { random } = rig;
+    const left = [...this.#jobs];
+    while (left.length > 0) {
+      const [job] = left.splice(random.below(left.length), 1);
+      const ticks = random.below(3);
+      const look = random.chance(0.8) ? this.#settle(job!) : () => {};
+      // Without an end of the turn in between, what was settled and a MOVE stand in one frame, in this order.
+      if (random.chance(0.4)) rig.engine.endTurn();
+      for (let tick = 0; tick < ticks; tick++) rig.advance(1);
+      rig.engine.endTurn();
+      look();
+      if (random.chance(0.5)) rig.files.finishSyncs();
+    }
+    const moved = rig.engine.storage().compaction!.movedJobs;
+    const how = random.pick(['killed', 'crashed', 'closed'] as const);
+    if (how === 'crashed') rig.advance(100);
+    rig.reopen(how);
+    this.#check();
+    rig.advance(60);
+    rig.reopen('killed');
+    this.#check();
+    return moved;
+  }
+
+  #settle(job: ClaimedJob): () => void {
+    const { rig } = this;
+    const answer = newAnswer<readonly SettleResult[]>();
+    const which = rig.random.below(4);
+    if (which < 2) {
+      rig.engine.ack([job], noteIn(answer));
+      this.#acked.push(job.id);
+      this.#wanted.set(job.id, 'completed');
+    } else if (which === 2) {
+      const error = { class: 'E', message: 'failed' };
+      // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+      rig.engine.fail([{ ...job, error, then: 'dead' }], noteIn(answer));
+      this.#wanted.set(job.id, 'dead');
+    } else {
+      rig.engine.release([{ ...job, delayMs: 3_600_000 }], noteIn(answer));
+      this.#wanted.set(job.id, 'scheduled');
+    }
+    return () => expect(answer.value).toEqual(['ok']);
+  }
+
+  /** Of the acked ones the last are remembered; the others are gone and do not come back. */
+  #check(): void {
+    for (const id of this.#acked.slice(0, -KEPT)) this.#wanted.delete(id);
+    const found = this.#jobs.map(({ id }) => [id, this.rig.state(id)]);
+    expect(found).toEqual(this.#jobs.map(({ id }) => [id, this.#wanted.get(id)]));
+  }
+}
+
+it(`lets no ack, retry or release be undone by a MOVE (seed ${seed}, ${RACES} stores with five races each)`, {
+  timeout: 300_000,
+}, () => {
+  let moved = 0;
+  for (let race = 0; race < RACES; race++) {
+    try {
+      moved += new Race(seed + race).run();
+    } catch (error) {
+      throw new Error(`HOLDFAST_SEED=${seed + race} HOLDFAST_RUNS=1 shows it again`, { cause: error });
+    }
+  }
+  expect(moved).toBeGreaterThan(RACES);
+});

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { EngineRig, type RigOptions, SHAPE } from '../engine-harness.js';
+
+const SEGMENT_BYTES = 1024 * 1024;
+const BACKLOG_JOBS = 600;
+const PAYLOAD = JSON.stringify('p'.repeat(10_000));
+
+/** Six segments of waiting jobs, and more than that behind them of jobs that are over: compaction is due. */
+function withBacklog(scheduledBefore = 0, options: RigOptions = {}): EngineRig {
+  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...options });
+  for (let job = 0; job < scheduledBefore; job++) rig.enqueue({ payload: PAYLOAD, delayMs: 86_400_000 });
+  for (let job = 0; job < BACKLOG_JOBS; job++) rig.enqueue({ payload: PAYLOAD });
+  for (let job = 0; job < 1.5 * BACKLOG_JOBS; job++) {
+    rig.enqueue({ shape: { ...SHAPE, queue: 'other' }, payload: PAYLOAD });
+    rig.ack(...rig.claim({ queues: ['other'] }));
+  }
+  return rig;
+}
+
+function workOff(rig: EngineRig, jobs: number, everyMs: number): void {
+  for (let job = 0; job < jobs; job++) {
+    rig.ack(...rig.claim({ limit: 1 }));
+    for (let ms = 0; ms < everyMs; ms++) rig.advance(1);
+  }
+}
+
+function expectWithinBound(rig: EngineRig): void {
+  const { segments, bytes } = rig.engine.storage();
+  const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
+  expect(bytes).toBeLessThanOrEqual(2 * live + 2 * SEGMENT_BYTES);
+}
+
+describe('compaction beside workers that drain a backlog', () => {
+  it('leaves the jobs to them', () => {
+    const rig = withBacklog();
+    workOff(rig, BACKLOG_JOBS, 2);
+    expect(rig.engine.storage().compaction!.movedJobs).toBeLessThan(BACKLOG_JOBS / 5);
+  });
+
+  it('does not leave the jobs to them while the disk is full', () => {
+    const [roomy, full] = [false, true].map((isFull) => {
+      const rig = withBacklog(0, { reserveBytes: 4 * SEGMENT_BYTES });
+      rig.disk.capacityBytes = 100 * SEGMENT_BYTES;
+      workOff(rig, 30, 2);
+      if (isFull) rig.disk.capacityBytes -= rig.disk.freeBytes!;
+      // The store looks at the disk once a second, when a job comes.
+      rig.clock.stall(1000);
+      rig.startEnqueue({ payload: PAYLOAD });
+      workOff(rig, 15, 2);
+      const before = rig.engine.storage().compaction!.movedJobs;
+      workOff(rig, 30, 2);
+      expect(rig.engine.full !== undefined).toBe(isFull);
+      return rig.engine.storage().compaction!.movedJobs - before;
+    });
+    expect(roomy).toBe(0);
+    expect(full).toBeGreaterThan(0);
+  });
+
+  it('goes on by itself when they stop', () => {
+    const rig = withBacklog();
+    workOff(rig, BACKLOG_JOBS / 2, 2);
+    for (let ms = 0; ms < 2000; ms++) rig.advance(1);
+    expectWithinBound(rig);
+  });
+
+  it('empties a segment whose jobs they do not take', () => {
+    const rig = withBacklog(110);
+    workOff(rig, (2 * BACKLOG_JOBS) / 3, 2);
+    expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(SEGMENT_BYTES);
+  });
+
+  it('does not wait for slow ones', () => {
+    const rig = withBacklog();
+    workOff(rig, BACKLOG_JOBS / 6, 20);
+    expectWithinBound(rig);
+  });
+});

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import type { JobAct } from '../../../src/engine/engine-calls.js';
+import { EngineRig, SHAPE } from '../engine-harness.js';
+import { compact, YEAR_MS } from './staged-store.js';
+
+const TRANSFER: JobAct = { kind: 'transfer', queue: SHAPE.queue };
+const REPRIORITISE: JobAct = { kind: 'reprioritise', priority: 7 };
+const OTHER = { ...SHAPE, queue: 'other' };
+
+/** Until every segment that there is now is gone. */
+function moveAll(rig: EngineRig): void {
+  const last = rig.engine.storage().segments.at(-1)!.number;
+  for (let round = 0; round < 30; round++) {
+    rig.act('remove', rig.ids(...rig.enqueue({ shape: OTHER, payload: `"${'n'.repeat(1000)}"` })));
+  }
+  compact(rig);
+  expect(rig.engine.storage().segments[0]!.number).toBeGreaterThan(last);
+}
+
+describe.each([
+  ['ready', { expiresInMs: YEAR_MS }],
+  ['ready', {}],
+  ['scheduled', { delayMs: YEAR_MS }],
+] as const)('a plan for %s jobs with %o', (state, options) => {
+  it.each([
+    ['moved', [moveAll]],
+    ['moved twice', [moveAll, moveAll]],
+    ['read from their MOVE', [moveAll, (rig: EngineRig) => rig.reopen('closed')]],
+  ])('takes those that were changed before it and none that was changed after it, when they are %s', (_, steps) => {
+    const rig = new EngineRig({ segmentBytes: 2000 });
+    const elsewhere = { ...options, shape: OTHER };
+    const ids = rig.enqueue(options, elsewhere, options, elsewhere, options);
+    rig.act(TRANSFER, rig.ids(ids[1]!));
+    rig.act(REPRIORITISE, rig.ids(ids[2]!));
+    rig.clock.stall(1);
+    const all = { state, queue: SHAPE.queue };
+    const { asOf } = rig.engine.plan({ planned: { all }, jobsMax: 100 });
+    // In the millisecond of the plan.
+    rig.act(TRANSFER, rig.ids(ids[3]!));
+    rig.act(REPRIORITISE, rig.ids(ids[4]!));
+    for (const step of steps) step(rig);
+
+    rig.act('remove', { all, asOf, limit: 100 });
+    expect(ids.map((id) => rig.state(id))).toEqual([undefined, undefined, undefined, state, state]);
+  });
+});

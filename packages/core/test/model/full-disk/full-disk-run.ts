@@ -1,0 +1,283 @@
+import type { JobState } from '@holdfast/contract';
+import { expect } from 'vitest';
+import { LEASE_END_BYTES } from '../../../src/engine/disk-space/store-full.js';
+import type { ClaimedJob, Done, EngineJob, EnqueueResult, JobAct } from '../../../src/engine/engine-calls.js';
+import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
+import { SeededRandom } from '../../sim/seeded-random.js';
+import { SimDisk } from '../../sim/sim-disk.js';
+import { EngineRig, eachOf, newAnswer, noteIn, SHAPE } from '../engine-harness.js';
+
+const KIB = 1024;
+const WORKED = ['mail', 'other', 'holdfast.operations'];
+/** Nobody touches its jobs before the end, so each that was confirmed has to be there. */
+const UNTOUCHED = 'untouched';
+/** With less the docs do not promise that all can be removed without more room. */
+const RESERVE_BYTES_A_JOB = 200;
+const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled', 'leased'];
+const ACTS: JobAct[] = [
+  { kind: 'cancel' },
+  { kind: 'remove' },
+  { kind: 'redrive' },
+  { kind: 'runNow' },
+  { kind: 'reprioritise', priority: 3 },
+  { kind: 'transfer', queue: 'other' },
+];
+
+/** Links take no room. */
+class DiskWithBackups extends SimDisk {
+  override get usedBytes(): number {
+    const linked = [...(this.directories.get('/backup')?.current.values() ?? [])];
+    return linked.reduce((bytes, { current }) => bytes - current.length, super.usedBytes);
+  }
+}
+
+/** A store on a small disk, used at random, and held to docs/internals/recovery.md, "A full disk". */
+export class FullDiskLife {
+  refusedCalls = 0;
+  refusedOpens = 0;
+  readonly #random: SeededRandom;
+  readonly #rig: EngineRig;
+  readonly #reserveBytes: number;
+  #capacityBytes: number;
+  readonly #confirmed = new Map<number, number>();
+  /** Each life has its own mixture, or none would come to any extreme. */
+  readonly #steps: (() => void)[];
+  #leased: ClaimedJob[] = [];
+  #requests = 0;
+
+  constructor(seed: number) {
+    const random = new SeededRandom(seed);
+    this.#random = random;
+    this.#reserveBytes = random.pick([64, 128, 256]) * KIB;
+    this.#capacityBytes = this.#reserveBytes * random.pick([3, 6, 12]);
+    const kept = { count: random.pick([0, 20, 10_000]), ageMs: random.pick([5000, 86_400_000]) };
+    const segmentBytes = random.pick([64, 256, 65_536]) * KIB;
+    const retention = { completed: kept, cancelled: kept };
+    this.#rig = new EngineRig({
+      seed,
+      disk: new DiskWithBackups(),
+      segmentBytes,
+      reserveBytes: this.#reserveBytes,
+      retention,
+    });
+    this.#rig.disk.capacityBytes = this.#capacityBytes;
+    this.#rig.advance(100);
+    const often = [this.#enqueue, this.#claim, this.#wait];
+    const others = [this.#ack, this.#fail, this.#release, this.#note, this.#act, this.#pause, this.#snapshot];
+    this.#steps = [...often, ...often, ...others, this.#othersWrite, this.#reopen, this.#probe].flatMap((step) =>
+      new Array<() => void>(often.includes(step) ? random.pick([1, 4]) : random.pick([0, 1, 4])).fill(step),
+    );
+  }
+
+  live(steps: number): void {
+    const rig = this.#rig;
+    for (let step = 0; step < steps; step++) {
+      this.#random.pick(this.#steps).call(this);
+      // Otherwise the next call is of the same turn, or comes while the disk is at work.
+      if (this.#random.chance(0.8)) rig.engine.endTurn();
+      if (this.#random.chance(0.5)) rig.settle();
+      expect(rig.fatal).toEqual([]);
+    }
+  }
+
+  /** Others give back what they took, and an operator removes all jobs. */
+  end(): void {
+    const rig = this.#rig;
+    this.#reopen();
+    rig.disk.capacityBytes = this.#capacityBytes;
+    const jobs = this.#queues()
+      .flatMap(({ counts }) => Object.values(counts))
+      .reduce((sum, count) => sum + count, 0);
+    if (jobs * RESERVE_BYTES_A_JOB > this.#reserveBytes) this.#makeRoom();
+    for (let tries = 0; tries < 4; tries++) {
+      for (const state of STATES) {
+        for (const queue of [UNTOUCHED, ...WORKED]) {
+          rig.engine.act({ kind: 'remove' }, { all: { state, queue } }, { actor: 'olga' }, () => {});
+        }
+        rig.settle();
+      }
+      for (let step = 0; step < 300; step++) rig.advance(40);
+    }
+    expect(rig.fatal).toEqual([]);
+    expect(
+      this.#queues().filter(({ paused }) => paused === undefined),
+      'queues with jobs',
+    ).toEqual([]);
+    expect(rig.engine.full).toBeUndefined();
+    rig.enqueue({});
+  }
+
+  /** Each order of magnitude is as likely as the others. */
+  #upTo(most: number): number {
+    return Math.floor((most + 1) ** this.#random.fraction());
+  }
+
+  #text(bytesMax: number): string {
+    return 'x'.repeat(this.#upTo(bytesMax));
+  }
+
+  #by() {
+    return { actor: 'olga', reason: this.#text(8000) };
+  }
+
+  #someLeased(): ClaimedJob[] {
+    return this.#leased.splice(0, this.#upTo(1000));
+  }
+
+  /** Some are made alone, to see that a refusal has changed nothing. */
+  #call<Value>(call: (done: Done<Value>) => void): void {
+    if (this.#random.chance(0.7)) {
+      call(() => {});
+      return;
+    }
+    this.#pass(0);
+    const before = this.#queues();
+    const answer = newAnswer<Value>();
+    call(noteIn(answer));
+    this.#pass(0);
+    expect(answer.called).toBe(1);
+    if (answer.error === undefined) return;
+    this.refusedCalls++;
+    expect(answer.error).toMatchObject({ code: 'STORE_FULL', outcome: 'rejected' });
+    expect(this.#queues()).toEqual(before);
+  }
+
+  /** Those with jobs or a pause: a refused enqueue leaves the name of its queue in memory. A claim that waits may lease a job at any time. */
+  #queues() {
+    const queues = this.#rig.engine.queues().map(({ name, counts: { ready, leased, ...others }, paused }) => {
+      return { name, counts: { ...others, due: ready + leased }, paused };
+    });
+    return queues.filter(
+      ({ counts, paused }) => paused !== undefined || Object.values(counts).some((count) => count > 0),
+    );
+  }
+
+  #pass(ms: number): void {
+    this.#rig.settle();
+    for (let step = 0; step < 10; step++) this.#rig.advance(ms / 10);
+  }
+
+  #enqueue(): void {
+    const random = this.#random;
+    const queue = random.pick(['mail', 'mail', UNTOUCHED, ...WORKED]);
+    const count = this.#upTo(500);
+    const payload = this.#text(this.#capacityBytes / count);
+    const hasKeys = queue !== UNTOUCHED && random.chance(0.2);
+    const job: EngineJob = {
+      shape: { ...SHAPE, queue },
+      payload,
+      delayMs: random.pick([0, 0, 3000]),
+      expiresInMs: queue !== UNTOUCHED && random.chance(0.2) ? 5000 : undefined,
+    };
+    const onConflict = random.pick(['keep', 'replace', 'runOnceMore'] as const);
+    const dedupe = () => ({ key: `key ${random.below(300)}`, onConflict, forMs: random.pick([0, 10_000]) });
+    const jobs = inColumns(Array.from({ length: count }, () => (hasKeys ? { ...job, dedupe: dedupe() } : job)));
+    const request = random.chance(0.3)
+      ? { id: `request ${this.#requests++}`, fingerprint: '5a'.repeat(16) }
+      : undefined;
+    this.#call<EnqueueResult>((done) => {
+      const noted: Done<EnqueueResult> = (error, answer) => {
+        if (answer !== undefined && queue === UNTOUCHED) this.#confirmed.set(eachOf(answer).at(-1)!.id, payload.length);
+        done(error, answer);
+      };
+      this.#rig.engine.enqueue(jobs, noted, request);
+    });
+  }
+
+  #claim(): void {
+    const request = { queues: WORKED, limit: this.#upTo(1000), leaseMs: 4000, waitMs: this.#random.pick([0, 2000]) };
+    this.#rig.engine.claim({ ...request, worker: this.#text(100) }, (_, jobs) => this.#leased.push(...(jobs ?? [])));
+  }
+
+  #ack(): void {
+    const result = this.#text(30 * KIB);
+    const items = this.#someLeased().map(({ id, token }) => ({ id, token, result }));
+    this.#rig.engine.ack(items, () => {});
+  }
+
+  #fail(): void {
+    const error = { class: this.#text(255), message: this.#text(8000), stack: this.#text(8000) };
+    const then = this.#random.pick(['backoff', 'dead', 'cancel'] as const);
+    const items = this.#someLeased().map(({ id, token }) => ({ id, token, error, then }));
+    this.#rig.engine.fail(items, () => {});
+  }
+
+  #release(): void {
+    this.#rig.engine.release(this.#someLeased(), () => {});
+  }
+
+  #note(): void {
+    const note = { progress: `"${this.#text(1000)}"`, lines: [], droppedLines: 0 };
+    const items = this.#leased.slice(0, this.#upTo(100)).map(({ id, token }) => ({ id, token, note }));
+    this.#rig.engine.note(items, () => {});
+  }
+
+  #act(): void {
+    const all = { state: this.#random.pick(STATES), queue: this.#random.pick(WORKED) };
+    this.#call((done) => this.#rig.engine.act(this.#random.pick(ACTS), { all }, this.#by(), done));
+  }
+
+  #pause(): void {
+    const { engine } = this.#rig;
+    const pause = { queue: this.#random.pick(WORKED), forMs: 3000, by: this.#by() };
+    this.#call((done) => (this.#random.chance(0.5) ? engine.pause(pause, done) : engine.resume(pause, done)));
+  }
+
+  /** The backup is taken to another disk at once. */
+  #snapshot(): void {
+    const { disk, engine } = this.#rig;
+    this.#pass(0);
+    engine.snapshot('/backup', () => disk.directories.delete('/backup'));
+    this.#pass(10);
+  }
+
+  #wait(): void {
+    this.#pass(this.#upTo(6000));
+  }
+
+  /** They leave what the docs ask for: what was released of the reserve, and room for the ends of the leases and a copy of the tail. */
+  #othersWrite(): void {
+    const { disk, engine } = this.#rig;
+    this.#pass(200);
+    const { diskReserve, segments } = engine.storage();
+    if (this.#random.chance(0.4)) disk.capacityBytes = this.#capacityBytes;
+    else if (diskReserve?.heldBytes === this.#reserveBytes) {
+      const tailBytes = segments.findLast(({ firstSeq, lastSeq }) => Number(lastSeq) >= Number(firstSeq))?.bytes ?? 0;
+      const leaseBytes = LEASE_END_BYTES * engine.queues().reduce((sum, { counts }) => sum + counts.leased, 0);
+      const freeBytes = leaseBytes + Math.max(this.#upTo(this.#reserveBytes) - 1, 2 * tailBytes - this.#reserveBytes);
+      // A file system hands out the room of a removed file only when no power cut can bring it back.
+      disk.directory('/store').sync();
+      disk.capacityBytes = Math.min(disk.capacityBytes, disk.usedBytes + freeBytes);
+    }
+    // So long the store believes what the system has said.
+    this.#pass(1100);
+  }
+
+  #reopen(): void {
+    const rig = this.#rig;
+    try {
+      rig.reopen(this.#random.pick(['killed', 'killed', 'crashed', 'closed'] as const));
+    } catch (error) {
+      expect(String(error)).toContain('ENOSPC');
+      this.refusedOpens++;
+      this.#makeRoom();
+      rig.reopen('killed');
+    }
+    // An operator has looked at what was cut off.
+    rig.disk.directories.delete('/store/quarantine');
+    for (const [id, bytes] of this.#confirmed) expect(rig.job(id)?.payload, `job ${id}`).toHaveLength(bytes);
+  }
+
+  #makeRoom(): void {
+    this.#capacityBytes *= 2;
+    this.#rig.disk.capacityBytes = this.#capacityBytes;
+  }
+
+  #probe(): void {
+    this.#pass(0);
+    const answer = this.#rig.startEnqueue({});
+    const isFull = this.#rig.engine.full !== undefined;
+    this.#pass(0);
+    if (answer.error !== undefined) expect(isFull, 'health when a small job is refused').toBe(true);
+  }
+}
