@@ -1,4 +1,4 @@
-import type { ResultColumns } from './result-columns.js';
+import type { ResultColumns } from './rows/columns.js';
 
 /** A job that has ended, with the error of its last attempt unless it completed. */
 export interface EndRow extends ResultColumns {

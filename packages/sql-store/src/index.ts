@@ -1,21 +1,17 @@
-export { callFailure, connectionFailure, type DriverErrors, type Phase, reasonOf } from './call-failure.js';
-export type { CallerTransactions } from './caller-transactions.js';
-export type { CommitLook } from './commit-watch.js';
-export { COUNTS, type Count, FORGOTTEN_ROWS_MAX, STEP_MS, STEP_ROWS, STEPS } from './counts.js';
+export { callFailure, connectionFailure, type DriverErrors, type Phase, reasonOf } from './connection/call-failure.js';
+export { StoreCondition } from './connection/connection-health.js';
+export { IdleConnections } from './connection/idle-connections.js';
+export { PoolSockets } from './connection/pool-sockets.js';
+export { inTurnOf, Turns } from './connection/serial-queue.js';
+export type { SessionConnection, SessionLink, SessionListener } from './connection/session-link.js';
+export { silenceMsOf } from './connection/session-link.js';
+export { answeredIn, takenIn } from './connection/timeouts.js';
+export type { TlsParameters } from './connection/tls/tls-parameters.js';
+export { TlsRequest } from './connection/tls/tls-request.js';
 export type { EndRow } from './end-row.js';
+export type { CallerTransactions } from './enqueue/caller-transactions.js';
+export type { CommitLook } from './enqueue/commit-watch.js';
 export { foreignTables } from './foreign-tables.js';
-export { IdleConnections } from './idle-connections.js';
-export { NO_STORE } from './job-names.js';
-export type { ActRow, AttemptRow, RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './job-rows.js';
-export type {
-  CompletedLease,
-  ExtendedLease,
-  FailedLease,
-  LeaseKey,
-  ReleasedLease,
-  SettledRow,
-  TriedLease,
-} from './lease-rows.js';
 export type {
   NumberedRow,
   RequestRow,
@@ -29,12 +25,21 @@ export type {
 export { inUse, MovableSqlStore } from './moving/movable-sql-store.js';
 export { MoveFailures } from './moving/move-failures.js';
 export type { HeldStore, HeldTarget, MovingDatabase, Reach, StoreLooks, Teller } from './moving/moving-database.js';
-export { PoolSockets } from './pool-sockets.js';
-export type { PauseRow, QueueRow } from './queue-rows.js';
 export { repeated } from './repeated.js';
+export { COUNTS, type Count, FORGOTTEN_ROWS_MAX, STEP_MS, STEP_ROWS, STEPS } from './rows/counts.js';
+export { NO_STORE } from './rows/job-ids.js';
+export type { ActRow, AttemptRow, RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './rows/job-rows.js';
+export type {
+  CompletedLease,
+  ExtendedLease,
+  FailedLease,
+  LeaseKey,
+  ReleasedLease,
+  SettledRow,
+  TriedLease,
+} from './rows/lease-rows.js';
+export type { PauseRow, QueueRow } from './rows/queue-rows.js';
 export { DEFAULT_SCHEMA, isOfDatabase } from './schema-name.js';
-export type { SessionConnection, SessionLink, SessionListener } from './session-link.js';
-export { silenceMsOf } from './session-link.js';
 export { SqlStore } from './sql-store.js';
 export type {
   ActedRow,
@@ -64,7 +69,6 @@ export type {
   StatementName,
   Statements,
 } from './statements.js';
-export { StoreCondition } from './store-condition.js';
 export {
   type CheckedSqlOptions,
   checkedSqlConnection,
@@ -74,8 +78,4 @@ export {
   type SqlStoreOptions,
   URL_HINT,
 } from './store-options.js';
-export type { SqlStoreParts } from './store-run.js';
-export { answeredIn, takenIn } from './time-limit.js';
-export type { TlsParameters } from './tls/tls-parameters.js';
-export { TlsRequest } from './tls/tls-request.js';
-export { inTurnOf, Turns } from './turns.js';
+export type { SqlStoreParts } from './store-runtime.js';

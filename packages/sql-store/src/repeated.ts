@@ -1,4 +1,4 @@
-import { callFailure, type DriverErrors } from './call-failure.js';
+import { callFailure, type DriverErrors } from './connection/call-failure.js';
 
 /** A call that the database undid is made again at once; more of it in a row is not chance. */
 const REPEATS_MAX = 10;

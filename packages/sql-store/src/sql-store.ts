@@ -63,11 +63,11 @@ import {
   requestFingerprint,
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
-import type { Act } from './acting.js';
-import { BROWSING_CAPABILITIES } from './browsing.js';
-import { checkedJobs } from './new-jobs.js';
-import type { SettleCall } from './settling.js';
-import { type SqlStoreParts, StoreRun } from './store-run.js';
+import type { Act } from './actions/action-runner.js';
+import { checkedJobs } from './enqueue/new-jobs.js';
+import type { SettleCall } from './leases/settlement.js';
+import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
+import { type SqlStoreParts, StoreRun } from './store-runtime.js';
 
 /** The jobs in tables of a database. Calls are checked here; what they do is in the run. */
 export class SqlStore<Transaction> implements JobStore<Transaction> {

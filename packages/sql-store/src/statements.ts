@@ -1,8 +1,8 @@
 import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
-import type { Count } from './counts.js';
 import type { EndRow } from './end-row.js';
-import type { RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './job-rows.js';
+import type { Count } from './rows/counts.js';
+import type { RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './rows/job-rows.js';
 import type {
   CompletedLease,
   ExtendedLease,
@@ -11,8 +11,8 @@ import type {
   ReleasedLease,
   SettledRow,
   TriedLease,
-} from './lease-rows.js';
-import type { PauseRow, QueueRow } from './queue-rows.js';
+} from './rows/lease-rows.js';
+import type { PauseRow, QueueRow } from './rows/queue-rows.js';
 
 /**
  * Everything that the store asks of its database, by name: what goes with it, and what a row of the answer is. Each is one step that happens as a whole or

@@ -1,7 +1,7 @@
+export type { MysqlPool, MysqlPoolConnection, MysqlQuery } from './connection/pool.js';
 export type { MysqlStore } from './mysql-store.js';
 export { type MigrateOptions, migrateMysqlStore, mysqlStore, openMysqlStore } from './open-mysql-store.js';
 export type { MysqlConnection, MysqlStoreOptions } from './options.js';
-export type { MysqlPool, MysqlPoolConnection, MysqlQuery } from './pool.js';
 export {
   type DrizzleSql,
   type DrizzleTransaction,
@@ -18,4 +18,4 @@ export {
   prismaTransaction,
   type TypeormManager,
   typeormTransaction,
-} from './transactions.js';
+} from './transactions/adapters.js';

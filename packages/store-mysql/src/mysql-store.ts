@@ -1,5 +1,5 @@
 import type { SqlStore } from '@holdfast/sql-store';
-import type { MysqlTransaction } from './transactions.js';
+import type { MysqlTransaction } from './transactions/adapters.js';
 
 /** The jobs in tables of a MySQL or MariaDB database. */
 export type MysqlStore = SqlStore<MysqlTransaction>;

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { DEFAULT_SCHEMA, SqlStore, StoreCondition } from '@holdfast/sql-store';
-import { Database, SERVER_NOW } from './database.js';
-import { mysqlErrors } from './database-errors.js';
-import { claimDefaultSchema, findSchema } from './find-schema.js';
-import { lackedRight } from './lacked-right.js';
-import { type MigrationPlan, migrate, migrationText, missingMigrations } from './migrate.js';
+import { Database, SERVER_NOW } from './connection/database.js';
+import { mysqlErrors } from './connection/database-errors.js';
+import { lackedRight } from './connection/missing-privileges.js';
+import { checkServer } from './connection/server-checks.js';
+import { MysqlLink } from './connection/session-link.js';
 import type { MysqlStore } from './mysql-store.js';
 import {
   type CheckedConnection,
@@ -15,11 +15,11 @@ import {
   type MysqlConnection,
   type MysqlStoreOptions,
 } from './options.js';
-import { Schema } from './schema.js';
-import { checkServer } from './server.js';
-import { MysqlLink } from './session-link.js';
-import { MysqlTransactions } from './transactions.js';
-import type { Surroundings } from './work.js';
+import { claimDefaultSchema, findSchema } from './schema/discovery.js';
+import { type MigrationPlan, migrate, migrationText, missingMigrations } from './schema/migrator.js';
+import { Schema } from './schema/schema.js';
+import type { Surroundings } from './sql/step-context.js';
+import { MysqlTransactions } from './transactions/adapters.js';
 
 /** The clock of the server, and chance. */
 export const REAL: Surroundings = {

@@ -12,9 +12,9 @@ import {
   takenIn,
 } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
-import { isTlsUnsupported } from './database-errors.js';
-import type { MysqlPool } from './pool.js';
-import { type PoolConfig, poolConfig } from './pool-config.js';
+import { isTlsUnsupported } from './connection/database-errors.js';
+import type { MysqlPool } from './connection/pool.js';
+import { type PoolConfig, poolConfig } from './connection/pool-config.js';
 
 /** Where the database is: a URL, options of `mysql2`, or a pool of `mysql2/promise` of the caller's. The schema is a database on the server. */
 export type MysqlConnection = SqlConnectionOptions<MysqlPool>;

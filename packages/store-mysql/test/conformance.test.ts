@@ -1,7 +1,7 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { exerciseJobStore } from '@holdfast/testing/conformance';
 import { afterAll, describe, it } from 'vitest';
-import { findTestDatabase, NO_DATABASE, RigPool, untried } from './test-database.js';
+import { findTestDatabase, NO_DATABASE, RigPool, untried } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 

@@ -1,6 +1,6 @@
 import { errorKind } from '@holdfast/contract/rules';
 import { expect, it } from 'vitest';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from './test-database.js';
+import { findTestDatabase, MysqlRig, NO_DATABASE } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}', maxAttempts: 1 };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };

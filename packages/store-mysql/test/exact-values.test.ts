@@ -1,9 +1,9 @@
 import { formatToken } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { insertNumbered } from '../src/insert-rows.js';
-import { Schema } from '../src/schema.js';
-import { sql } from '../src/sql-text.js';
-import { rigTests } from './test-database.js';
+import { Schema } from '../src/schema/schema.js';
+import { insertNumbered } from '../src/sql/inserts.js';
+import { sql } from '../src/sql/sql-text.js';
+import { rigTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };

@@ -1,11 +1,11 @@
 import mysql from 'mysql2/promise';
 import { expect } from 'vitest';
 import { REAL } from '../src/open-mysql-store.js';
-import { boundValues } from '../src/rows.js';
-import { Schema } from '../src/schema.js';
-import type { SqlText } from '../src/sql-text.js';
+import { Schema } from '../src/schema/schema.js';
+import type { SqlText } from '../src/sql/sql-text.js';
+import { boundValues } from '../src/sql/values.js';
 import { STEPS } from '../src/statements.js';
-import { type MysqlRig, rigTests } from './test-database.js';
+import { type MysqlRig, rigTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 

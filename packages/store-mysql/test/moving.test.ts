@@ -2,7 +2,7 @@ import process from 'node:process';
 import { exerciseMoving } from '@holdfast/store-tests/suites';
 import { expect, it, vi } from 'vitest';
 import { movableMysqlStore } from '../src/moving.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from './test-database.js';
+import { findTestDatabase, MysqlRig, NO_DATABASE } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 

@@ -1,4 +1,4 @@
 import { exerciseNestModule } from '@holdfast/store-tests/suites';
-import { rigTests } from './test-database.js';
+import { rigTests } from './harness/test-database.js';
 
 exerciseNestModule(rigTests(), 3306);

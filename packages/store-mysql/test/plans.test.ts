@@ -1,6 +1,6 @@
 import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
-import { type MysqlRig, rigTests } from './test-database.js';
+import { type MysqlRig, rigTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };

@@ -1,6 +1,6 @@
+export type { PostgresPool, PostgresPoolClient, PostgresQuery } from './connection/pool.js';
 export { type MigrateOptions, migratePostgresStore, openPostgresStore, postgresStore } from './open-postgres-store.js';
 export type { PostgresConnection, PostgresStoreOptions } from './options.js';
-export type { PostgresPool, PostgresPoolClient, PostgresQuery } from './pool.js';
 export type { PostgresStore } from './postgres-store.js';
 export {
   type DrizzleSql,
@@ -17,4 +17,4 @@ export {
   prismaTransaction,
   type TypeormManager,
   typeormTransaction,
-} from './transactions.js';
+} from './transactions/adapters.js';

@@ -1,13 +1,16 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { SqlStore, StoreCondition } from '@holdfast/sql-store';
-import { Calls } from './calls.js';
-import { checkConnections } from './check-connections.js';
-import { checkServer } from './check-server.js';
-import { Database } from './database.js';
-import { postgresErrors } from './database-errors.js';
-import { Diagnostics } from './diagnostics.js';
-import { lackedRight } from './lacked-right.js';
-import { migrate, neededUpgrade, upgradeText } from './migrate.js';
+import { checkConnections } from './connection/connection-checks.js';
+import { Database } from './connection/database.js';
+import { postgresErrors } from './connection/database-errors.js';
+import { Diagnostics } from './connection/diagnostics.js';
+import { lackedRight } from './connection/missing-privileges.js';
+import type { PostgresPool } from './connection/pool.js';
+import { checkServer } from './connection/server-checks.js';
+import { PostgresLink } from './connection/session-link.js';
+import { Calls } from './execution/calls.js';
+import { StoreDatabase } from './execution/store-database.js';
+import { migrate, neededUpgrade, upgradeText } from './migrator.js';
 import {
   type CheckedConnection,
   type CheckedOptions,
@@ -16,11 +19,8 @@ import {
   type PostgresConnection,
   type PostgresStoreOptions,
 } from './options.js';
-import type { PostgresPool } from './pool.js';
 import type { PostgresStore } from './postgres-store.js';
-import { PostgresLink } from './session-link.js';
-import { StoreDatabase } from './store-database.js';
-import { PostgresTransactions } from './transactions.js';
+import { PostgresTransactions } from './transactions/adapters.js';
 
 /**
  * Opens the store in a database, and makes its schema if it is not there.

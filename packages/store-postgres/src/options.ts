@@ -10,9 +10,9 @@ import {
   URL_HINT,
 } from '@holdfast/sql-store';
 import pg from 'pg';
-import { clientConfig } from './client-config.js';
-import { ignoreErrorEvents } from './error-events.js';
-import type { PostgresPool } from './pool.js';
+import { clientConfig } from './connection/client-config.js';
+import { ignoreErrorEvents } from './connection/error-events.js';
+import type { PostgresPool } from './connection/pool.js';
 
 /** Where the database is: a URL, options of `pg`, or a pool of the caller's. */
 export type PostgresConnection = SqlConnectionOptions<PostgresPool>;
@@ -64,7 +64,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
 
 /**
  * All statements find their rows by an index. A planner that was told about a queue when it was empty would rather sort all of its jobs for
- * each claim, for as long as its statistics are old; measured with test/claim-plan.test.ts. There is one good plan for all values, and to look for it
+ * each claim, for as long as its statistics are old; measured with test/query-plans/claim-plan.test.ts. There is one good plan for all values, and to look for it
  * anew takes as long as a third of the claim.
  */
 export const PLANNER =

@@ -1,4 +1,4 @@
-import { inSchema } from './quoted-schema.js';
+import { inSchema } from './sql/schema.js';
 
 /** A piece of SQL whose tables are written as `hf.job`; the schema of the store stands for `hf`. */
 export interface Statement {

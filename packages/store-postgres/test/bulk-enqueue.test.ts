@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { rigTests } from './test-database.js';
+import { rigTests } from './harness/test-database.js';
 
 const BULKS = 4;
 const JOBS = 1000;

@@ -1,7 +1,7 @@
 import { exerciseMoving } from '@holdfast/store-tests/suites';
 import { it } from 'vitest';
 import { movablePostgresStore } from '../src/moving.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from './test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresRig } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
-import { rigTests } from './test-database.js';
+import { rigTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };

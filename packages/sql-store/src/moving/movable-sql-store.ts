@@ -9,8 +9,8 @@ import {
   type StoreLooks,
   type Teller,
 } from './moving-database.js';
-import { WholeStore } from './whole-store.js';
-import { writeWhole } from './write-whole.js';
+import { WholeStore } from './store-export.js';
+import { writeWhole } from './store-import.js';
 
 /** A process tells of its workers every 10 seconds, and counts as gone after 30. */
 const TOLD_MS = 30_000;

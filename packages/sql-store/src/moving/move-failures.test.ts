@@ -1,7 +1,7 @@
 import { StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { MoveRefusedError } from '@holdfast/contract/moving';
 import { describe, expect, it } from 'vitest';
-import type { DriverErrors } from '../call-failure.js';
+import type { DriverErrors } from '../connection/call-failure.js';
 import { MoveFailures } from './move-failures.js';
 
 const DRIVER: DriverErrors = {

@@ -1,6 +1,6 @@
 import { HoldfastError, StoreFailedError, StoreFullError, StoreOpenError } from '@holdfast/contract';
 import { MoveInterruptedError } from '@holdfast/contract/moving';
-import type { DriverErrors } from '../call-failure.js';
+import type { DriverErrors } from '../connection/call-failure.js';
 
 /**
  * Two databases take part in a move, and one is asked within a transaction of the other. So what one of them fails with is told at once in words that

@@ -1,6 +1,6 @@
 import type { MovableStore } from '@holdfast/contract/moving';
 import { MovableSqlStore, MoveFailures } from '@holdfast/sql-store';
-import { mysqlErrors } from '../database-errors.js';
+import { mysqlErrors } from '../connection/database-errors.js';
 import { checkedConnection, type MysqlConnection } from '../options.js';
 import { MysqlMoving } from './mysql-moving.js';
 

@@ -8,17 +8,17 @@ import {
   type MovingDatabase,
   type StoreLooks,
 } from '@holdfast/sql-store';
-import { Database } from '../database.js';
-import { findSchema } from '../find-schema.js';
-import { type MigrationPlan, missingMigrations } from '../migrate.js';
+import { Database } from '../connection/database.js';
+import { checkServer, type Server } from '../connection/server-checks.js';
 import { migrateMysqlStore, REAL } from '../open-mysql-store.js';
 import type { CheckedConnection, MysqlConnection } from '../options.js';
-import { checkServer, type Server } from '../server.js';
-import { SqlText, sql } from '../sql-text.js';
-import type { Work } from '../work.js';
-import { serverName, storeLooks } from './store-looks.js';
-import { wholeRows } from './whole-rows.js';
-import { wholeTables } from './write-tables.js';
+import { findSchema } from '../schema/discovery.js';
+import { type MigrationPlan, missingMigrations } from '../schema/migrator.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
+import { serverName, storeLooks } from './move-checks.js';
+import { wholeRows } from './table-reader.js';
+import { wholeTables } from './table-writer.js';
 
 type Ask = Work['rows'];
 

@@ -1,9 +1,9 @@
 import type { EndRow } from '@holdfast/sql-store';
-import { insertRows, updating } from '../insert-rows.js';
-import { sql } from '../sql-text.js';
-import { momentOf, type Work } from '../work.js';
-import { forgetWhere } from './forget-rows.js';
-import { slices } from './places.js';
+import { forgetWhere } from '../sql/batch-deletes.js';
+import { insertRows, updating } from '../sql/inserts.js';
+import { slices } from '../sql/job-tables.js';
+import { sql } from '../sql/sql-text.js';
+import { momentOf, type Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const holdAwaited: Step<'holdAwaited'> = {

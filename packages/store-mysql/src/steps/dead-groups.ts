@@ -1,5 +1,5 @@
 import type { DeathRow } from '@holdfast/sql-store';
-import { joined, SqlText, sql } from '../sql-text.js';
+import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
 /** Counted where they are looked at: dead jobs have rows of their own, and are kept in some number only. */

@@ -1,5 +1,5 @@
 import type { EventRow } from '@holdfast/sql-store';
-import { SqlText, sql } from '../sql-text.js';
+import { SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
 export const listenOn: Step<'listenOn'> = {

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { HolderRow, KeyRow } from '@holdfast/sql-store';
-import { insertRows, updating } from '../insert-rows.js';
-import { SqlText, sql } from '../sql-text.js';
-import type { Work } from '../work.js';
-import { forgetPiece, forgetWhere } from './forget-rows.js';
-import { anyOf, slices } from './places.js';
+import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
+import { insertRows, updating } from '../sql/inserts.js';
+import { anyOf, slices } from '../sql/job-tables.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** Rows of `name_lock`. Two names of one row only wait for each other. */

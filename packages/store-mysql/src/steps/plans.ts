@@ -1,9 +1,9 @@
 import { JOB_STATES } from '@holdfast/contract';
-import { type ShownRow, snapshotText } from '../change-snapshot.js';
-import { SqlText, sql } from '../sql-text.js';
-import type { Work } from '../work.js';
-import { BY_ID, deleteRows } from './places.js';
-import { COUNTED, type CountedRow, sums } from './read-queues.js';
+import { type ShownRow, snapshotText } from '../sql/change-snapshot.js';
+import { BY_ID, deleteRows } from '../sql/job-tables.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
+import { COUNTED, type CountedRow, sums } from './queues.js';
 import type { Step } from './step.js';
 
 export const snapshot: Step<'snapshot'> = {

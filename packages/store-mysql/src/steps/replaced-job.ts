@@ -2,9 +2,10 @@
  * What a replace removes. A caller's transaction is REPEATABLE READ as a rule. There a search by anything but the whole primary key of an existing row locks a gap,
  * and until the transaction ends nobody could make a job ready or note an attempt. So rows are first looked up among what is committed, without a lock.
  */
-import { SqlText, sql } from '../sql-text.js';
-import { notUndone, type Work } from '../work.js';
-import { deleteRows, lockJobs, type WaitingRow } from './places.js';
+
+import { deleteRows, lockJobs, type WaitingRow } from '../sql/job-tables.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import { notUndone, type Work } from '../sql/step-context.js';
 
 const PLACES = ['ready', 'scheduled'] as const;
 /** Tables, each with the column that completes its key. */

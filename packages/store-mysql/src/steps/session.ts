@@ -1,6 +1,6 @@
-import { mysqlErrors } from '../database-errors.js';
-import { OWN_TABLES } from '../schema.js';
-import { SqlText, sql } from '../sql-text.js';
+import { mysqlErrors } from '../connection/database-errors.js';
+import { OWN_TABLES } from '../schema/schema.js';
+import { SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
 export const nextProcess: Step<'nextProcess'> = {

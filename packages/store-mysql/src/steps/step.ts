@@ -1,5 +1,5 @@
 import type { StatementName, Statements } from '@holdfast/sql-store';
-import type { Work } from '../work.js';
+import type { Work } from '../sql/step-context.js';
 
 /**
  * How a call is done where it is no part of a transaction. `separately`: its statements need not belong together. `together`: in one transaction.

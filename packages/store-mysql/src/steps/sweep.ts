@@ -1,11 +1,11 @@
 import type { JobState } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
 import type { HeadRow, OverdueRow } from '@holdfast/sql-store';
-import { SqlText, sql } from '../sql-text.js';
-import { Tally } from '../tally.js';
-import { changeOf, momentOf, type Work } from '../work.js';
-import { forgetPiece, forgetWhere } from './forget-rows.js';
-import { deleteRows, insertWaiting, type WaitingRow } from './places.js';
+import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
+import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
+import { Tally } from '../sql/ledger-entry.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import { changeOf, momentOf, type Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 function atMost(limit: number): SqlText {

@@ -1,7 +1,7 @@
 import type { BusyRow } from '@holdfast/sql-store';
-import { insertRows, updating } from '../insert-rows.js';
-import { sql } from '../sql-text.js';
-import { momentOf } from '../work.js';
+import { insertRows, updating } from '../sql/inserts.js';
+import { sql } from '../sql/sql-text.js';
+import { momentOf } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const tellWorkers: Step<'tellWorkers'> = {

@@ -1,8 +1,8 @@
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../test-database.js';
-import { proofRig } from './proof-rig.js';
+import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { proofRig } from './proof-harness.js';
 
 const database = await findTestDatabase();
 const seed = chooseSeed();

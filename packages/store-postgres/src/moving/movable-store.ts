@@ -1,6 +1,6 @@
 import type { MovableStore } from '@holdfast/contract/moving';
 import { MovableSqlStore, MoveFailures } from '@holdfast/sql-store';
-import { postgresErrors } from '../database-errors.js';
+import { postgresErrors } from '../connection/database-errors.js';
 import { checkedConnection, type PostgresConnection } from '../options.js';
 import { PostgresMoving } from './postgres-moving.js';
 

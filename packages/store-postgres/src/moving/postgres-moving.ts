@@ -7,14 +7,14 @@ import {
   type MovingDatabase,
   type StoreLooks,
 } from '@holdfast/sql-store';
-import { checkServer } from '../check-server.js';
-import { Database } from '../database.js';
-import { neededUpgrade } from '../migrate.js';
+import { Database } from '../connection/database.js';
+import { checkServer } from '../connection/server-checks.js';
+import { neededUpgrade } from '../migrator.js';
 import { migratePostgresStore } from '../open-postgres-store.js';
 import type { CheckedConnection, PostgresConnection } from '../options.js';
-import { type Ask, asking, storeLooks, wholeRows } from './read-rows.js';
-import * as text from './read-statements.js';
-import { wholeTables } from './write-tables.js';
+import * as text from './move-statements.js';
+import { type Ask, asking, storeLooks, wholeRows } from './table-reader.js';
+import { wholeTables } from './table-writer.js';
 
 /** A store that is moved in or out of a schema of PostgreSQL: in one transaction, with the tables locked. */
 export class PostgresMoving implements MovingDatabase {

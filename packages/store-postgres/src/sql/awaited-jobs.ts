@@ -1,4 +1,4 @@
-import { forgetPiece, MOMENT } from './parts.js';
+import { forgetPiece, MOMENT } from './fragments.js';
 
 /** $1 jobs, $2 process, $3 for how many milliseconds. */
 export const HOLD_AWAITED = `

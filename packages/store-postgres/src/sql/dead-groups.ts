@@ -1,5 +1,5 @@
-import { forgetPiece } from './parts.js';
-import { PIECE_LINES, takenFrom } from './read-queues.js';
+import { forgetPiece } from './fragments.js';
+import { PIECE_LINES, takenFrom } from './queues.js';
 
 /** Adds up a piece of the ledger of deaths. Two who do it at once add different lines. */
 export const FOLD_DEATHS = `

@@ -1,4 +1,4 @@
-import { forgetPiece, MOMENT, STILL_OPEN } from './parts.js';
+import { forgetPiece, MOMENT, STILL_OPEN } from './fragments.js';
 
 /** Ahead of every hash. */
 const TURN_OF_MANY = "'-9223372036854775808'::int8";

@@ -1,4 +1,4 @@
-import { COUNTS_IN_STATES, SUMS } from './read-queues.js';
+import { COUNTS_IN_STATES, SUMS } from './queues.js';
 
 /** What the database shows at this moment, as it writes it. */
 export const SNAPSHOT = 'select pg_current_snapshot()::text as snapshot';

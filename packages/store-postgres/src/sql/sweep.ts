@@ -1,5 +1,5 @@
 import { STEP_ROWS } from '@holdfast/sql-store';
-import { counted, forgetPiece, MOMENT, PLACE, place } from './parts.js';
+import { counted, forgetPiece, MOMENT, PLACE, place } from './fragments.js';
 
 /** What is there to do: asked by the leader again and again, so one quick look at indexes and at small tables. */
 export const LOOK = `

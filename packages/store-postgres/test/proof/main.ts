@@ -2,11 +2,11 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
-import { NO_CLUSTER } from '../own-cluster.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../test-database.js';
+import { NO_CLUSTER } from '../harness/private-cluster.js';
+import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';
 import { allConnectionsKilled, cutOff, serverCrashed } from './outages.js';
-import { proofRig } from './proof-rig.js';
+import { proofRig } from './proof-harness.js';
 
 const FAULTS: readonly Fault[] = ['none', 'kill', 'terminate'];
 const OUTAGES: Readonly<Record<string, (url: string) => Promise<OutageFigures | undefined>>> = {

@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeaseRef, type StoreHealth } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
 import { type StoreAccount, storeAccount } from '@holdfast/store-tests';
-import type { PostgresRig } from '../test-database.js';
-import { proofRig } from './proof-rig.js';
+import type { PostgresRig } from '../harness/test-database.js';
+import { proofRig } from './proof-harness.js';
 
 export interface OutageFigures extends StoreAccount {
   /** Jobs whose enqueue was answered. */

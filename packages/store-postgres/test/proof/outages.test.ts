@@ -1,6 +1,6 @@
 import { describe, expect, it, type TestContext } from 'vitest';
-import { NO_CLUSTER } from '../own-cluster.js';
-import { findTestDatabase, NO_DATABASE } from '../test-database.js';
+import { NO_CLUSTER } from '../harness/private-cluster.js';
+import { findTestDatabase, NO_DATABASE } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';
 import { allConnectionsKilled, cutOff, serverCrashed } from './outages.js';
 

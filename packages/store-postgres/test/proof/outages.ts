@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { TcpProxy } from '@holdfast/store-tests';
-import { OwnCluster } from '../own-cluster.js';
-import { PostgresRig } from '../test-database.js';
+import { OwnCluster } from '../harness/private-cluster.js';
+import { PostgresRig } from '../harness/test-database.js';
 import { endure, type OutageFigures } from './outage.js';
 
 const OPTIONS = { retention: { completed: { count: 1_000_000 } }, sweepMs: 100, connectTimeoutMs: 1000 };

@@ -1,0 +1,159 @@
+import { type Enqueued, RequestMismatchError } from '@holdfast/contract';
+import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import type { QueueNames } from '../queue-registry.js';
+import type { JobNames } from '../rows/job-ids.js';
+import type { PlacedRow, Queries, SqlDatabase } from '../statements.js';
+import { DedupePlan, keyName } from './dedupe-plan.js';
+import { type CheckedJob, jobRow, jobRows } from './new-jobs.js';
+
+export interface Stored {
+  readonly answers: Enqueued[];
+  /** Of jobs that were stored or held: the queue, and after how long the job may start. */
+  readonly starts: readonly PlacedRow[];
+}
+
+export interface EnqueueRequest {
+  readonly id: string;
+  readonly fingerprint: string;
+}
+
+interface OpenTransaction {
+  readonly queries: Queries;
+  readonly owner: 'store' | 'caller';
+}
+
+/** A job that was to be replaced may be claimed at the same moment; then the plan is made anew, but not for ever. */
+const PLANS_MAX = 50;
+
+/** Stores jobs: in one statement, or in a transaction where keys or a request have to be looked at first. */
+export class Enqueuing {
+  readonly #database: SqlDatabase;
+  readonly #queues: QueueNames;
+  readonly #names: JobNames;
+
+  constructor(database: SqlDatabase, queues: QueueNames, names: JobNames) {
+    this.#database = database;
+    this.#queues = queues;
+    this.#names = names;
+  }
+
+  async enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Stored> {
+    if (jobs.length === 0) return { answers: [], starts: [] };
+    const queueIds = await this.#queues.idsOf(jobs.map(({ queue }) => queue));
+    const keyed = jobs.some(({ dedupe }) => dedupe !== undefined);
+    if (!keyed && request === undefined) return this.#plain(this.#database, jobs, queueIds);
+    return this.#database.transaction((queries) => this.#within({ queries, owner: 'store' }, jobs, queueIds, request));
+  }
+
+  /**
+   * In a transaction of the caller's.
+   * @param kept the connection that the store keeps, if it has one
+   */
+  async enqueueIn(
+    queries: Queries,
+    kept: Queries | undefined,
+    jobs: readonly CheckedJob[],
+    request: EnqueueRequest | undefined,
+  ): Promise<Stored> {
+    if (jobs.length === 0) return { answers: [], starts: [] };
+    const names = jobs.map(({ queue }) => queue);
+    const queueIds = await this.#queues.idsIn(queries, kept, names);
+    return this.#within({ queries, owner: 'caller' }, jobs, queueIds, request);
+  }
+
+  async #within(
+    open: OpenTransaction,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+    request: EnqueueRequest | undefined,
+  ): Promise<Stored> {
+    const { queries } = open;
+    const store = () =>
+      jobs.some(({ dedupe }) => dedupe !== undefined)
+        ? this.#keyed(open, jobs, queueIds)
+        : this.#plain(queries, jobs, queueIds);
+    return request === undefined ? store() : this.#once(queries, request, store);
+  }
+
+  async #plain(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>): Promise<Stored> {
+    const rows = await queries.run('enqueue', [jobRows(jobs, queueIds)]);
+    const answers = rows.map(({ number, waits_ms }): Enqueued => {
+      return { id: this.#names.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
+    });
+    return { answers, starts: rows };
+  }
+
+  async #keyed(
+    open: OpenTransaction,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+  ): Promise<Stored> {
+    const { plan, taken } = await this.#lastingPlan(open, jobs, queueIds);
+    const inserted =
+      plan.inserts.length === 0 ? [] : await open.queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
+    // New ones last: a commit may be recognised by the last one.
+    const starts = [...taken, ...inserted];
+    const numbers = inserted.map(({ number }) => number);
+    const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
+      return { id: this.#names.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };
+    });
+    return { answers, starts };
+  }
+
+  /** A plan whose waiting jobs are locked and replaced. One that has gone does not end a round: workers would take the next one during each new plan. */
+  async #lastingPlan(
+    { queries, owner }: OpenTransaction,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+  ) {
+    const replaced = new Map<number, CheckedJob>();
+    const taken: PlacedRow[] = [];
+    for (let plans = 0; plans < PLANS_MAX; plans++) {
+      const plan = await this.#plan(queries, jobs, queueIds);
+      const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
+      // One that started before the caller commits would not see the data that it is asked to run for.
+      const standIns = owner === 'caller' ? [...plan.standIns] : [];
+      const wanted = taken.length + replaces.length + standIns.length;
+      if (standIns.length > 0) taken.push(...(await queries.run('holdWaiting', [standIns])));
+      for (const [number, job] of replaces) {
+        const [row] = await queries.run('replace', [[jobRow(job, queueIds)], number]);
+        if (row === undefined) continue;
+        replaced.set(number, job);
+        taken.push(row);
+      }
+      if (taken.length === wanted) return { plan, taken };
+    }
+    throw new Error(`The jobs of these keys moved on ${PLANS_MAX} times while they were to be locked.`);
+  }
+
+  async #plan(
+    queries: Queries,
+    jobs: readonly CheckedJob[],
+    queueIds: ReadonlyMap<string, number>,
+  ): Promise<DedupePlan> {
+    const keyed = jobs.filter(({ dedupe }) => dedupe !== undefined);
+    const all = keyed.map(({ queue, row }) => ({ queue_id: queueIds.get(queue) ?? 0, key: row.dedupe_key ?? '' }));
+    const keys = new Map(all.map((key) => [keyName(key.queue_id, key.key), key]));
+    await queries.run('lockNames', ['key', [...keys.keys()]]);
+    const holders = await queries.run('keyHolders', [[...keys.values()]]);
+    const windows = await queries.run('keyWindows', [[...keys.values()]]);
+    const [now] = await queries.run('time', []);
+    const plan = new DedupePlan(holders, windows, now?.at_ms ?? 0);
+    for (const job of jobs) plan.add(job, queueIds.get(job.queue) ?? 0);
+    return plan;
+  }
+
+  /** Makes the call unless it was made before. @throws RequestMismatchError */
+  async #once(queries: Queries, { id, fingerprint }: EnqueueRequest, store: () => Promise<Stored>): Promise<Stored> {
+    await queries.run('lockNames', ['request', [id]]);
+    const [known] = await queries.run('findRequest', [id, LIMITS.requestKeptMs]);
+    if (known !== undefined) {
+      if (known.fingerprint !== fingerprint) throw new RequestMismatchError(id);
+      return { answers: JSON.parse(known.answer) as Enqueued[], starts: [] };
+    }
+    const stored = await store();
+    const { length } = stored.answers;
+    await queries.run('keepRequest', [id, fingerprint, length, JSON.stringify(stored.answers)]);
+    return stored;
+  }
+}

@@ -1,0 +1,161 @@
+import { type JobEnd, StoreClosedError } from '@holdfast/contract';
+import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
+import type { EndRow } from '../end-row.js';
+import { resultIn } from '../rows/columns.js';
+import type { LocatedRow, SqlDatabase } from '../statements.js';
+
+/** How often all awaited jobs are checked, for those that another process ends. */
+const POLL_MS = 250;
+/** With very many waits, the pause between two checks is this many times as long as a check. */
+const PAUSE_FACTOR = 5;
+/** The holds of a process that was killed expire after this time. */
+const HOLD_MS = 300_000;
+const RENEW_MS = 60_000;
+const NUMBERS_MAX = 10_000;
+/** Fewer, because each row carries a result of up to 256 KiB. */
+const ENDS_MAX = 500;
+
+/**
+ * The calls of one process that wait for jobs to end. An awaited job has a row in the table `awaited` (a hold), and
+ * retention skips it until its end has been read here. All waits share one loop, which uses one connection at a time.
+ */
+export class EndWaits {
+  readonly #database: SqlDatabase;
+  readonly #processId: number;
+  readonly #waiters = new EndWaiters<number>((number) => this.#unwaited(number));
+  /** Waits that the database has not confirmed yet. */
+  readonly #new = new Set<number>();
+  /** Jobs that this process has just settled. */
+  readonly #settled = new Set<number>();
+  /** Holds to delete. */
+  readonly #unneeded = new Set<number>();
+  #pollAtMs = 0;
+  #renewAtMs = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #running: Promise<void> | undefined;
+
+  constructor(database: SqlDatabase, processId: number) {
+    this.#database = database;
+    this.#processId = processId;
+  }
+
+  wait(queue: string, number: number, signal: AbortSignal | undefined): Promise<JobEnd> {
+    const end = this.#waiters.add(number, queue, signal);
+    this.#unneeded.delete(number);
+    this.#new.add(number);
+    this.#wake();
+    return end;
+  }
+
+  /** Checks these jobs now instead of at the next poll. */
+  settled(leases: readonly { readonly number: number }[]): void {
+    if (this.#waiters.size === 0) return;
+    for (const { number } of leases) if (this.#waiters.has(number)) this.#settled.add(number);
+    if (this.#settled.size > 0) this.#wake();
+  }
+
+  /** Reports the jobs that have ended, rejects the other waits, and deletes their holds. Never rejects. */
+  async close(): Promise<void> {
+    this.settled(this.#waiters.keys().map((number) => ({ number })));
+    await this.#running;
+    this.abandon();
+    await this.#running;
+  }
+
+  abandon(): void {
+    this.#waiters.reject(this.#waiters.keys(), new StoreClosedError());
+  }
+
+  #unwaited(number: number): void {
+    this.#new.delete(number);
+    this.#unneeded.add(number);
+    this.#wake();
+  }
+
+  #wake(): void {
+    clearTimeout(this.#timer);
+    this.#running ??= this.#run();
+  }
+
+  async #run(): Promise<void> {
+    // Lets the waits of one turn of the event loop share their statements.
+    await new Promise((resolve) => process.nextTick(resolve));
+    do await this.#round();
+    while (this.#new.size + this.#settled.size + this.#unneeded.size > 0);
+    this.#running = undefined;
+    if (this.#waiters.size > 0) this.#timer = setTimeout(() => this.#wake(), this.#pollAtMs - performance.now());
+  }
+
+  /** A failure rejects only new waits. The others outlast an outage, and the next poll checks them. */
+  async #round(): Promise<void> {
+    const [added, settled, unneeded] = [take(this.#new), take(this.#settled), take(this.#unneeded)];
+    const startedAtMs = performance.now();
+    const isPoll = startedAtMs >= this.#pollAtMs;
+    try {
+      await this.#hold(added);
+      await this.#readEnds(settled);
+      await this.#check(isPoll ? this.#waiters.keys() : added);
+    } catch (error) {
+      this.#waiters.reject(added, error);
+    }
+    const nowMs = performance.now();
+    if (isPoll) this.#pollAtMs = nowMs + Math.max(POLL_MS, Math.min(PAUSE_FACTOR * (nowMs - startedAtMs), RENEW_MS));
+    // A hold that cannot be deleted expires.
+    await this.#release(unneeded).catch(() => {});
+  }
+
+  async #hold(added: readonly number[]): Promise<void> {
+    const isRenewal = performance.now() >= this.#renewAtMs;
+    for (const numbers of batches(isRenewal ? this.#waiters.keys() : added, NUMBERS_MAX)) {
+      await this.#database.run('holdAwaited', [numbers, this.#processId, HOLD_MS]);
+    }
+    if (isRenewal) this.#renewAtMs = performance.now() + RENEW_MS;
+  }
+
+  async #release(unneeded: readonly number[]): Promise<void> {
+    for (const numbers of batches(unneeded, NUMBERS_MAX)) {
+      await this.#database.run('releaseAwaited', [numbers, this.#processId]);
+    }
+  }
+
+  async #check(awaited: readonly number[]): Promise<void> {
+    for (const numbers of batches(awaited, NUMBERS_MAX)) {
+      const rows = await this.#database.run('locate', [numbers]);
+      const queues = new Map(rows.map(({ number, queue }) => [number, queue]));
+      for (const number of numbers) {
+        this.#waiters.resolve(number, (queue) => (queues.get(number) === queue ? undefined : MISSING));
+      }
+      await this.#readEnds(rows.filter(hasEnded).map(({ number }) => number));
+    }
+  }
+
+  async #readEnds(awaited: readonly number[]): Promise<void> {
+    for (const numbers of batches(awaited, ENDS_MAX)) {
+      for (const row of await this.#database.run('ends', [numbers])) {
+        this.#waiters.resolve(row.number, (queue) => endOfJob(queue, outcomeOf(row)));
+      }
+    }
+  }
+}
+
+function hasEnded({ state }: LocatedRow): boolean {
+  return state === 'completed' || state === 'dead' || state === 'cancelled';
+}
+
+function outcomeOf(row: EndRow): JobOutcome {
+  const { queue, state, error_class, error_message, error_stack } = row;
+  const stack = error_stack === null ? {} : { stack: error_stack };
+  const attemptLog =
+    error_class === null ? [] : [{ error: { class: error_class, message: error_message ?? '', ...stack } }];
+  return { queue, state, ...resultIn(row), attemptLog };
+}
+
+function take(numbers: Set<number>): number[] {
+  const taken = [...numbers];
+  numbers.clear();
+  return taken;
+}
+
+function* batches(numbers: readonly number[], size: number): Generator<number[]> {
+  for (let from = 0; from < numbers.length; from += size) yield numbers.slice(from, from + size);
+}

@@ -1,0 +1,113 @@
+import type { Attempt, LogLine, NoteItem, SettleResult } from '@holdfast/contract';
+import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
+import { type JobNames, tokenNumber } from '../rows/job-ids.js';
+import type { LeaseKey } from '../rows/lease-rows.js';
+import type { Queries, RowOfNote, SqlDatabase } from '../statements.js';
+import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
+import { answerOf, leaseName, locate } from './settlement.js';
+
+const LOCK_WAITS = { patienceMs: 100, waitMs: WAIT_MS_MAX };
+
+interface NotesOfAttempt {
+  readonly token: number;
+  readonly progress: string | undefined;
+  readonly lines: readonly LogLine[];
+  readonly droppedLines: number;
+}
+
+export interface NoteCall {
+  readonly leases: readonly LeaseKey[];
+  readonly notes: readonly CheckedNote[];
+}
+
+/** @throws InvalidArgumentError */
+export function checkedNotes(items: readonly NoteItem[], names: JobNames): NoteCall {
+  checkItems('note', items);
+  const notes = items.map((item, index) => {
+    checkLease('note', index, item);
+    return checkedNote(index, item);
+  });
+  return { leases: items.map(({ id, token }) => ({ number: names.number(id), token: tokenNumber(token) })), notes };
+}
+
+/** Keeps notes of live leases. They are few beside claims and acks, so that what is too much is cut off here and not in the database. */
+export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<SettleResult[]> {
+  const { leases } = call;
+  if (leases.length === 0) return [];
+  const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
+  const rows = await pastLocks(database, pairs, LOCK_WAITS, (left) =>
+    database.transaction(async (queries) => {
+      const tried = await queries.run('holdLeases', [left]);
+      const held = tried.filter((row) => !row.is_locked);
+      await keepIn(queries, held, call);
+      return tried;
+    }),
+  );
+  // Without their locks: a worker settles none of the jobs that have notes until this call is answered.
+  const ending = rows.filter((row) => row.is_locked);
+  await keepIn(database, ending, call);
+  const live = new Set(rows.map(leaseName));
+  const others = leases.filter((lease) => !live.has(leaseName(lease)));
+  const located = await locate(database, others);
+  return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : answerOf(located.get(lease.number), undefined)));
+}
+
+/** What a note tells beside an attempt. */
+export function toldOf(row: RowOfNote | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
+  if (row === undefined) return {};
+  const { progress, lines, droppedLines } = notesOf(row);
+  return {
+    ...(progress === undefined ? {} : { progress }),
+    ...(lines.length === 0 ? {} : { lines }),
+    ...(droppedLines === 0 ? {} : { droppedLines }),
+  };
+}
+
+async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, notes }: NoteCall): Promise<void> {
+  if (live.length === 0) return;
+  const rows = await queries.run('notedLeases', [live]);
+  const byLease = new Map(rows.map((row): [string, CheckedNote[]] => [leaseName(row), []]));
+  for (const [index, lease] of leases.entries()) byLease.get(leaseName(lease))?.push(notes[index]!);
+  const kept = rows.flatMap(({ number, token, notes: before }) => {
+    const told = byLease.get(leaseName({ number, token })) ?? [];
+    const attempts = told.reduce((all, note) => withNote(all, token, note), (before ?? []).map(notesOf));
+    return attempts.map((attempt) => ({
+      number,
+      token: attempt.token,
+      progress: attempt.progress ?? null,
+      lines: JSON.stringify(attempt.lines),
+      dropped_lines: attempt.droppedLines,
+    }));
+  });
+  if (kept.length > 0) await queries.run('keepNotes', [kept]);
+}
+
+/** All attempts of a job together keep so many lines: those of the newest. */
+function withNote(
+  attempts: readonly NotesOfAttempt[],
+  token: number,
+  { progress, lines, droppedLines }: CheckedNote,
+): NotesOfAttempt[] {
+  const last = attempts.find((attempt) => attempt.token === token);
+  const noted = {
+    token,
+    progress: progress ?? last?.progress,
+    lines: [...(last?.lines ?? []), ...lines],
+    droppedLines: (last?.droppedLines ?? 0) + droppedLines,
+  };
+  const allowance = new LineAllowance();
+  const all = [...attempts.filter((attempt) => attempt !== last), noted].toReversed().map((attempt) => {
+    const kept = allowance.take(attempt.lines);
+    return { ...attempt, lines: kept, droppedLines: attempt.droppedLines + attempt.lines.length - kept.length };
+  });
+  return all.toReversed();
+}
+
+function notesOf({ token, progress, lines, dropped_lines }: RowOfNote): NotesOfAttempt {
+  return {
+    token,
+    progress: progress ?? undefined,
+    lines: lines === null ? [] : (JSON.parse(lines) as LogLine[]),
+    droppedLines: dropped_lines,
+  };
+}

@@ -1,0 +1,126 @@
+import type { Retention, RetentionBounds } from '@holdfast/contract';
+import { boundsOf, keptUntilMs, STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
+import { STEP_ROWS, STEPS } from '../rows/counts.js';
+import type { HeadRow, PieceRow, SqlDatabase, StatementName, Statements } from '../statements.js';
+import { DueWork, isOver } from './due-work.js';
+
+/** Events are kept for those who read them a little later. */
+const EVENTS_KEPT_MS = 120_000;
+/** What is forgotten without hurry is looked for this often. */
+const SLOW_MS = 30_000;
+/** An ended job is kept this long in any case, so that a `waitFor` that has just begun has time to hold it. */
+const MIN_AGE_MS = 1000;
+const GRAIN_MS_MAX = 60_000;
+
+/** Statements that do a piece of their work, and say whether there is more. */
+type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends PieceRow ? Name : never }[StatementName];
+
+export interface SweepingOptions {
+  readonly database: SqlDatabase;
+  readonly retention: Retention;
+  /** Jobs of these queues became ready. */
+  readonly ready: (queueIds: readonly number[]) => void;
+}
+
+/**
+ * What is due at this moment, done once. Each step takes rows that nobody else is taking, so several processes may do it at once. What has time is done in pieces,
+ * between which it makes way for jobs and leases whose time comes.
+ */
+export class Sweeping {
+  readonly #options: SweepingOptions;
+  readonly #due: DueWork;
+  #slowAtMs = Number.NEGATIVE_INFINITY;
+  /** Time of the database at which a job may be too old to be kept, though nothing else happens. */
+  #retainAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(options: SweepingOptions) {
+    this.#options = options;
+    this.#due = new DueWork(options);
+  }
+
+  /** @returns in how many milliseconds something else is due that is known by now */
+  async due(): Promise<number> {
+    await this.#due.do(await this.#due.look());
+    return this.#due.nextInMs;
+  }
+
+  /** That, and everything that need not be done to the millisecond. */
+  async all(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
+    const look = await this.#due.look();
+    await this.#due.do(look);
+    const isChanged = look.to_fold || [look.job_expires_in_ms, look.due_in_ms, look.lease_ends_in_ms].some(isOver);
+    if (isChanged) await this.#finish('fold', []);
+    if (isChanged || look.to_catch_up) await this.#finish('catchUp', []);
+    if (isChanged || look.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
+    await this.#slowly();
+    await this.#due.meanwhile();
+    return this.#due.nextInMs;
+  }
+
+  /** Until nothing is left of it, however much there was: what is not folded makes every count slower. */
+  async #finish<Name extends PieceName>(name: Name, values: Statements[Name]['values']): Promise<void> {
+    await this.#inPieces(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
+  }
+
+  /** Forgets jobs that were kept for long enough. Where it fails it is done again with the next look. */
+  async #retain(minAgeMs: number | null): Promise<void> {
+    const { database, retention } = this.#options;
+    this.#retainAtMs = Number.NEGATIVE_INFINITY;
+    let nextMs = Number.POSITIVE_INFINITY;
+    for (const head of await database.run('endedHeads', [])) {
+      const bounds = boundsOf(retentionOf(retention, head.name), head.state);
+      if (bounds === undefined) continue;
+      // A job that was skipped is tried again by the next sweep.
+      if (!(await this.#retainQueue(head, bounds, minAgeMs))) nextMs = Number.NEGATIVE_INFINITY;
+      if (bounds.ageMs !== null) nextMs = Math.min(nextMs, keptUntilMs(head.ended_at_ms, bounds.ageMs));
+    }
+    this.#retainAtMs = nextMs;
+  }
+
+  /** @returns whether every job beyond the bounds was deleted */
+  async #retainQueue(
+    head: HeadRow,
+    { count, ageMs, bytes }: RetentionBounds,
+    minAgeMs: number | null,
+  ): Promise<boolean> {
+    const { database } = this.#options;
+    const of = [head.queue_id, head.state] as const;
+    let isComplete = true;
+    const forget = (find: () => Promise<readonly { readonly number: number }[]>) =>
+      this.#inPieces(async () => {
+        const numbers = (await find()).map(({ number }) => number);
+        if (numbers.length === 0) return false;
+        const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, head.state, minAgeMs]);
+        if (deleted < numbers.length) isComplete = false;
+        // Skipped jobs would be found again and again.
+        return numbers.length >= STEP_ROWS && deleted > 0;
+      });
+    await forget(() => database.run('beyondCount', [...of, count, STEP_ROWS]));
+    if (ageMs !== null && keptUntilMs(head.ended_at_ms, ageMs) <= head.at_ms) {
+      const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));
+      await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, STEP_ROWS]));
+    }
+    if (bytes !== null) await forget(() => database.run('beyondBytes', [...of, bytes, STEP_ROWS]));
+    return isComplete;
+  }
+
+  async #slowly(): Promise<void> {
+    if (performance.now() - this.#slowAtMs < SLOW_MS) return;
+    this.#slowAtMs = performance.now();
+    await this.#finish('forgetEvents', [EVENTS_KEPT_MS]);
+    await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
+    await this.#finish('forgetDeaths', []);
+    await this.#finish('forgetThroughput', [2 * STEPS]);
+    await this.#finish('forgetWindows', []);
+    await this.#finish('forgetRequests', [LIMITS.requestKeptMs, LIMITS.requestsKept, LIMITS.requestJobsKept]);
+    await this.#finish('forgetAwaited', []);
+  }
+
+  /** @param piece answers whether there may be more */
+  async #inPieces(piece: () => Promise<boolean>): Promise<void> {
+    for (let more = true; more; ) {
+      more = await piece();
+      await this.#due.meanwhile();
+    }
+  }
+}

@@ -1,0 +1,162 @@
+import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
+import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { locate } from '../leases/settlement.js';
+import { payloadOf } from '../payload-columns.js';
+import type { QueueNames } from '../queue-registry.js';
+import type { JobNames } from '../rows/job-ids.js';
+import type { RowReader } from '../rows/job-rows.js';
+import type { JobPlace, Queries, RowOfFound } from '../statements.js';
+import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
+
+/** Matches are counted no further. */
+const COUNTED_MAX = 10_000;
+/** Of one page; then it is given as far as it has come. */
+const PAGE_MS_MAX = 250;
+
+export const BROWSING_CAPABILITIES = { fillsPages: true, searchesText: true, listsPayloads: true } as const;
+
+export interface BrowsingParts {
+  readonly database: Queries;
+  readonly queues: QueueNames;
+  readonly names: JobNames;
+  readonly rows: RowReader;
+}
+
+/** Finds jobs, newest first. */
+export class Browsing {
+  readonly #parts: BrowsingParts;
+
+  constructor(parts: BrowsingParts) {
+    this.#parts = parts;
+  }
+
+  async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
+    const below = page.cursor === undefined ? null : this.#parts.names.cursor(page.cursor);
+    const place = await this.#parts.queues.placeOf(filter);
+    if (place === undefined) {
+      const total = { value: 0, relation: 'exact' } as const;
+      return { rows: [], total, ...(isSearch(filter) ? { scan: { scanned: 0, exhausted: true } } : {}) };
+    }
+    if (isSearch(filter)) return this.#search(filter, place, below, page);
+    const [rows, [counted]] = await Promise.all([
+      this.#slice(filter, place, page)(page.limit + 1, below),
+      this.#parts.database.run('count', [place, COUNTED_MAX + 1]),
+    ]);
+    const shown = await this.#shown(rows.slice(0, page.limit), page);
+    const next = rows.length > page.limit ? shown.at(-1)?.id : undefined;
+    const count = counted?.count ?? 0;
+    return {
+      rows: shown,
+      ...(next === undefined ? {} : { next }),
+      total: { value: Math.min(count, COUNTED_MAX), relation: count > COUNTED_MAX ? 'atLeast' : 'exact' },
+    };
+  }
+
+  /** Jobs of a filter that have not changed since a snapshot, below a number. */
+  async find(
+    filter: JobFilter,
+    snapshot: string,
+    below: number | null,
+    bounds: SearchBounds,
+    found: (row: RowOfFound) => void,
+  ): Promise<Searched> {
+    const place = await this.#placeOf(filter, snapshot);
+    if (place === undefined) return { scanned: 0 };
+    return searchJobs(this.#slice(filter, place), rowMatcher(filter, this.#parts.rows), found, below, bounds);
+  }
+
+  /** All of them, in order of enqueue; the filter is no search. */
+  async numbers(filter: JobFilter & { readonly state: JobState }, snapshot: string): Promise<number[]> {
+    const place = await this.#placeOf(filter, snapshot);
+    if (place === undefined) return [];
+    const rows = await this.#parts.database.run('numbers', [{ ...place, state: filter.state }]);
+    return rows.map(({ number }) => number);
+  }
+
+  /** How many jobs of a filter that is no search there are in each state of each queue, but for what changed since a snapshot. */
+  async count(
+    filter: JobFilter,
+    snapshot: string,
+    states: readonly JobState[],
+  ): Promise<{ readonly state: JobState; readonly queue: string; readonly count: number }[]> {
+    const place = await this.#placeOf(filter, snapshot);
+    if (place === undefined) return [];
+    const counts = states.map(async (state) => {
+      const rows = await this.#parts.database.run('countByQueue', [{ ...place, state }]);
+      return rows.map(({ queue, count }) => ({ state, queue, count }));
+    });
+    return (await Promise.all(counts)).flat();
+  }
+
+  async #search(filter: JobFilter, place: JobPlace, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
+    const { names, rows } = this.#parts;
+    const found: RowOfFound[] = [];
+    const slice = this.#slice(filter, place, page, await this.#idMatch(filter));
+    const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
+    const { next, scanned } = await searchJobs(
+      slice,
+      rowMatcher(filter, rows),
+      (row) => found.push(row),
+      below,
+      bounds,
+    );
+    const exhausted = next === undefined;
+    return {
+      rows: await this.#shown(found, page),
+      ...(next === undefined ? {} : { next: names.id(next) }),
+      total: { value: found.length, relation: exhausted && below === null ? 'exact' : 'atLeast' },
+      scan: { scanned, exhausted, ...(exhausted ? {} : { candidates: await this.#candidates(place) }) },
+    };
+  }
+
+  /**
+   * Reads the jobs of a place that have the filter's id, with the payload columns that the filter and the page need.
+   */
+  #slice(filter: JobFilter, place: JobPlace, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
+    const { database, names } = this.#parts;
+    const isListed = page?.withPayload === true;
+    const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
+    const sliceOf =
+      (where: JobPlace): Slice =>
+      (rows, below) =>
+        database.run('page', [where, below, rows, withText, isListed]);
+    if (filter.id === undefined) return sliceOf(place);
+    return sliceOfRanges(names.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...place, numbers }));
+  }
+
+  async #idMatch({ id = '' }: JobFilter): Promise<IdMatch> {
+    const { database, names } = this.#parts;
+    const located = await locate(database, [{ number: names.number(id) }]);
+    return located.size === 0 ? 'prefix' : 'whole';
+  }
+
+  /** From the ledger, which does not count job names: an upper bound where the place has one. */
+  async #candidates({ queueId, state, errorFingerprint }: JobPlace): Promise<number> {
+    const wanted = state ?? (errorFingerprint === undefined ? undefined : 'dead');
+    const [row] = await this.#parts.database.run('plannedCounts', [queueId ?? null]);
+    const counts = (row?.counts ?? []).filter(([, counted]) => wanted === undefined || counted === wanted);
+    return counts.reduce((sum, [, , count]) => sum + count, 0);
+  }
+
+  async #shown(found: readonly RowOfFound[], { withPayload }: PageRequest): Promise<JobRow[]> {
+    const shown: JobRow[] = [];
+    for (const row of found) {
+      const payload = withPayload ? await this.#payloadOf(row) : undefined;
+      shown.push({ ...this.#parts.rows.job(row), ...(payload === undefined ? {} : { payload }) });
+    }
+    return shown;
+  }
+
+  async #payloadOf({ number, payload_text = null, payload_bytes }: RowOfFound): Promise<Payload | undefined> {
+    if (payload_text !== null || payload_bytes !== undefined) return payloadOf(payload_text, payload_bytes ?? null);
+    // The `page` statement of a third-party dialect may ignore `withBytes`.
+    const [detail] = await this.#parts.database.run('detail', [number]);
+    return detail && payloadOf(detail.payload_text, detail.payload_bytes);
+  }
+
+  /** What there is an index for. `undefined` where nothing can match. */
+  async #placeOf(filter: JobFilter, snapshot: string): Promise<JobPlace | undefined> {
+    const place = await this.#parts.queues.placeOf(filter);
+    return place && { ...place, since: snapshot };
+  }
+}

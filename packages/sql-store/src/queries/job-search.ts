@@ -1,0 +1,110 @@
+import type { JobFilter, JobRow } from '@holdfast/contract';
+import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
+import type { RowReader } from '../rows/job-rows.js';
+import type { RowOfFound } from '../statements.js';
+
+/** Rows that are asked for at once. */
+const SLICE_ROWS = 500;
+
+/** Reads up to `rows` jobs below a number, newest first. Returns fewer only when no more exist. */
+export type Slice = (rows: number, below: number | null) => Promise<readonly RowOfFound[]>;
+
+export interface SearchBounds {
+  /** Jobs that are found, at most. */
+  readonly limit: number;
+  /** Jobs that are looked at, at most. */
+  readonly scanMax: number;
+  /** The search ends when it has taken so long, but not before it has looked at one slice. */
+  readonly longestMs: number;
+}
+
+export interface Searched {
+  readonly scanned: number;
+  /** The job that was looked at last, where there may be more. */
+  readonly next?: number;
+}
+
+/**
+ * What the tables have no index for is looked for in slices, the newest jobs first; claims go on between two of them.
+ * @param slice jobs below a number that match what there is an index for
+ * @param found told of each job that matches
+ */
+export async function searchJobs(
+  slice: Slice,
+  matches: (row: RowOfFound) => boolean,
+  found: (row: RowOfFound) => void,
+  below: number | null,
+  { limit, scanMax, longestMs }: SearchBounds,
+): Promise<Searched> {
+  const untilMs = performance.now() + longestMs;
+  let count = 0;
+  let scanned = 0;
+  let place = below;
+  for (;;) {
+    const wanted = Math.min(SLICE_ROWS, scanMax - scanned);
+    const looked = await slice(wanted, place);
+    for (const row of looked) {
+      const isFound = matches(row);
+      if (isFound && count === limit) return { scanned, ...nextOf(place) };
+      scanned++;
+      place = row.number;
+      if (!isFound) continue;
+      count++;
+      found(row);
+    }
+    if (looked.length < wanted) return { scanned };
+    if (scanned >= scanMax || performance.now() > untilMs) return { scanned, ...nextOf(place) };
+  }
+}
+
+function nextOf(place: number | null) {
+  return place === null ? {} : { next: place };
+}
+
+/** A slice over the jobs in these ranges, which are given highest first. */
+export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRange) => Slice): Slice {
+  return async (wanted, below) => {
+    const rows: RowOfFound[] = [];
+    for (const range of ranges) {
+      const top = Math.min(range.below, below ?? range.below);
+      if (top <= range.from || rows.length === wanted) continue;
+      const found = await sliceOf(range)(wanted - rows.length, top);
+      rows.push(...found.filter(({ number }) => number >= range.from));
+    }
+    return rows;
+  };
+}
+
+/** Whether a job matches what no index answers. */
+export function rowMatcher(filter: JobFilter, rows: RowReader): (row: RowOfFound) => boolean {
+  if (!isSearch(filter)) return () => true;
+  const textsMatch = textMatcher(filter);
+  return (row) => plainMatches(rows.job(row), filter) && textsMatch(row);
+}
+
+function textMatcher({ errorText, text, payload: field }: JobFilter): (row: RowOfFound) => boolean {
+  const errorSearch = errorText === undefined ? undefined : new TextSearch(errorText);
+  const textSearch = text === undefined ? undefined : new TextSearch(text);
+  return ({ name, payload_text, error_class, error_message }) => {
+    const payload = payload_text ?? '';
+    const lastError = error_class === null ? undefined : { class: error_class, message: error_message ?? '' };
+    return (
+      (errorSearch?.inError(lastError) ?? true) &&
+      (textSearch?.inJob({ name, payload, lastError }) ?? true) &&
+      (field === undefined || payloadHas(payload, field))
+    );
+  };
+}
+
+function plainMatches(row: JobRow, filter: JobFilter): boolean {
+  const { enqueuedFromMs = 0, enqueuedBeforeMs = Number.POSITIVE_INFINITY } = filter;
+  const { updatedFromMs = 0, updatedBeforeMs = Number.POSITIVE_INFINITY } = filter;
+  return (
+    row.attempts >= (filter.attemptsMin ?? 0) &&
+    row.enqueuedAtMs >= enqueuedFromMs &&
+    row.enqueuedAtMs < enqueuedBeforeMs &&
+    row.updatedAtMs >= updatedFromMs &&
+    row.updatedAtMs < updatedBeforeMs &&
+    (filter.errorClass === undefined || row.lastError?.class === filter.errorClass)
+  );
+}

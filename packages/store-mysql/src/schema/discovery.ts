@@ -1,0 +1,109 @@
+import { StoreOpenError } from '@holdfast/contract';
+import { DEFAULT_SCHEMA, isOfDatabase } from '@holdfast/sql-store';
+import type { Database } from '../connection/database.js';
+import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
+import type { Server } from '../connection/server-checks.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
+import { createMigrationTable, hasMigrationTable } from './migrator.js';
+import { withNamedLock } from './named-lock.js';
+import { Schema, TABLE_PREFIX } from './schema.js';
+
+type Ask = Work['rows'];
+
+const DEDICATED = Schema.dedicated(DEFAULT_SCHEMA);
+/**
+ * An empty table in the application's database, which says that its jobs are in the dedicated one. A user without
+ * rights on that cannot see whether it exists, and would otherwise start a second store.
+ */
+const MARKER = 'uses_own_database';
+
+/**
+ * Finds the store's tables, or chooses where they go. An existing store always wins. A new one gets the database
+ * `holdfast` if the user has rights on it, and otherwise shares the connection's database.
+ * @throws StoreOpenError if there are two stores, or one that this user cannot reach
+ */
+export function findSchema(database: Database, requested: string | undefined): Promise<Schema> {
+  return database.connected(async (ask) => {
+    if (requested !== undefined) return namedSchema(ask, requested);
+    const shared = await sharedSchema(ask);
+    return shared === undefined ? DEDICATED : choose(ask, shared, database.location);
+  });
+}
+
+/**
+ * Chooses as `findSchema` does, and records the choice under a lock, so that no other process makes a different one.
+ */
+export function claimDefaultSchema(database: Database, server: Server): Promise<Schema> {
+  return database.connected(async (ask) => {
+    const shared = await sharedSchema(ask);
+    if (shared === undefined) return DEDICATED;
+    return withNamedLock(ask, shared.lock('choose'), database.location, async () => {
+      const schema = await choose(ask, shared, database.location);
+      await createMigrationTable(ask, { database, server, schema });
+      if (schema === DEDICATED) await createMarker(ask, shared);
+      return schema;
+    });
+  });
+}
+
+/** Naming the application's database finds a store that already shares it. */
+async function namedSchema(ask: Ask, name: string): Promise<Schema> {
+  const [dedicated, shared] = [Schema.dedicated(name), Schema.shared(name)];
+  return (await hasMigrationTable(ask, shared)) && !(await hasMigrationTable(ask, dedicated)) ? shared : dedicated;
+}
+
+async function sharedSchema(ask: Ask): Promise<Schema | undefined> {
+  const [row] = await ask<{ name: string | null }>(sql`select database() as name`);
+  const name = row?.name ?? DEFAULT_SCHEMA;
+  // Drivers would take a question mark in the name for a placeholder.
+  return name === DEFAULT_SCHEMA || isOfDatabase(name) || name.includes('?') ? undefined : Schema.shared(name);
+}
+
+async function choose(ask: Ask, shared: Schema, location: string): Promise<Schema> {
+  const isMarked = await hasMarker(ask, shared);
+  if (await hasMigrationTable(ask, shared)) {
+    if (!isMarked && !(await hasMigrationTable(ask, DEDICATED))) return shared;
+    throw new StoreOpenError(
+      location,
+      `there are two stores, in the database ${DEDICATED.name} and in the tables ${shared.name}. ` +
+        `Choose one with the option schema: '${DEDICATED.database}' or '${shared.database}'.`,
+    );
+  }
+  if (await hasRightsOn(ask, DEDICATED)) return DEDICATED;
+  if (!isMarked) return shared;
+  throw new StoreOpenError(
+    location,
+    `another user keeps this application's jobs in the database ${DEDICATED.name}, on which this user has no rights. ` +
+      `Have an administrator run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON ${DEDICATED.quotedDatabase}.* TO …. ` +
+      `If that store is no longer used, drop the table ${shared.database}.${TABLE_PREFIX}${MARKER}.`,
+  );
+}
+
+async function createMarker(ask: Ask, shared: Schema): Promise<void> {
+  if (await hasMarker(ask, shared)) return;
+  const comment = `Holdfast keeps the jobs of this application in the database ${DEDICATED.name}.`;
+  const text = `create table if not exists hf.${MARKER} (one tinyint primary key) comment '${comment}'`;
+  await ask(new SqlText(shared.qualify(text))).catch((error: unknown) => {
+    // A store in the dedicated database must open without any right on the application's.
+    if (!isDenied(error)) throw error;
+  });
+}
+
+async function hasMarker(ask: Ask, { database }: Schema): Promise<boolean> {
+  const rows = await ask(sql`
+    select 1 from information_schema.tables where table_schema = ${database} and table_name = ${TABLE_PREFIX + MARKER}`);
+  return rows.length > 0;
+}
+
+/** For this statement, unlike SHOW TABLES on MySQL, both servers check rights first, including those of roles. */
+async function hasRightsOn(ask: Ask, { quotedDatabase }: Schema): Promise<boolean> {
+  try {
+    await ask(new SqlText(`show create database ${quotedDatabase}`));
+    return true;
+  } catch (error) {
+    if (isDenied(error)) return false;
+    if (isUnknownDatabase(error)) return true;
+    throw error;
+  }
+}

@@ -1,0 +1,105 @@
+import { StoreOpenError } from '@holdfast/contract';
+import { foreignTables } from '@holdfast/sql-store';
+import { type Database, SERVER_NOW } from '../connection/database.js';
+import type { Server } from '../connection/server-checks.js';
+import { MADE_NAMES, MIGRATIONS, type Migration } from '../migrations/index.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
+import { withNamedLock } from './named-lock.js';
+import type { Schema } from './schema.js';
+
+export interface MigrationPlan {
+  readonly database: Database;
+  readonly server: Server;
+  readonly schema: Schema;
+}
+
+/** What would have to run, as one text. */
+export function migrationText(migrations: readonly Migration[], plan: MigrationPlan): string {
+  const steps = migrations.map(({ version, what, statements }) => {
+    const texts = [...statements, noted({ version, what })].map((text) => `${filledIn(text, plan).trim()};`);
+    return [`-- ${version}: ${what}`, ...texts].join('\n');
+  });
+  return [...createTexts(plan).map((text) => `${text};`), ...steps].join('\n\n');
+}
+
+export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
+  return missing((query) => plan.database.ask(query), plan);
+}
+
+/**
+ * Brings the schema up to date. Of several who start together one does it, and the others wait for it. Here a change of tables commits by itself, so each is
+ * one that does no harm a second time: what was cut off is done again.
+ * @returns what ran
+ */
+export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
+  const { database, schema } = plan;
+  return database.connected((ask) =>
+    withNamedLock(ask, schema.lock('migrate'), database.location, async () => {
+      const migrations = await missing(ask, plan);
+      for (const text of textsOf(migrations, plan)) await ask(new SqlText(text));
+      return migrations;
+    }),
+  );
+}
+
+/** Creates the table by which other processes recognize a store. @throws StoreOpenError as a migration would */
+export async function createMigrationTable(ask: Work['rows'], plan: MigrationPlan): Promise<void> {
+  if (await hasMigrationTable(ask, plan.schema)) return;
+  await missing(ask, plan);
+  for (const text of createTexts(plan)) await ask(new SqlText(text));
+}
+
+function textsOf(migrations: readonly Migration[], plan: MigrationPlan): string[] {
+  if (migrations.length === 0) return [];
+  const texts = migrations.flatMap((migration) => [...migration.statements, noted(migration)]);
+  return [...createTexts(plan), ...texts.map((text) => filledIn(text, plan))];
+}
+
+function createTexts(plan: MigrationPlan): string[] {
+  const { schema, server } = plan;
+  const database = `create database if not exists ${schema.quotedDatabase} default character set utf8mb4 collate ${server.collation}`;
+  return [
+    ...(schema.prefix === '' ? [database] : []),
+    filledIn(
+      `create table if not exists hf.migration (version int primary key, what varchar(255) not null, ran_at_ms bigint not null)
+engine = InnoDB default character set utf8mb4 collate %collation`,
+      plan,
+    ),
+  ];
+}
+
+function noted({ version, what }: Pick<Migration, 'version' | 'what'>): string {
+  return `insert ignore into hf.migration (version, what, ran_at_ms) values (${version}, '${what}', %now)`;
+}
+
+function filledIn(text: string, { schema, server }: MigrationPlan): string {
+  return schema.qualify(text.replaceAll('%collation', server.collation).replaceAll('%now', SERVER_NOW.text));
+}
+
+/** @throws StoreOpenError where a newer version made the schema, or what is in it is of somebody else */
+async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
+  const tables = MADE_NAMES.map((name) => schema.prefix + name);
+  const found = await ask<{ name: string }>(sql`
+    select table_name as name from information_schema.tables
+    where table_schema = ${schema.database} and table_name in (${tables}) order by table_name`);
+  if (found.length === 0) return [...MIGRATIONS];
+  const names = found.map(({ name }) => name);
+  if (!(await hasMigrationTable(ask, schema))) throw foreignTables(database.location, schema.database, names);
+  const rows = await ask<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
+  const newest = Math.max(0, ...rows.map(({ version }) => version));
+  const known = MIGRATIONS.at(-1)?.version ?? 0;
+  if (newest > known) {
+    const problem = `its schema ${schema.name} has version ${newest}, but this package knows ${known} and no later ones. Update it`;
+    throw new StoreOpenError(database.location, `${problem}, or give the store another schema. Nothing was changed.`);
+  }
+  return MIGRATIONS.filter(({ version }) => !rows.some((row) => row.version === version));
+}
+
+/** With both names the server looks at one table; without, it opens all of them. */
+export async function hasMigrationTable(ask: Work['rows'], { database, prefix }: Schema): Promise<boolean> {
+  const columns = await ask(sql`
+    select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
+      and column_name in ('version', 'what', 'ran_at_ms')`);
+  return columns.length === 3;
+}

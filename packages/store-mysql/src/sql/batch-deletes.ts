@@ -1,0 +1,51 @@
+import { FORGOTTEN_ROWS_MAX } from '@holdfast/sql-store';
+import { slices } from './job-tables.js';
+import { SqlText, sql } from './sql-text.js';
+import type { Work } from './step-context.js';
+
+/** Early versions of MySQL 8.0 refuse to compare the tables' collation with the default one. MariaDB, which lacks it, skips a comment for MySQL 8. */
+const TEXT = 'varchar(255) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */';
+
+/** The columns of each primary key, with their types. */
+const KEYS = {
+  event: { id: 'bigint' },
+  lease_expiry: { id: 'bigint' },
+  throughput: { queue_id: 'int', step: 'bigint' },
+  key_window: { queue_id: 'int', dedupe_key: TEXT },
+  awaited: { number: 'bigint', process_id: 'int' },
+  request: { id: TEXT },
+} as const;
+type Table = keyof typeof KEYS;
+
+/** Deletes a piece of the rows that fit and that nobody holds. A plain `delete` waits for every held row that it reads, even for one that does not fit. */
+export async function forgetPiece(work: Work, table: Table, condition: SqlText) {
+  const keys = await work.rows<object>(
+    sql`${keysOf(table, condition)} limit ${new SqlText(String(FORGOTTEN_ROWS_MAX))} for update skip locked`,
+  );
+  for (const slice of slices(keys)) await work.rows(deletion(table, slice));
+  return [{ more: keys.length === FORGOTTEN_ROWS_MAX }];
+}
+
+/** The step for rows that are old by a condition. It begins no transaction where there are none. */
+export function forgetWhere<Values>(table: Table, isOld: (work: Work, values: Values) => SqlText) {
+  return {
+    scope: 'together',
+    isWorth: async (work: Work, values: Values) =>
+      (await work.rows(sql`${keysOf(table, isOld(work, values))} limit 1`)).length > 0,
+    run: (work: Work, values: Values) => forgetPiece(work, table, isOld(work, values)),
+  } as const;
+}
+
+function keysOf(table: Table, condition: SqlText): SqlText {
+  return sql`${new SqlText(`select ${Object.keys(KEYS[table]).join(', ')} from hf.${table}`)} where ${condition}`;
+}
+
+/** The keys are joined, as in `deleteRows`, so that no other row is read. */
+function deletion(table: Table, keys: readonly object[]): SqlText {
+  const columns = Object.entries(KEYS[table]);
+  const given = columns.map(([name, type]) => `${name} ${type} path '$.${name}'`).join(', ');
+  const isSame = columns.map(([name]) => `hf.${table}.${name} = k.${name}`).join(' and ');
+  const text = `delete hf.${table} from json_table(?, '$[*]' columns (${given})) k
+    straight_join hf.${table} force index (primary) on ${isSame}`;
+  return new SqlText(text, [JSON.stringify(keys)]);
+}

@@ -1,0 +1,56 @@
+import type { LeaseKey, TriedLease } from '@holdfast/sql-store';
+import { slices } from '../sql/job-tables.js';
+import { sql } from '../sql/sql-text.js';
+import type { Work } from '../sql/step-context.js';
+import type { Step } from './step.js';
+
+type Found<Item> = Item & { readonly worker: string };
+
+export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
+
+/**
+ * An ack that was rolled back to a savepoint keeps its lock, and is waited for. It looks like a slow note or extension, and past those an extension would
+ * answer `ok` for a lease that soon runs out.
+ */
+export const leasesToAwait: Step<'leasesToAwait'> = {
+  scope: 'seeingUncommitted',
+  async run(work, [leases]) {
+    const acked = new Set<number>();
+    for (const slice of slices(leases.map(({ number }) => number))) {
+      const rows = await work.rows<LeaseKey>(
+        sql`select number, token from hf.ended where number in (${slice}) and state = 'completed'`,
+      );
+      for (const { token } of rows) acked.add(token);
+    }
+    return leases.filter(({ token }) => !acked.has(token));
+  },
+};
+
+/** The live ones. Those that nobody else has locked are held until the end of the transaction. */
+export async function tryLeases<Item extends LeaseKey>(
+  work: Work,
+  items: readonly Item[],
+): Promise<(Found<Item> & TriedLease)[]> {
+  const held = await findLeases(work, items, sql`for update skip locked`);
+  const tokens = new Set(held.map(({ token }) => token));
+  const others = items.filter(({ token }) => !tokens.has(token));
+  return [...held, ...(await findLeases(work, others))].map((row) => ({ ...row, is_locked: !tokens.has(row.token) }));
+}
+
+async function findLeases<Item extends LeaseKey>(
+  work: Work,
+  items: readonly Item[],
+  lock = sql``,
+): Promise<Found<Item>[]> {
+  const rows = new Map<number, Found<LeaseKey>>();
+  for (const slice of slices(items.map(({ token }) => token))) {
+    const found = await work.rows<Found<LeaseKey>>(
+      sql`select number, token, worker from hf.lease force index (primary) where token in (${slice}) ${lock}`,
+    );
+    for (const row of found) rows.set(row.token, row);
+  }
+  return items.flatMap((item) => {
+    const row = rows.get(item.token);
+    return row?.number === item.number ? [{ ...item, worker: row.worker }] : [];
+  });
+}

@@ -1,0 +1,33 @@
+import type { LeaseKey, RowOfNote } from '@holdfast/sql-store';
+import { insertRows, updating } from '../sql/inserts.js';
+import { slices } from '../sql/job-tables.js';
+import { SqlText, sql } from '../sql/sql-text.js';
+import type { Step } from './step.js';
+
+/** `lines` is a word of the language, but also the name of the field. */
+export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `lines`, dropped_lines');
+
+export const notedLeases: Step<'notedLeases'> = {
+  scope: 'separately',
+  async run(work, [leases]) {
+    const notes = new Map<number, RowOfNote[]>();
+    for (const slice of slices(leases.map(({ number }) => number))) {
+      const rows = await work.rows<RowOfNote & LeaseKey>(
+        sql`select ${NOTE_COLUMNS} from hf.note where number in (${slice}) order by number, token`,
+      );
+      for (const row of rows) notes.set(row.number, [...(notes.get(row.number) ?? []), row]);
+    }
+    return leases.map((lease) => ({ ...lease, notes: notes.get(lease.number) ?? null }));
+  },
+};
+
+export const keepNotes: Step<'keepNotes'> = {
+  scope: 'together',
+  async run(work, [notes]) {
+    const rows = notes.map(({ number, token, progress, lines, dropped_lines }) => {
+      return { number, token, progress, log_lines: lines, dropped_lines };
+    });
+    await insertRows(work, 'hf.note', rows, updating(['progress', 'log_lines', 'dropped_lines']));
+    return [];
+  },
+};

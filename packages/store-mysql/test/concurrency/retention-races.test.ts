@@ -1,0 +1,34 @@
+import { expect } from 'vitest';
+import { overheardPool } from '../harness/intercepted-pool.js';
+import { rigTests } from '../harness/test-database.js';
+
+const it = rigTests({ session: false, retention: { completed: { count: 2 } } });
+
+it('two processes that sweep at once keep as many jobs as one would', async (rig) => {
+  let overtaken = 0;
+  const pool = overheardPool(rig.url, async (text) => {
+    if (/select number from \S+ended /.test(text) && overtaken++ === 0) await (await rig.open()).sweepNow();
+  });
+  const store = await rig.open({ pool });
+  await store.sweepNow();
+  await store.enqueue(['a', 'b', 'c', 'd'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
+  await store.ack(await store.claim({ queues: ['mail'], limit: 4, leaseMs: 60_000, worker: 'one' }));
+  await store.sweepNow();
+  expect(overtaken).toBe(1);
+  expect((await store.browse({}, { limit: 4 })).rows.map(({ name }) => name)).toEqual(['d', 'c']);
+});
+
+it('a job that is removed leaves the window that a later job of its key has just got', async (rig) => {
+  const dedupe = { key: 'report', forMs: 60_000, onConflict: 'runOnceMore' } as const;
+  const job = { queue: 'mail', name: 'send', payload: '{}', dedupe };
+  const other = await rig.open();
+  const started = async () => {
+    await other.enqueue([job]);
+    return other.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  };
+  const [first, later] = [await started(), await started()];
+  await other.ack(first);
+  const pool = overheardPool(rig.url, (text) => /^delete from \S+key_window /.test(text) && other.ack(later));
+  await (await rig.open({ pool })).remove({ ids: first.map(({ id }) => id) }, { actor: 'olga' });
+  expect(await other.enqueue([job])).toEqual([{ id: later[0]?.id, state: 'completed', outcome: 'duplicate' }]);
+});

@@ -1,0 +1,32 @@
+import mysql from 'mysql2/promise';
+import { expect, onTestFinished } from 'vitest';
+import { rigTests } from '../harness/test-database.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+
+const it = rigTests({ session: false });
+
+function poolOfOne(uri: string) {
+  const pool = mysql.createPool({ uri, connectionLimit: 1 });
+  onTestFinished(() => pool.end());
+  return pool;
+}
+
+it('a pool without autocommit is refused', async (rig) => {
+  await rig.open();
+  const pool = poolOfOne(rig.url);
+  await pool.query('set autocommit = 0');
+  await expect(rig.open({ pool })).rejects.toThrow(/given pool have autocommit off/);
+});
+
+it('a connection that was given back without autocommit puts no job into a queue that is never committed', async (rig) => {
+  const pool = poolOfOne(rig.url);
+  const store = await rig.open({ pool });
+  await store.sweepNow();
+  await pool.query('set autocommit = 0');
+  await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
+  await pool.query('rollback');
+  await pool.query('set autocommit = 1');
+  await store.enqueue([JOB]);
+  expect(await (await rig.open()).queues()).toMatchObject([{ name: 'mail', counts: { ready: 1 } }]);
+});

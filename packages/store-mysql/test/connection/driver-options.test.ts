@@ -1,0 +1,38 @@
+import mysql from 'mysql2/promise';
+import { expect } from 'vitest';
+import { mysqlTransaction } from '../../src/index.js';
+import { rigTests } from '../harness/test-database.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '"🙂"' };
+const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
+
+const overRig = rigTests();
+
+for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetNumber=8']) {
+  overRig(`a URL that is shared with the application changes nothing of a job: ${options}`, async (rig) => {
+    const url = new URL(rig.url);
+    url.search += `&${options}`;
+    const store = await rig.open({ connectionString: url.href });
+    await store.enqueue([JOB]);
+    expect(await store.claim(CLAIM)).toMatchObject([{ payload: JOB.payload, attempt: 1 }]);
+    expect((await store.queues())[0]?.counts).toMatchObject({ ready: 0, leased: 1 });
+  });
+}
+
+for (const charset of ['utf8', 'latin1']) {
+  overRig(`a pool and a transaction in ${charset}, which would garble texts, are refused`, async (rig) => {
+    const pool = mysql.createPool({ uri: rig.url, charset });
+    try {
+      const store = await rig.open();
+      const connection = await pool.getConnection();
+      await connection.beginTransaction();
+      const enqueued = store.enqueue([JOB], { transaction: mysqlTransaction(connection) });
+      await expect(enqueued).rejects.toThrow(/utf8mb4/);
+      await connection.commit();
+      expect(await store.claim(CLAIM)).toEqual([]);
+      await expect(rig.open({ pool })).rejects.toThrow(/utf8mb4/);
+    } finally {
+      await pool.end();
+    }
+  });
+}

@@ -1,0 +1,4 @@
+import { exerciseCuts } from '@holdfast/store-tests/suites';
+import { rigTests } from '../harness/test-database.js';
+
+exerciseCuts(rigTests(), 3306);

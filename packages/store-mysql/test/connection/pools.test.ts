@@ -1,0 +1,4 @@
+import { exercisePools } from '@holdfast/store-tests/suites';
+import { rigTests } from '../harness/test-database.js';
+
+exercisePools(rigTests(), 3306);

@@ -1,4 +1,0 @@
-import { exerciseCuts } from '@holdfast/store-tests/suites';
-import { rigTests } from './test-database.js';
-
-exerciseCuts(rigTests(), 3306);

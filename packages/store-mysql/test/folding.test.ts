@@ -1,4 +1,0 @@
-import { exerciseFolding } from '@holdfast/store-tests/suites';
-import { rigTests } from './test-database.js';
-
-exerciseFolding(rigTests());

@@ -1,4 +1,0 @@
-import { exercisePools } from '@holdfast/store-tests/suites';
-import { rigTests } from './test-database.js';
-
-exercisePools(rigTests(), 3306);

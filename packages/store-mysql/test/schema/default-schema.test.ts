@@ -1,0 +1,123 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { type MysqlStore, type MysqlStoreOptions, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
+import { movableMysqlStore } from '../../src/moving.js';
+import { NO_SERVER, OwnServer } from '../harness/private-server.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+/** Needs quoting, and is no valid value of the option `schema`. */
+const ODD = "My-app's.db";
+
+/** The default schema is the database `holdfast`, which tests must not touch on a shared server. */
+const server = await OwnServer.create();
+const query = async <Row>(text: string) => (await server?.query<Row>(text)) ?? [];
+let stores: MysqlStore[] = [];
+
+beforeAll(async () => {
+  await server?.start();
+  // The rights that the official Docker images give to MYSQL_USER.
+  await query(`create user app@localhost; grant all on shop.* to app@localhost;
+    grant all on \`${ODD}\`.* to app@localhost`);
+});
+beforeEach(async (context) => {
+  context.skip(server === undefined, NO_SERVER);
+  await query('drop database if exists holdfast; drop database if exists shop; create database shop');
+});
+afterEach(async () => {
+  await Promise.all(stores.map((store) => store.close()));
+  stores = [];
+});
+afterAll(() => server?.close());
+
+const url = (user: string, database = 'shop') => `mysql://${user}@127.0.0.1:${server?.port}/${database}`;
+
+async function open(connectionString: string, options: MysqlStoreOptions = {}): Promise<MysqlStore> {
+  const store = await openMysqlStore({ connectionString, ...options });
+  stores.push(store);
+  return store;
+}
+
+const idOf = async (store: MysqlStore) => (await store.storage()).storeId;
+const tablesOf = async (database: string) =>
+  (
+    await query<{ name: string }>(
+      `select table_name as name from information_schema.tables where table_schema = '${database}'`,
+    )
+  ).map(({ name }) => name);
+
+it("keeps the jobs of a user with one database beside the application's tables", async () => {
+  await query('create table shop.job (id int); create table shop.migration (id int); insert into shop.job values (7)');
+  const store = await open(url('app'));
+  await store.enqueue([JOB]);
+  const claimed = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  expect(await store.ack(claimed.map(({ id, token }) => ({ id, token })))).toEqual(['ok']);
+
+  expect((await tablesOf('shop')).filter((name) => !name.startsWith('holdfast_')).sort()).toEqual(['job', 'migration']);
+  expect(await query('select id from shop.job')).toEqual([{ id: 7 }]);
+  const report = await store.storage();
+  expect(report).toMatchObject({ location: expect.stringContaining('shop.holdfast_*'), unknown: ['durableSeq'] });
+  expect(report.bytes).toBeGreaterThan(0);
+
+  expect(await idOf(await open(url('root')))).toBe(report.storeId);
+  expect(await idOf(await open(url('root', ''), { schema: 'shop' }))).toBe(report.storeId);
+  expect(await tablesOf('holdfast')).toEqual([]);
+  const movable = movableMysqlStore({ connectionString: url('root') });
+  expect(await movable.storeId().finally(() => movable.close())).toBe(report.storeId);
+});
+
+it('keeps the stores of two applications apart, whatever their databases are called', async () => {
+  await query(`create database \`${ODD}\``);
+  const [shop, other] = [await open(url('app')), await open(url('app', ODD))];
+  await other.enqueue([JOB]);
+  expect(await shop.queues()).toEqual([]);
+  expect(await other.queues()).toMatchObject([{ counts: { ready: 1 } }]);
+  expect((await other.storage()).bytes).toBeGreaterThan(0);
+});
+
+it('finds an existing holdfast database, and stops a user who cannot see it from starting a second store', async () => {
+  const storeId = await idOf(await open(url('root'), { schema: 'holdfast' }));
+  expect(await tablesOf('shop')).toEqual([]);
+  expect(await idOf(await open(url('root')))).toBe(storeId);
+  await expect(open(url('app'))).rejects.toThrow(/GRANT .* ON `holdfast`/);
+  expect(await tablesOf('shop')).toEqual(['holdfast_uses_own_database']);
+});
+
+it('opens the holdfast database for a user who cannot create tables', async () => {
+  await migrateMysqlStore({ connectionString: url('root'), schema: 'holdfast' });
+  await query(`create user worker@localhost; grant select on shop.* to worker@localhost;
+    grant select, insert, update, delete on holdfast.* to worker@localhost`);
+  expect((await (await open(url('worker'))).storage()).location).toMatch(/schema holdfast$/);
+});
+
+it('creates one store when users with different rights start together', async () => {
+  const results = await Promise.allSettled(['app', 'root', 'app', 'root'].map((user) => open(url(user))));
+  for (const result of results) if (result.status === 'rejected') expect(String(result.reason)).toContain('GRANT');
+  expect(new Set(await Promise.all(stores.map(idOf))).size).toBe(1);
+});
+
+it('does not guess between two stores', async () => {
+  await migrateMysqlStore({ connectionString: url('app') });
+  await migrateMysqlStore({ connectionString: url('root'), schema: 'holdfast' });
+  await expect(open(url('root'))).rejects.toThrow(/two stores.*'holdfast' or 'shop'/);
+});
+
+it('writes nothing in a dry run, with migrate: false, or beside foreign tables with its prefix', async () => {
+  const planned = await migrateMysqlStore({ connectionString: url('app'), dryRun: true });
+  expect(planned).toContain('`shop`.holdfast_job');
+  expect(planned).not.toContain('create database');
+  for (const user of ['app', 'root'])
+    await expect(open(url(user), { migrate: false })).rejects.toThrow(/lacks migrations/);
+  await query('create table shop.holdfast_job (id int)');
+  await expect(open(url('app'))).rejects.toThrow(/holdfast_job.*Nothing was changed/);
+  expect([await tablesOf('shop'), await tablesOf('holdfast')]).toEqual([['holdfast_job'], []]);
+});
+
+it('rejects a server with innodb_read_only, and an open store reconnects once it is writable again', async () => {
+  const store = await open(url('app'));
+  await server?.start('--innodb-read-only');
+  await expect(open(url('app'))).rejects.toThrow(/read-only \(innodb_read_only\)/);
+  await expect(store.enqueue([JOB])).rejects.toMatchObject({ code: 'STORE_FAILED' });
+  await expect(store.enqueue([JOB])).rejects.toThrow(/read.only/);
+  expect(store.health().status).toBe('failed');
+  await server?.start();
+  await expect.poll(() => store.enqueue([JOB]), { timeout: 20_000 }).toHaveLength(1);
+});

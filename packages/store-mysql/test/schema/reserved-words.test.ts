@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+
+const database = await findTestDatabase();
+
+/** The name is not ours alone, so only what was made here is used and dropped. @returns false where it is there already */
+async function make(rig: MysqlRig, schema: string): Promise<boolean> {
+  try {
+    await rig.query(`create database \`${schema}\``);
+    return true;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ER_DB_CREATE_EXISTS') return false;
+    throw error;
+  }
+}
+
+it.for(['order', 'key'])('keeps jobs in a schema named %s', async (schema, context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const rig = new MysqlRig(database.url, { schema });
+  context.skip(!(await make(rig, schema)), `somebody else has a schema named ${schema}`);
+  context.onTestFinished(async () => {
+    await rig.close();
+    await rig.query(`drop database \`${schema}\``);
+  });
+  const store = await rig.open();
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }], { transaction });
+  await commit();
+  await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' }));
+  await store.sweepNow();
+  const again = await rig.reopen('closed');
+  expect((await again.queues())[0]?.counts.completed).toBe(1);
+  expect((await again.storage()).bytes).toBeGreaterThan(0);
+});

@@ -1,0 +1,78 @@
+import { expect } from 'vitest';
+import type { MysqlTransaction } from '../../src/index.js';
+import { rigTests } from '../harness/test-database.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
+const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger'.split(' ');
+const WRITES = /^\s*(insert|update|delete)(?! into \S+job_change)/;
+
+const it = rigTests();
+const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
+
+for (const [behind, ending] of [
+  ['no transaction', 'rollback'],
+  ['the next transaction', 'rollback and chain'],
+] as const) {
+  it(`wherever a rollback cuts a call, the rest of it changes nothing in ${behind}`, async (rig) => {
+    const store = await rig.open();
+    await store.sweepNow();
+    await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
+    const jobs = await store.claim(CLAIM);
+    await store.release(jobs.slice(1, 2));
+    await store.ack(jobs.slice(2));
+    await rig.query(`update ${rig.schema}.key_window set until_ms = 0`);
+    const { run } = (await rig.begin()).transaction;
+    const contents = () => Promise.all(TABLES.map((table) => run(`select * from ${rig.schema}.${table}`, [])));
+    const before = await contents();
+    const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
+    const calls = [
+      (transaction: MysqlTransaction) => store.enqueue(more, { transaction, requestId: 'order' }),
+      (transaction: MysqlTransaction) => store.ack(jobs.slice(0, 1), { transaction }),
+    ];
+    for (const call of calls) {
+      for (let cut = 0; ; cut++) {
+        let writes = 0;
+        await run('begin', []);
+        const answer = await call({
+          async run(text, values) {
+            if (WRITES.test(text) && writes++ === cut) await run(ending, []);
+            return run(text, values);
+          },
+        }).catch((error: unknown) => error);
+        await run(writes > cut ? 'commit' : 'rollback', []);
+        expect(await contents()).toEqual(before);
+        if (writes <= cut) break;
+        expect(answer).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+      }
+    }
+  });
+}
+
+it('the server reserves all numbers of a guarded insert at once, so that no other insert gets between them', async (rig) => {
+  const store = await rig.open();
+  const { transaction, commit } = await rig.begin();
+  // A server that did not know the count would reserve 1, 2 and 4 numbers, and leave two unused.
+  await store.enqueue([JOB, JOB, JOB, JOB, JOB], { transaction });
+  await commit();
+  await store.enqueue([JOB]);
+  const span = `select (max(number) - min(number)) div @@auto_increment_increment as steps from ${rig.schema}.job`;
+  expect(await rig.query(span)).toEqual([{ steps: 5 }]);
+});
+
+it('a commit that cuts an enqueue does not leave its key taken for ever', async (rig) => {
+  const store = await rig.open();
+  const { run } = (await rig.begin()).transaction;
+  const transaction: MysqlTransaction = {
+    async run(text, values) {
+      if (/^insert into \S+key_holder/.test(text)) {
+        await run('commit', []);
+        expect(await store.ack(await store.claim(CLAIM))).toEqual(['ok']);
+      }
+      return run(text, values);
+    },
+  };
+  const job = { ...JOB, dedupe: { key: 'report' } };
+  await store.enqueue([job], { transaction });
+  expect(await store.enqueue([job])).toMatchObject([{ outcome: 'created' }]);
+});

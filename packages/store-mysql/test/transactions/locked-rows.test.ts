@@ -1,0 +1,91 @@
+import { exerciseHeldRows } from '@holdfast/store-tests/suites';
+import { expect, vi } from 'vitest';
+import { overheardPool } from '../harness/intercepted-pool.js';
+import { rigTests } from '../harness/test-database.js';
+
+const overRig = rigTests();
+
+exerciseHeldRows(overRig);
+
+overRig('retention passes over a job that somebody holds', async (rig) => {
+  const store = await rig.open();
+  await store.sweepNow();
+  await store.enqueue(['held', 'free'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
+  await store.ack(await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' }));
+  const { transaction } = await rig.begin();
+  await transaction.run(`select * from ${rig.schema}.ended order by end_number limit 1 for update`, []);
+  await (await rig.open({ retention: { completed: { count: 0 } } })).sweepNow();
+  expect(await rig.query(`select name from ${rig.schema}.job`)).toEqual([{ name: 'held' }]);
+});
+
+rigTests({ pollMs: 60_000, pollMsMin: 60_000 })('a commit wakes who waits for a job that it has held', async (rig) => {
+  let looks = 0;
+  const pool = overheardPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
+  const store = await rig.open({ pool });
+  const job = { queue: 'mail', name: 'send', payload: '{}', dedupe: { key: 'k', onConflict: 'runOnceMore' } } as const;
+  await store.enqueue([job]);
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([job], { transaction });
+  const waiting = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 25_000 });
+  await vi.waitUntil(() => looks > 1, 5000);
+  await commit();
+  expect(await waiting).toHaveLength(1);
+});
+
+overRig('an extension does not take a slow sweep for an ack', async (rig) => {
+  const seen = { looks: 0, isOverdue: false, isEnding: false, isAnswered: false };
+  const pool = overheardPool(rig.url, async (text) => {
+    if (seen.isEnding && text.includes('read uncommitted')) seen.looks++;
+    if (!/insert into \S+ledger/.test(text) || !seen.isOverdue) return;
+    seen.isEnding = true;
+    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+  });
+  const store = await rig.open({ pool });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  await store.sweepNow();
+  seen.isOverdue = true;
+  await rig.query(`update ${rig.schema}.lease set deadline_ms = 0`);
+  const sweep = store.sweepNow();
+  await vi.waitUntil(() => seen.isEnding, 10_000);
+  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 })));
+  seen.isAnswered = true;
+  await sweep;
+  expect(answers).toEqual(['stale']);
+});
+
+overRig('an extension does not take a slow note for an ack that was undone', async (rig) => {
+  const seen = { looks: 0, isNoting: false, isAnswered: false };
+  const pool = overheardPool(rig.url, async (text) => {
+    if (seen.isNoting && text.includes('read uncommitted')) seen.looks++;
+    if (!/insert into \S+note/.test(text)) return;
+    seen.isNoting = true;
+    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+  });
+  const store = await rig.open({ pool });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  const noting = store.note(leases.map(({ id, token }) => ({ id, token, progress: '1' })));
+  await vi.waitUntil(() => seen.isNoting, 10_000);
+  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 5000 })));
+  seen.isAnswered = true;
+  await noting;
+  expect(answers).toEqual(['ok']);
+  expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
+});
+
+overRig('an ack that a savepoint has undone holds up an extension for less long than its leases last', async (rig) => {
+  const store = await rig.open();
+  await store.sweepNow();
+  await store.enqueue(['undone', 'other'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
+  const leases = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
+  const { transaction } = await rig.begin();
+  // A rollback of all that a transaction has done frees its locks.
+  await store.enqueue([{ queue: 'mail', name: 'before', payload: '{}' }], { transaction });
+  await transaction.run('savepoint nested', []);
+  await store.ack(leases.slice(0, 1), { transaction });
+  await transaction.run('rollback to savepoint nested', []);
+  const extended = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 9000 })));
+  await expect(extended).rejects.toThrow('locked for 3000 ms');
+  expect(await rig.query(`select name from ${rig.schema}.lease where lease_ms = 9000`)).toEqual([{ name: 'other' }]);
+});

@@ -1,4 +1,0 @@
-import { exerciseReplacing } from '@holdfast/store-tests/suites';
-import { rigTests } from './test-database.js';
-
-exerciseReplacing(rigTests({ sweepMs: 60_000 }), /ready force index \(primary\).*for update/s);

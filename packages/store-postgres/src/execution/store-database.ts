@@ -1,0 +1,58 @@
+import type { Queries, SqlDatabase, StatementName, Statements } from '@holdfast/sql-store';
+import type { Queries as Connection, Database } from '../connection/database.js';
+import { Diagnostics } from '../connection/diagnostics.js';
+import type { Call, Calls } from './calls.js';
+import { type ClaimPlace, ClaimStarts } from './claim-cursors.js';
+
+/** The database as the store asks it. */
+export class StoreDatabase implements SqlDatabase {
+  readonly #database: Database;
+  readonly #calls: Calls;
+  readonly #diagnostics: Diagnostics;
+  readonly #starts: ClaimStarts;
+
+  constructor(database: Database, calls: Calls) {
+    this.#database = database;
+    this.#calls = calls;
+    this.#diagnostics = new Diagnostics(database);
+    this.#starts = new ClaimStarts({ countGone: () => this.#goneReady(), nowMs: () => performance.now() });
+  }
+
+  run<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<Statements[Name]['row'][]> {
+    if (name === 'claim') return this.#claim(values as Statements['claim']['values']);
+    if (name === 'storage') return this.#storage();
+    return answered(this.#database, this.#calls.ofOwn(name, values));
+  }
+
+  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
+    return this.#database.transaction((queries) =>
+      work({
+        run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
+          answered<Statements[Name]['row']>(queries, this.#calls.ofOwn(name, values)),
+      }),
+    );
+  }
+
+  #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPlace)[]> {
+    const [queueIds, names, limit] = values;
+    const { claim } = this.#calls.statements;
+    return this.#starts.take(JSON.stringify([queueIds, names]), limit, ({ priority, rank_ms, number }) =>
+      this.#database.run(claim, [...values, priority, rank_ms, number]),
+    );
+  }
+
+  async #goneReady(): Promise<number> {
+    return (await this.#diagnostics.read<number>(this.#calls.statements.goneReady)) ?? 0;
+  }
+
+  async #storage(): Promise<Statements['storage']['row'][]> {
+    const { storedBytes, walPosition } = this.#calls.statements;
+    const bytes = await this.#diagnostics.read<number>(storedBytes);
+    return [{ bytes, log_place: await this.#diagnostics.read<string>(walPosition) }];
+  }
+}
+
+async function answered<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
+  const rows = await connection.run<object>(statement, values);
+  return (read === undefined ? rows : read(rows)) as Row[];
+}

@@ -1,0 +1,22 @@
+import { exercisePools } from '@holdfast/store-tests/suites';
+import { expect, vi } from 'vitest';
+import { rigTests } from '../harness/test-database.js';
+
+const overRig = rigTests();
+
+exercisePools(overRig, 5432);
+
+overRig('a claim that was given up does not stay on the server and lease jobs to nobody', async (rig) => {
+  await (await rig.open()).close();
+  const store = await rig.open({ callTimeoutMs: 1000 });
+  await store.sweepNow();
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
+  const { transaction, commit } = await rig.begin();
+  await transaction.run(`lock table ${rig.schema}.lease`, []);
+  const claim = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
+  await expect(claim).rejects.toMatchObject({ code: 'STORE_FAILED' });
+  const waiting = `select pid from pg_locks where relation = '${rig.schema}.lease'::regclass and not granted`;
+  await vi.waitFor(async () => expect(await rig.query(waiting)).toEqual([]), 5000);
+  await commit();
+  expect(await store.leases(1)).toEqual([]);
+});

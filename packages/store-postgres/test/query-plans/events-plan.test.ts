@@ -1,0 +1,17 @@
+import { expect } from 'vitest';
+import { storeStatements } from '../../src/execution/statements.js';
+import { rigTests } from '../harness/test-database.js';
+
+const it = rigTests();
+
+it('events that were seen are looked up in a hash, however many they are', async (rig) => {
+  await rig.open();
+  const { transaction } = await rig.begin();
+  await transaction.run(`set local work_mem = 64; prepare events as ${storeStatements(rig.schema).events.text}`, []);
+  const seen = Array.from({ length: 10_000 }, (_, id) => id).join(',');
+  for (const mode of ['force_generic_plan', 'force_custom_plan']) {
+    await transaction.run(`set local plan_cache_mode = ${mode}`, []);
+    const plan = await transaction.run(`explain execute events(0, '{${seen}}', 100)`, []);
+    expect(JSON.stringify(plan)).toContain('hashed SubPlan');
+  }
+});

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { migratePostgresStore } from '../../src/index.js';
+import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+
+const database = await findTestDatabase();
+
+/** The name is not ours alone, so only what was made here is used and dropped. @returns false where it is there already */
+async function make(rig: PostgresRig, schema: string): Promise<boolean> {
+  try {
+    if ((await rig.query('select from pg_namespace where nspname = $1', [schema])).length > 0) return false;
+    const planned = await migratePostgresStore({ connectionString: rig.url, schema, dryRun: true });
+    if (!planned.startsWith('create schema if not exists')) return false;
+    await rig.query(planned.replace('if not exists', ''));
+    return true;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && ['42P06', '23505'].includes(String(error.code))) return false;
+    throw error;
+  }
+}
+
+it.for(['order', 'user'])('keeps jobs in a schema named %s', async (schema, context) => {
+  if (database === undefined) return context.skip(NO_DATABASE);
+  const rig = new PostgresRig(database.url, { schema });
+  context.skip(!(await make(rig, schema)), `somebody else has a schema named ${schema}`);
+  context.onTestFinished(async () => {
+    await rig.close();
+    await rig.query(`drop schema "${schema}" cascade`);
+  });
+  const store = await rig.open();
+  const { transaction, commit } = await rig.begin();
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }], { transaction });
+  await commit();
+  await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' }));
+  await store.sweepNow();
+  const again = await rig.reopen('closed');
+  expect((await again.queues())[0]?.counts.completed).toBe(1);
+  expect((await again.storage()).bytes).toBeGreaterThan(0);
+});

@@ -1,0 +1,156 @@
+import pg from 'pg';
+import { expect } from 'vitest';
+import { type PostgresTransaction, pgTransaction } from '../../src/index.js';
+import { type PostgresRig, rigTests } from '../harness/test-database.js';
+
+const JOB = { queue: 'mail', name: 'send', payload: '{}' };
+const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
+const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger'.split(' ');
+const REJECTED = { code: 'STORE_FAILED', outcome: 'rejected' };
+
+const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
+
+function it(name: string, test: (rig: PostgresRig, client: pg.Client) => Promise<void>): void {
+  rigTests()(name, async (rig) => {
+    const client = new pg.Client({ connectionString: rig.url });
+    await client.connect();
+    await test(rig, client).finally(() => client.end());
+  });
+}
+
+function endedBefore(client: pg.Client, ending: string, isLate: (text: string) => boolean): PostgresTransaction {
+  return {
+    async run(text, values) {
+      if (isLate(text)) await client.query(ending);
+      return (await client.query(text, [...values])).rows;
+    },
+  };
+}
+
+for (const [behind, ending, firstCut] of [
+  ['no transaction', 'rollback', 0],
+  ['the next transaction', 'rollback and chain', 1],
+  ['the outer transaction', 'rollback to nested', 1],
+] as const) {
+  it(`wherever a rollback cuts a call, the rest of it changes nothing in ${behind}`, async (rig, client) => {
+    const store = await rig.open();
+    await store.sweepNow();
+    await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
+    const jobs = await store.claim(CLAIM);
+    await store.release(jobs.slice(1, 2));
+    await store.ack(jobs.slice(2));
+    await client.query(`update ${rig.schema}.key_window set until_ms = 0`);
+    const all = TABLES.map((table) => `select t::text from ${rig.schema}.${table} t`).join(' union all ');
+    const before = (await client.query(all)).rows;
+    const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
+    const calls = [
+      (transaction: PostgresTransaction) => store.enqueue(more, { transaction, requestId: 'order' }),
+      (transaction: PostgresTransaction) => store.enqueue([JOB], { transaction }),
+      (transaction: PostgresTransaction) => store.ack(jobs.slice(0, 1), { transaction }),
+    ];
+    for (const call of calls) {
+      for (let cut: number = firstCut; ; cut++) {
+        let sent = 0;
+        await client.query('begin; savepoint nested');
+        const answer = await call(endedBefore(client, ending, () => sent++ === cut)).catch((error: unknown) => error);
+        if (sent <= cut) break;
+        // A transaction in which a statement has failed answers ROLLBACK.
+        expect((await client.query('commit')).command).toBe('COMMIT');
+        expect((await client.query(all)).rows).toEqual(before);
+        expect(answer).toMatchObject(REJECTED);
+      }
+      await client.query('rollback');
+    }
+  });
+}
+
+it('calls that a failed Promise.all leaves behind store nothing in the next transaction', async (rig, client) => {
+  const store = await rig.open();
+  await client.query('begin');
+  const calls = [JOB, keyed('a'), keyed('b')].map((job) =>
+    store.enqueue([job], { transaction: pgTransaction(client) }),
+  );
+  await Promise.all([...calls, Promise.reject(new Error('no stock'))]).catch(() => client.query('rollback; begin'));
+  await Promise.allSettled(calls);
+  await client.query('commit');
+  expect((await store.browse({}, { limit: 10 })).rows).toEqual([]);
+});
+
+it('of nested transactions, only the one that is rolled back loses its calls', async (rig, client) => {
+  const store = await rig.open();
+  const enqueue = (name: string) => store.enqueue([{ ...JOB, name }], { transaction: pgTransaction(client) });
+  await client.query('begin; savepoint nested');
+  await enqueue('before');
+  await client.query('release nested; savepoint nested');
+  const undone = Promise.allSettled(['one', 'two', 'three'].map(enqueue));
+  await client.query('rollback to nested');
+  await Promise.all([undone, enqueue('after')]);
+  await client.query('commit');
+  expect((await store.claim(CLAIM)).map(({ name }) => name)).toEqual(['before', 'after']);
+});
+
+it('a call that a commit cuts can be repeated under its request id', async (rig, client) => {
+  const store = await rig.open();
+  const [jobs, requestId] = [[keyed('waiting'), JOB], 'order'];
+  const cutBefore = async (late: RegExp) => {
+    await client.query('begin');
+    return store.enqueue(jobs, { requestId, transaction: endedBefore(client, 'commit', (text) => late.test(text)) });
+  };
+  await store.enqueue([keyed('waiting')]);
+  await expect(cutBefore(/insert into \S+key_holder/)).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(await cutBefore(/insert into \S+request/)).toEqual(await store.enqueue(jobs, { requestId }));
+  expect(await store.claim(CLAIM)).toHaveLength(2);
+});
+
+for (const [what, job] of [
+  ['new job', { ...JOB, payload: '"new"' }],
+  ['replacement', { ...keyed('waiting'), payload: '"new"' }],
+] as const) {
+  for (const [how, ending, outcome] of [
+    ['just before the commit', 'rollback to nested; commit', 'unknown'],
+    ['by a nested transaction beside it', 'rollback to beside', 'rejected'],
+  ] as const) {
+    it(`a call keeps no request id for a ${what} that is undone ${how}`, async (rig, client) => {
+      const [store, requestId] = [await rig.open(), 'order'];
+      await store.enqueue([keyed('waiting')]);
+      await client.query(`update ${rig.schema}.job set enqueued_at_ms = enqueued_at_ms - 1`);
+      await client.query('begin; savepoint nested');
+      const cut = endedBefore(client, ending, (text) => /insert into \S+request/.test(text));
+      const run: PostgresTransaction['run'] = async (text, values) => {
+        if (/insert into \S+ready/.test(text)) await client.query('savepoint beside');
+        return cut.run(text, values);
+      };
+      const answer = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);
+      await client.query('commit');
+      await store.enqueue([job], { requestId });
+      expect((await store.claim(CLAIM)).filter(({ payload }) => payload === job.payload)).toHaveLength(1);
+      expect(answer).toMatchObject({ code: 'STORE_FAILED', outcome });
+    });
+  }
+}
+
+it('a call keeps no request id for the duplicate of a job that is undone just before the commit', async (rig, client) => {
+  const [store, requestId] = [await rig.open(), 'order'];
+  const jobs = [{ ...JOB, dedupe: { key: 'report' } }];
+  const transaction = endedBefore(client, 'rollback to nested; commit', (text) => /insert into \S+request/.test(text));
+  await client.query('begin; savepoint nested');
+  await store.enqueue(jobs, { transaction });
+  await expect(store.enqueue(jobs, { requestId, transaction })).rejects.toMatchObject(REJECTED);
+  expect(await store.enqueue(jobs, { requestId })).toMatchObject([{ outcome: 'created' }]);
+});
+
+it('calls that are made at once send a client of pg one query at a time', async (rig, client) => {
+  const store = await rig.open();
+  const queries = { open: 0, most: 0 };
+  const counting = {
+    connection: client.connection,
+    query(text: string, values: unknown[]) {
+      queries.most = Math.max(queries.most, ++queries.open);
+      return client.query(text, values).finally(() => queries.open--);
+    },
+  };
+  await client.query('begin');
+  const jobs = [JOB, JOB, keyed('a'), keyed('b')];
+  await Promise.all(jobs.map((job) => store.enqueue([job], { transaction: pgTransaction(counting) })));
+  expect(queries.most).toBe(1);
+});
