@@ -1,4 +1,4 @@
-import { FORGOTTEN_ROWS_MAX } from '@holdfast/sql-store';
+import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
 import type { Work } from './step-context.js';
@@ -20,10 +20,10 @@ type Table = keyof typeof KEYS;
 /** Deletes a piece of the rows that fit and that nobody holds. A plain `delete` waits for every held row that it reads, even for one that does not fit. */
 export async function forgetPiece(work: Work, table: Table, condition: SqlText) {
   const keys = await work.rows<object>(
-    sql`${keysOf(table, condition)} limit ${new SqlText(String(FORGOTTEN_ROWS_MAX))} for update skip locked`,
+    sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
   for (const slice of slices(keys)) await work.rows(deletion(table, slice));
-  return [{ more: keys.length === FORGOTTEN_ROWS_MAX }];
+  return [{ more: keys.length === DELETE_BATCH_ROWS }];
 }
 
 /** The step for rows that are old by a condition. It begins no transaction where there are none. */

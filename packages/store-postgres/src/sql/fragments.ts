@@ -1,4 +1,4 @@
-import { type Count, FORGOTTEN_ROWS_MAX, STEP_MS } from '@holdfast/sql-store';
+import { type Count, DELETE_BATCH_ROWS, STEP_MS } from '@holdfast/sql-store';
 
 /** Pieces that several statements have in common. `moment` is the one time of a statement, whatever it waits for. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -78,6 +78,6 @@ export function forgetPiece(table: string, condition: string): string {
   return `
 with gone as (
   delete from ${table} where ctid = any(array(
-    select ctid from ${table} where ${condition} limit ${FORGOTTEN_ROWS_MAX} for update skip locked)) returning 1)
-select count(*) = ${FORGOTTEN_ROWS_MAX} as more from gone`;
+    select ctid from ${table} where ${condition} limit ${DELETE_BATCH_ROWS} for update skip locked)) returning 1)
+select count(*) = ${DELETE_BATCH_ROWS} as more from gone`;
 }

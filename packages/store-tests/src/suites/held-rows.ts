@@ -1,6 +1,6 @@
 import type { NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { FORGOTTEN_ROWS_MAX } from '@holdfast/sql-store';
+import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { expect } from 'vitest';
 import type { ReadableRig } from './at-once.js';
 import type { TrialOptions } from './trial-rig.js';
@@ -165,7 +165,7 @@ async function besideReplace(rig: Rig, delayMs: number): Promise<void> {
 
 async function manyEvents(rig: Rig): Promise<void> {
   await swept(rig);
-  const rows = Array.from({ length: FORGOTTEN_ROWS_MAX + 1 }, () => "(0, 'paused', 1)");
+  const rows = Array.from({ length: DELETE_BATCH_ROWS + 1 }, () => "(0, 'paused', 1)");
   await ask(rig, `insert into hf.event (at_ms, kind, queue_id) values ${rows.join(', ')}`);
   await swept(rig);
   expect(await ask(rig, 'select id from hf.event')).toEqual([]);
