@@ -26,7 +26,7 @@ export { inUse, MovableSqlStore } from './moving/movable-sql-store.js';
 export { MoveFailures } from './moving/move-failures.js';
 export type { HeldStore, HeldTarget, MovingDatabase, Reach, StoreLooks, Teller } from './moving/moving-database.js';
 export { repeated } from './repeated.js';
-export { COUNTS, type Count, DELETE_BATCH_ROWS, STEP_MS, STEP_ROWS, STEPS } from './rows/counts.js';
+export { COUNTS, type Count, DELETE_BATCH_ROWS, STEP_MS, STEP_ROWS, THROUGHPUT_STEPS } from './rows/counts.js';
 export { NO_STORE } from './rows/job-ids.js';
 export type { ActRow, AttemptRow, RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './rows/job-rows.js';
 export type {

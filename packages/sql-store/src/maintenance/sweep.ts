@@ -1,6 +1,6 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
-import { STEP_ROWS, STEPS } from '../rows/counts.js';
+import { STEP_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import type { HeadRow, PieceRow, SqlDatabase, StatementName, Statements } from '../statements.js';
 import { DueWork, isOver } from './due-work.js';
 
@@ -110,7 +110,7 @@ export class Sweeping {
     await this.#finish('forgetEvents', [EVENTS_KEPT_MS]);
     await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
     await this.#finish('forgetDeaths', []);
-    await this.#finish('forgetThroughput', [2 * STEPS]);
+    await this.#finish('forgetThroughput', [2 * THROUGHPUT_STEPS]);
     await this.#finish('forgetWindows', []);
     await this.#finish('forgetRequests', [LIMITS.requestKeptMs, LIMITS.requestsKept, LIMITS.requestJobsKept]);
     await this.#finish('forgetAwaited', []);

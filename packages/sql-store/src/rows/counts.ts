@@ -6,7 +6,7 @@ export const DELETE_BATCH_ROWS = 5000;
 /** Milliseconds of a step of the throughput. */
 export const STEP_MS = 10_000;
 /** Steps that are shown. */
-export const STEPS = 60;
+export const THROUGHPUT_STEPS = 60;
 
 /** What is counted of each queue: all that ever happened, and what is there now. */
 export const COUNTS = [
