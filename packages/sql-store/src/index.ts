@@ -1,79 +1,93 @@
 export { callFailure, connectionFailure, type DriverErrors, type Phase, reasonOf } from './connection/call-failure.js';
-export { StoreCondition } from './connection/connection-health.js';
+export { ConnectionHealth } from './connection/connection-health.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
-export { inTurnOf, Turns } from './connection/serial-queue.js';
+export { SerialQueue, serializeInTransaction } from './connection/serial-queue.js';
 export type { SessionConnection, SessionLink, SessionListener } from './connection/session-link.js';
-export { silenceMsOf } from './connection/session-link.js';
-export { answeredIn, takenIn } from './connection/timeouts.js';
+export { sessionTimeoutMs } from './connection/session-link.js';
+export { acquireWithTimeout, withTimeout } from './connection/timeouts.js';
 export type { TlsParameters } from './connection/tls/tls-parameters.js';
 export { TlsRequest } from './connection/tls/tls-request.js';
 export type { EndRow } from './end-row.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
-export type { CommitLook } from './enqueue/commit-watch.js';
-export { foreignTables } from './foreign-tables.js';
+export type { CommitCheck } from './enqueue/commit-watch.js';
+export { foreignTablesError } from './foreign-tables.js';
 export type {
+  ExportRow,
   NumberedRow,
   RequestRow,
-  RowOfWhole,
   TableName,
+  TableReader,
   TableRow,
-  WholeRows,
-  WholeTables,
+  TableWriter,
   WindowRow,
 } from './moving/movable-rows.js';
-export { inUse, MovableSqlStore } from './moving/movable-sql-store.js';
+export { MovableSqlStore, storeInUseError } from './moving/movable-sql-store.js';
 export { MoveFailures } from './moving/move-failures.js';
-export type { HeldStore, HeldTarget, MovingDatabase, Reach, StoreLooks, Teller } from './moving/moving-database.js';
-export { repeated } from './repeated.js';
-export { COUNTS, type Count, DELETE_BATCH_ROWS, STEP_MS, STEP_ROWS, THROUGHPUT_STEPS } from './rows/counts.js';
-export { NO_STORE } from './rows/job-ids.js';
-export type { ActRow, AttemptRow, RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './rows/job-rows.js';
+export type {
+  HeartbeatRow,
+  LockedStore,
+  LockedTarget,
+  MoveChecks,
+  MovingDatabase,
+  StoreCounters,
+} from './moving/moving-database.js';
+export { withRetries } from './repeated.js';
+export {
+  BATCH_ROWS,
+  COUNTS,
+  type Count,
+  DELETE_BATCH_ROWS,
+  THROUGHPUT_STEP_MS,
+  THROUGHPUT_STEPS,
+} from './rows/counts.js';
+export { MISSING_STORE_ID } from './rows/job-ids.js';
+export type { ActionRow, AttemptRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
 export type {
   CompletedLease,
   ExtendedLease,
   FailedLease,
   LeaseKey,
+  LeaseLockRow,
   ReleasedLease,
   SettledRow,
-  TriedLease,
 } from './rows/lease-rows.js';
 export type { PauseRow, QueueRow } from './rows/queue-rows.js';
 export { DEFAULT_SCHEMA, isOfDatabase } from './schema-name.js';
 export { SqlStore } from './sql-store.js';
 export type {
-  ActedRow,
-  ActValues,
-  Asked,
-  BusyRow,
+  ActionValues,
+  AffectedRow,
+  AttemptNoteRow,
+  BatchRow,
+  BusyWorkerRow,
   ClaimRow,
-  DeathRow,
+  DeadGroupRow,
+  DueWorkRow,
+  EnqueuedRow,
   EventRow,
-  HeadRow,
-  HolderRow,
-  JobPlace,
+  JobScope,
+  KeyHolderRow,
   KeyRow,
   LocatedRow,
-  LookRow,
   MetaRow,
   NameKind,
   NewJobRow,
   NoteRow,
+  OldestEndedRow,
   OverdueRow,
-  PieceRow,
-  PlacedRow,
   Queries,
-  RowOfFound,
-  RowOfNote,
+  SearchRow,
   SqlDatabase,
   StatementName,
+  StatementSignature,
   Statements,
 } from './statements.js';
 export {
   type CheckedSqlOptions,
   checkedSqlConnection,
   checkedSqlOptions,
-  LOOK_MS_MIN,
+  POLL_INTERVAL_MS_MIN,
   type SqlConnectionOptions,
   type SqlStoreOptions,
   URL_HINT,

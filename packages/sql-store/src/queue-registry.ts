@@ -1,5 +1,5 @@
 import { type JobFilter, StoreFailedError } from '@holdfast/contract';
-import type { JobPlace, Queries } from './statements.js';
+import type { JobScope, Queries } from './statements.js';
 
 /** Numbers of queues by name. They never change and are never forgotten, so what was read once holds for as long as the server is the same. */
 export class QueueNames {
@@ -66,7 +66,7 @@ export class QueueNames {
   }
 
   /** Where the jobs of a filter are; `undefined` where nothing can match. */
-  async placeOf(filter: JobFilter): Promise<JobPlace | undefined> {
+  async placeOf(filter: JobFilter): Promise<JobScope | undefined> {
     const { state, queue, name, errorFingerprint } = filter;
     const [queueId] = queue === undefined ? [] : await this.known([queue]);
     if (queue !== undefined && queueId === undefined) return undefined;

@@ -4,7 +4,7 @@ import { callFailure, type DriverErrors } from './connection/call-failure.js';
 const REPEATS_MAX = 10;
 
 /** Makes a call again for as long as the database asks for it. */
-export async function repeated<Answer>(
+export async function withRetries<Answer>(
   call: () => Promise<Answer>,
   location: string,
   errors: DriverErrors,

@@ -2,15 +2,15 @@ import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
 import type { EndRow } from './end-row.js';
 import type { Count } from './rows/counts.js';
-import type { RowOfDetail, RowOfExpiry, RowOfJob, RowOfLease } from './rows/job-rows.js';
+import type { ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
   ExtendedLease,
   FailedLease,
   LeaseKey,
+  LeaseLockRow,
   ReleasedLease,
   SettledRow,
-  TriedLease,
 } from './rows/lease-rows.js';
 import type { PauseRow, QueueRow } from './rows/queue-rows.js';
 
@@ -20,15 +20,15 @@ import type { PauseRow, QueueRow } from './rows/queue-rows.js';
  */
 export interface Statements {
   /** Stores jobs and answers them in order, with growing numbers. */
-  enqueue: Asked<[jobs: readonly NewJobRow[]], PlacedRow>;
+  enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** The same for jobs of which some take keys. The keys are locked. */
-  enqueueKeyed: Asked<[jobs: readonly NewJobRow[]], PlacedRow>;
+  enqueueKeyed: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
   /** A waiting job becomes another one under its number. Nothing is answered if it is not waiting any more. */
-  replace: Asked<[jobs: readonly [NewJobRow], number: number], PlacedRow>;
+  replace: StatementSignature<[jobs: readonly [NewJobRow], number: number], EnqueuedRow>;
   /** Of these jobs those that wait and have their keys, held until the end of the transaction. */
-  holdWaiting: Asked<[numbers: readonly number[]], PlacedRow>;
+  holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
   /** A copy of a job; with a payload of its own where a size is given. */
-  clone: Asked<
+  clone: StatementSignature<
     [
       number: number,
       payloadText: string | null,
@@ -37,66 +37,75 @@ export interface Statements {
       actor: string,
       reason: string | null,
     ],
-    ActedRow
+    AffectedRow
   >;
   /** Locks names of one kind until the end of the transaction, in an order that all share. */
-  lockNames: Asked<[kind: NameKind, names: readonly string[]], object>;
+  lockNames: StatementSignature<[kind: NameKind, names: readonly string[]], object>;
   /** Live jobs that take these keys, by number, and where they are. */
-  keyHolders: Asked<[keys: readonly KeyRow[]], HolderRow>;
+  keyHolders: StatementSignature<[keys: readonly KeyRow[]], KeyHolderRow>;
   /** Completed jobs whose keys are taken still. */
-  keyWindows: Asked<[keys: readonly KeyRow[]], Omit<HolderRow, 'state'>>;
-  findRequest: Asked<[id: string, keptMs: number], { readonly fingerprint: string; readonly answer: string }>;
-  keepRequest: Asked<[id: string, fingerprint: string, jobs: number, answer: string], object>;
+  keyWindows: StatementSignature<[keys: readonly KeyRow[]], Omit<KeyHolderRow, 'state'>>;
+  findRequest: StatementSignature<
+    [id: string, keptMs: number],
+    { readonly fingerprint: string; readonly answer: string }
+  >;
+  keepRequest: StatementSignature<[id: string, fingerprint: string, jobs: number, answer: string], object>;
 
   /** Leases ready jobs, in their order. What another claim is taking at this moment is skipped. */
-  claim: Asked<
+  claim: StatementSignature<
     [queueIds: readonly number[], names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
     ClaimRow
   >;
   /** These take each lease once, and answer the ones that are live. */
-  ack: Asked<[leases: readonly CompletedLease[]], SettledRow>;
-  fail: Asked<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;
-  release: Asked<[leases: readonly ReleasedLease[]], SettledRow>;
+  ack: StatementSignature<[leases: readonly CompletedLease[]], SettledRow>;
+  fail: StatementSignature<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;
+  release: StatementSignature<[leases: readonly ReleasedLease[]], SettledRow>;
   /** Waits for no lock. */
-  extend: Asked<[leases: readonly ExtendedLease[]], TriedLease & { readonly worker: string }>;
+  extend: StatementSignature<[leases: readonly ExtendedLease[]], LeaseLockRow & { readonly worker: string }>;
   /** Of these leases the live ones. Those that nobody else has locked are held until the end of the transaction. */
-  holdLeases: Asked<[leases: readonly LeaseKey[]], TriedLease>;
+  holdLeases: StatementSignature<[leases: readonly LeaseKey[]], LeaseLockRow>;
   /** Of these locked leases the ones to wait for: none that is being acked, and all that stay or that a sweep is ending. */
-  leasesToAwait: Asked<[leases: readonly LeaseKey[]], LeaseKey>;
+  leasesToAwait: StatementSignature<[leases: readonly LeaseKey[]], LeaseKey>;
   /** Where jobs are. */
-  locate: Asked<[numbers: readonly number[]], LocatedRow>;
+  locate: StatementSignature<[numbers: readonly number[]], LocatedRow>;
   /** These leases with the notes of all attempts of their jobs by token. */
-  notedLeases: Asked<[leases: readonly LeaseKey[]], LeaseKey & { readonly notes: readonly RowOfNote[] | null }>;
-  keepNotes: Asked<[notes: readonly NoteRow[]], object>;
+  notedLeases: StatementSignature<
+    [leases: readonly LeaseKey[]],
+    LeaseKey & { readonly notes: readonly AttemptNoteRow[] | null }
+  >;
+  keepNotes: StatementSignature<[notes: readonly NoteRow[]], object>;
 
   /** Acts answer the jobs that they changed: those whose state allows it and, where a snapshot is given, that have not changed since. */
-  cancel: Asked<ActValues, ActedRow>;
-  redrive: Asked<ActValues, ActedRow>;
-  runNow: Asked<ActValues, ActedRow>;
-  reprioritise: Asked<[...ActValues, priority: number], ActedRow>;
+  cancel: StatementSignature<ActionValues, AffectedRow>;
+  redrive: StatementSignature<ActionValues, AffectedRow>;
+  runNow: StatementSignature<ActionValues, AffectedRow>;
+  reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
   /** To another queue. Those that are there already are left alone. */
-  transfer: Asked<[...ActValues, queueId: number], ActedRow>;
-  remove: Asked<[numbers: readonly number[], snapshot: string | null], ActedRow>;
+  transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow>;
+  remove: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
   /**
    * By retention: deletes and counts those of these jobs that are still in this state. Skips jobs that are locked or
    * awaited, or that ended less than `minAgeMs` ago.
    */
-  forget: Asked<[numbers: readonly number[], state: JobState, minAgeMs: number | null], { readonly count: number }>;
+  forget: StatementSignature<
+    [numbers: readonly number[], state: JobState, minAgeMs: number | null],
+    { readonly count: number }
+  >;
   /** Cancels jobs that nobody started in time, the first ones first. */
-  expireJobs: Asked<[limit: number], ActedRow>;
+  expireJobs: StatementSignature<[limit: number], AffectedRow>;
 
   /** Protects jobs from retention for a process that waits for them, or renews that protection. */
-  holdAwaited: Asked<[numbers: readonly number[], processId: number, forMs: number], object>;
-  releaseAwaited: Asked<[numbers: readonly number[], processId: number], object>;
+  holdAwaited: StatementSignature<[numbers: readonly number[], processId: number, forMs: number], object>;
+  releaseAwaited: StatementSignature<[numbers: readonly number[], processId: number], object>;
   /** Those of these jobs that have ended, with their result or the error of their last attempt. */
-  ends: Asked<[numbers: readonly number[]], EndRow>;
+  ends: StatementSignature<[numbers: readonly number[]], EndRow>;
 
   /** What the database shows at this moment: see `asOfText`. */
-  snapshot: Asked<[], { readonly snapshot: string }>;
+  snapshot: StatementSignature<[], { readonly snapshot: string }>;
   /** Whether the end of a snapshot has come. */
-  hasBeen: Asked<[end: string], { readonly has_been: boolean }>;
+  hasBeen: StatementSignature<[end: string], { readonly has_been: boolean }>;
   /** How many jobs are in each state of each queue, or of one, and the snapshot for which that holds. */
-  plannedCounts: Asked<
+  plannedCounts: StatementSignature<
     [queueId: number | null],
     {
       readonly snapshot: string;
@@ -105,91 +114,97 @@ export interface Statements {
   >;
 
   /** Kinds of errors of dead jobs by queue (without one, of all but Holdfast's own) and name. */
-  deaths: Asked<[queueId: number | null, name: string | null, errorClass: string | null], DeathRow>;
+  deaths: StatementSignature<[queueId: number | null, name: string | null, errorClass: string | null], DeadGroupRow>;
   /** The latest dead jobs of each kind, in these queues. */
-  deathSamples: Asked<
+  deathSamples: StatementSignature<
     [fingerprints: readonly string[], queueIds: readonly number[], name: string | null, limit: number],
     { readonly fingerprint: string; readonly number: number }
   >;
   /** Kinds of which no job is left. */
-  forgetDeaths: Asked<[], PieceRow>;
+  forgetDeaths: StatementSignature<[], BatchRow>;
   /** What a process tells of its workers; those of processes that have told nothing for so long are forgotten. */
-  tellWorkers: Asked<[processId: number, workers: string, forgottenMs: number], object>;
+  tellWorkers: StatementSignature<[processId: number, workers: string, forgottenMs: number], object>;
   /** What all other processes have told. */
-  crews: Asked<[processId: number], { readonly workers: string; readonly told_at_ms: number }>;
+  crews: StatementSignature<[processId: number], { readonly workers: string; readonly told_at_ms: number }>;
   /** Who has jobs leased, and how many; and the time, with nobody. */
-  busyWorkers: Asked<[], BusyRow>;
+  busyWorkers: StatementSignature<[], BusyWorkerRow>;
 
-  detail: Asked<[number: number], RowOfDetail>;
+  detail: StatementSignature<[number: number], JobDetailRow>;
   /**
    * Jobs of a place in order of their enqueue, newest first, below a number; with text and binary payloads if wanted.
    */
-  page: Asked<
-    [place: JobPlace, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
-    RowOfFound
+  page: StatementSignature<
+    [place: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
+    SearchRow
   >;
   /** How many jobs a place has, counted no further than a limit. */
-  count: Asked<[place: JobPlace, limit: number], { readonly count: number }>;
-  countByQueue: Asked<
-    [place: JobPlace & { readonly state: JobState }],
+  count: StatementSignature<[place: JobScope, limit: number], { readonly count: number }>;
+  countByQueue: StatementSignature<
+    [place: JobScope & { readonly state: JobState }],
     { readonly queue: string; readonly count: number }
   >;
   /** All jobs of a place, oldest first. */
-  numbers: Asked<[place: JobPlace & { readonly state: JobState }], { readonly number: number }>;
-  leases: Asked<[limit: number], RowOfLease>;
-  leaseExpiries: Asked<[after: number, limit: number], RowOfExpiry>;
+  numbers: StatementSignature<[place: JobScope & { readonly state: JobState }], { readonly number: number }>;
+  leases: StatementSignature<[limit: number], StoredLeaseRow>;
+  leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
   /** Of these names, or of all. */
-  queues: Asked<[names: readonly string[] | null], QueueRow>;
-  totals: Asked<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
-  queueIds: Asked<[names: readonly string[]], { readonly id: number; readonly name: string }>;
-  addQueues: Asked<[names: readonly string[]], object>;
-  pause: Asked<[queueId: number, forMs: number | null, actor: string, reason: string | null], PauseRow>;
+  queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
+  totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
+  queueIds: StatementSignature<[names: readonly string[]], { readonly id: number; readonly name: string }>;
+  addQueues: StatementSignature<[names: readonly string[]], object>;
+  pause: StatementSignature<[queueId: number, forMs: number | null, actor: string, reason: string | null], PauseRow>;
   /** Answers a row where the queue was paused. */
-  resume: Asked<[queue: string, actor: string], object>;
+  resume: StatementSignature<[queue: string, actor: string], object>;
 
   /** What is due, and when: a quick look at indexes and at small tables. */
-  look: Asked<[], LookRow>;
+  look: StatementSignature<[], DueWorkRow>;
   /** Makes jobs ready whose time has come. A job that is too old to start is left to its expiry. */
-  promote: Asked<[limit: number], { readonly queue_id: number; readonly count: number }>;
+  promote: StatementSignature<[limit: number], { readonly queue_id: number; readonly count: number }>;
   /** Leases whose time is over, held until the end of the transaction. */
-  overdueLeases: Asked<[limit: number], OverdueRow>;
+  overdueLeases: StatementSignature<[limit: number], OverdueRow>;
   /** Adds up a piece of the ledger. */
-  fold: Asked<[], PieceRow>;
+  fold: StatementSignature<[], BatchRow>;
   /** A piece of what a database has to do beside that after changes, so that what it keeps of them does not grow: see there. */
-  catchUp: Asked<[], PieceRow>;
+  catchUp: StatementSignature<[], BatchRow>;
   /** Jobs that came to an end, by queue and state: when the first of them ended. */
-  endedHeads: Asked<[], HeadRow>;
+  endedHeads: StatementSignature<[], OldestEndedRow>;
   /** The oldest of them that are more than are kept. */
-  beyondCount: Asked<[queueId: number, state: JobState, count: number, limit: number], { readonly number: number }>;
-  beyondAge: Asked<
+  beyondCount: StatementSignature<
+    [queueId: number, state: JobState, count: number, limit: number],
+    { readonly number: number }
+  >;
+  beyondAge: StatementSignature<
     [queueId: number, state: JobState, ageMs: number, grainMs: number, limit: number],
     { readonly number: number }
   >;
-  beyondBytes: Asked<[queueId: number, state: JobState, bytes: number, limit: number], { readonly number: number }>;
+  beyondBytes: StatementSignature<
+    [queueId: number, state: JobState, bytes: number, limit: number],
+    { readonly number: number }
+  >;
   /** This and the following each delete a piece, and never wait for a row: a caller's transaction may hold it for long. */
-  forgetEvents: Asked<[keptMs: number], PieceRow>;
-  forgetLeaseExpiries: Asked<[kept: number], PieceRow>;
-  forgetThroughput: Asked<[steps: number], PieceRow>;
-  forgetAwaited: Asked<[], PieceRow>;
-  forgetWindows: Asked<[], PieceRow>;
-  forgetRequests: Asked<[keptMs: number, kept: number, jobsKept: number], PieceRow>;
+  forgetEvents: StatementSignature<[keptMs: number], BatchRow>;
+  forgetLeaseExpiries: StatementSignature<[kept: number], BatchRow>;
+  forgetThroughput: StatementSignature<[steps: number], BatchRow>;
+  forgetAwaited: StatementSignature<[], BatchRow>;
+  forgetWindows: StatementSignature<[], BatchRow>;
+  forgetRequests: StatementSignature<[keptMs: number, kept: number, jobsKept: number], BatchRow>;
 
   /** Only the first to open the store finds that nobody had. */
-  meta: Asked<[], MetaRow>;
-  nextProcess: Asked<[], { readonly id: number }>;
-  time: Asked<[], { readonly at_ms: number }>;
+  meta: StatementSignature<[], MetaRow>;
+  nextProcess: StatementSignature<[], { readonly id: number }>;
+  time: StatementSignature<[], { readonly at_ms: number }>;
   /** `null` for a value that the server does not disclose. */
-  storage: Asked<[], { readonly bytes: number | null; readonly log_place: string | null }>;
+  storage: StatementSignature<[], { readonly bytes: number | null; readonly log_place: string | null }>;
   /** Whoever listens says so again and again. */
-  listenOn: Asked<[forMs: number], object>;
-  lastEvent: Asked<[], { readonly id: number }>;
+  listenOn: StatementSignature<[forMs: number], object>;
+  lastEvent: StatementSignature<[], { readonly id: number }>;
   /** Events behind a place that were not seen. */
-  events: Asked<[after: number, seen: readonly number[], limit: number], EventRow>;
+  events: StatementSignature<[after: number, seen: readonly number[], limit: number], EventRow>;
 }
 
-export type ActValues = [numbers: readonly number[], snapshot: string | null, actor: string, reason: string | null];
+export type ActionValues = [numbers: readonly number[], snapshot: string | null, actor: string, reason: string | null];
 
-export interface Asked<Values extends readonly unknown[], Row> {
+export interface StatementSignature<Values extends readonly unknown[], Row> {
   readonly values: Values;
   readonly row: Row;
 }
@@ -213,7 +228,7 @@ export interface SqlDatabase extends Queries {
 export type NameKind = 'key' | 'request';
 
 /** Where jobs are looked for: in all places, or in some. Without a queue, in all but Holdfast's own. */
-export interface JobPlace {
+export interface JobScope {
   readonly state?: JobState;
   readonly queueId?: number;
   readonly name?: string;
@@ -226,12 +241,12 @@ export interface JobPlace {
 }
 
 /** A job that was looked for. */
-export interface RowOfFound extends RowOfJob {
+export interface SearchRow extends StoredJobRow {
   readonly payload_text?: string | null;
   readonly payload_bytes?: Uint8Array | null;
 }
 
-export interface BusyRow {
+export interface BusyWorkerRow {
   readonly worker: string | null;
   readonly busy: number;
   /** Of these jobs. */
@@ -264,7 +279,7 @@ export interface NewJobRow {
   readonly key_for_ms: number | null;
 }
 
-export interface PlacedRow {
+export interface EnqueuedRow {
   readonly number: number;
   readonly queue_id: number;
   /** Until it can start. */
@@ -276,7 +291,7 @@ export interface KeyRow {
   readonly key: string;
 }
 
-export interface HolderRow extends KeyRow {
+export interface KeyHolderRow extends KeyRow {
   readonly number: number;
   readonly state: JobState;
 }
@@ -306,19 +321,19 @@ export interface LocatedRow {
 }
 
 /** What is kept of one attempt. */
-export interface RowOfNote {
+export interface AttemptNoteRow {
   readonly token: number;
   readonly progress: string | null;
   readonly lines: string | null;
   readonly dropped_lines: number;
 }
 
-export interface NoteRow extends RowOfNote {
+export interface NoteRow extends AttemptNoteRow {
   readonly number: number;
 }
 
 /** Dead jobs of one kind of error, queue and name. */
-export interface DeathRow {
+export interface DeadGroupRow {
   readonly fingerprint: string;
   readonly queue_id: number;
   readonly queue: string;
@@ -331,7 +346,7 @@ export interface DeathRow {
   readonly last_at_ms: number;
 }
 
-export interface ActedRow {
+export interface AffectedRow {
   readonly number: number;
   readonly queue_id: number;
   /** Of a lease that the act ended. */
@@ -339,11 +354,11 @@ export interface ActedRow {
 }
 
 /** Whether there may be another piece of the same. */
-export interface PieceRow {
+export interface BatchRow {
   readonly more: boolean;
 }
 
-export interface LookRow {
+export interface DueWorkRow {
   readonly at_ms: number;
   readonly due_in_ms: number | null;
   readonly lease_ends_in_ms: number | null;
@@ -359,7 +374,7 @@ export interface OverdueRow extends LeaseKey {
   readonly late_ms: number;
 }
 
-export interface HeadRow {
+export interface OldestEndedRow {
   readonly queue_id: number;
   readonly name: string;
   readonly state: 'completed' | 'cancelled' | 'dead';

@@ -46,7 +46,7 @@ const CALL_TIMEOUT_MS = 30_000;
 const CALL_TIMEOUT_MS_MAX = 3_600_000;
 const LOOK_MS_MAX = 60_000;
 /** Nobody looks more often. */
-export const LOOK_MS_MIN = 10;
+export const POLL_INTERVAL_MS_MIN = 10;
 
 /** @throws InvalidArgumentError */
 export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
@@ -55,8 +55,8 @@ export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
   return {
     connectionsMax,
     session,
-    pollMs: checkedMs('pollMs', pollMs, LOOK_MS_MIN, LOOK_MS_MAX),
-    sweepMs: checkedMs('sweepMs', sweepMs, LOOK_MS_MIN, LOOK_MS_MAX),
+    pollMs: checkedMs('pollMs', pollMs, POLL_INTERVAL_MS_MIN, LOOK_MS_MAX),
+    sweepMs: checkedMs('sweepMs', sweepMs, POLL_INTERVAL_MS_MIN, LOOK_MS_MAX),
     migrate: options.migrate ?? true,
     retention: checkedRetention(options.retention),
     acceptDataLoss: options.acceptDataLoss ?? false,

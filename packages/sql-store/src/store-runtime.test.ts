@@ -1,7 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { StoreCondition } from './connection/connection-health.js';
+import { ConnectionHealth } from './connection/connection-health.js';
 import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
 import type { MetaRow, SqlDatabase } from './statements.js';
@@ -44,7 +44,7 @@ class Vanishing implements SqlDatabase {
       kind: 'test',
       location: 'a test',
       database: this,
-      condition: new StoreCondition(String),
+      condition: new ConnectionHealth(String),
       retention: DEFAULT_RETENTION,
       pollMs: 1000,
       pollMsMin: 1000,

@@ -26,7 +26,7 @@ import {
 import { Acting } from './actions/action-runner.js';
 import { momentPlace } from './actions/as-of.js';
 import { Planning } from './actions/selection-planner.js';
-import type { StoreCondition } from './connection/connection-health.js';
+import type { ConnectionHealth } from './connection/connection-health.js';
 import { Session } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
@@ -46,7 +46,7 @@ import { payloadColumns, payloadOf } from './payload-columns.js';
 import { deadGroupList } from './queries/dead-groups.js';
 import { type Before, pauseOf, Reading } from './queries/store-reader.js';
 import { QueueNames } from './queue-registry.js';
-import { JobNames, NO_STORE, NOBODY, tokenText } from './rows/job-ids.js';
+import { JobNames, MISSING_STORE_ID, NOBODY, tokenText } from './rows/job-ids.js';
 import { headersOf, RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
 import type { ClaimRow, MetaRow, SqlDatabase } from './statements.js';
@@ -58,7 +58,7 @@ export interface SqlStoreParts<Transaction> {
   readonly kind: string;
   readonly location: string;
   readonly database: SqlDatabase;
-  readonly condition: StoreCondition;
+  readonly condition: ConnectionHealth;
   readonly retention: Retention;
   /** A waiting claim looks by itself this often; at least so often, where jobs were found a moment ago. */
   readonly pollMs: number;
@@ -81,7 +81,7 @@ type Start = { readonly queue_id: number; readonly waits_ms: number | null };
 
 /** What goes on between the opening of a store and its end. Everything that comes in was checked. */
 export class StoreRun<Transaction> {
-  readonly condition: StoreCondition;
+  readonly condition: ConnectionHealth;
   readonly checks: SettleChecks;
   readonly reading: Reading;
   readonly planning: Planning;
@@ -109,7 +109,7 @@ export class StoreRun<Transaction> {
     const startedAtMs = performance.now();
     const [meta] = await database.run('meta', []);
     const [process] = await database.run('nextProcess', []);
-    if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, NO_STORE);
+    if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, MISSING_STORE_ID);
     const run = new StoreRun(parts, meta, process.id);
     parts.condition.failures.add(() => run.#queues.forget());
     run.before = { lastExpiry: meta.last_expiry, totals: await run.reading.totals() };

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
-import { DEFAULT_SCHEMA, SqlStore, StoreCondition } from '@holdfast/sql-store';
+import { ConnectionHealth, DEFAULT_SCHEMA, SqlStore } from '@holdfast/sql-store';
 import { Database, SERVER_NOW } from './connection/database.js';
 import { mysqlErrors } from './connection/database-errors.js';
 import { lackedRight } from './connection/missing-privileges.js';
@@ -87,7 +87,7 @@ export async function migrateMysqlStore(options: MigrateOptions): Promise<string
 
 async function openChecked(options: CheckedOptions, surroundings: Surroundings): Promise<MysqlStore> {
   const { location, acceptDataLoss, migrate: mayCreate } = options;
-  const condition = new StoreCondition((error) => mysqlErrors.detailOf(error, location));
+  const condition = new ConnectionHealth((error) => mysqlErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax);
   const ofSession = options.session ? options.pool(1) : undefined;
   const ends = async () => {

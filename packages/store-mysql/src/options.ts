@@ -2,14 +2,14 @@ import type { Duplex } from 'node:stream';
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkedMs } from '@holdfast/contract/rules';
 import {
+  acquireWithTimeout,
   type CheckedSqlOptions,
   checkedSqlConnection,
   checkedSqlOptions,
-  LOOK_MS_MIN,
+  POLL_INTERVAL_MS_MIN,
   PoolSockets,
   type SqlConnectionOptions,
   type SqlStoreOptions,
-  takenIn,
 } from '@holdfast/sql-store';
 import mysql from 'mysql2/promise';
 import { isTlsUnsupported } from './connection/database-errors.js';
@@ -53,7 +53,7 @@ export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
   return {
     ...checkedConnection(options),
     ...checked,
-    pollMsMin: checkedMs('pollMsMin', pollMsMin, LOOK_MS_MIN, checked.pollMs),
+    pollMsMin: checkedMs('pollMsMin', pollMsMin, POLL_INTERVAL_MS_MIN, checked.pollMs),
   };
 }
 
@@ -134,10 +134,10 @@ function driverPool(
     // Sent before whatever the connection was made for. One that fails is told by that.
     for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});
   });
-  const getConnection = () => takenIn(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
+  const getConnection = () => acquireWithTimeout(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());
   return { pool: { getConnection }, end: () => sockets.closeAfter(pool.end()) };
 }
 
 function givenPool(pool: MysqlPool, waitMs: number) {
-  return { pool: { getConnection: () => takenIn(waitMs, pool.getConnection()) }, end: async () => {} };
+  return { pool: { getConnection: () => acquireWithTimeout(waitMs, pool.getConnection()) }, end: async () => {} };
 }

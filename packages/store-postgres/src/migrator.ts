@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { foreignTables } from '@holdfast/sql-store';
+import { foreignTablesError } from '@holdfast/sql-store';
 import type { Queries } from './connection/database.js';
 import { SYSTEM_ID } from './connection/diagnostics.js';
 import { MADE_NAMES, MIGRATIONS, type Migration } from './migrations/index.js';
@@ -55,7 +55,7 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
   if (isOwn) return { hasSchema: true, missing: await notRun(queries, schema, location) };
   if (found.length > 0)
-    throw foreignTables(
+    throw foreignTablesError(
       location,
       schema,
       found.map(({ name }) => name),

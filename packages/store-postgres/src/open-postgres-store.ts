@@ -1,5 +1,5 @@
 import { HoldfastError, StoreOpenError } from '@holdfast/contract';
-import { SqlStore, StoreCondition } from '@holdfast/sql-store';
+import { ConnectionHealth, SqlStore } from '@holdfast/sql-store';
 import { checkConnections } from './connection/connection-checks.js';
 import { Database } from './connection/database.js';
 import { postgresErrors } from './connection/database-errors.js';
@@ -80,7 +80,7 @@ export async function migratePostgresStore(options: MigrateOptions): Promise<str
 async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   const { location } = options;
   await opening(options, () => checkConnections(options));
-  const condition = new StoreCondition((error) => postgresErrors.detailOf(error, location));
+  const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
   const ofSession = options.session ? options.pool(1, true) : undefined;
   const ends = async () => {
@@ -103,7 +103,7 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
 interface Opened {
   readonly database: Database;
   readonly systemId: string | null;
-  readonly condition: StoreCondition;
+  readonly condition: ConnectionHealth;
   readonly sessionPool: PostgresPool | undefined;
   readonly ends: () => Promise<void>;
 }

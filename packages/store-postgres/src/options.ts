@@ -1,12 +1,12 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import {
+  acquireWithTimeout,
   type CheckedSqlOptions,
   checkedSqlConnection,
   checkedSqlOptions,
   PoolSockets,
   type SqlConnectionOptions,
   type SqlStoreOptions,
-  takenIn,
   URL_HINT,
 } from '@holdfast/sql-store';
 import pg from 'pg';
@@ -103,7 +103,7 @@ function ownPool(config: () => pg.PoolConfig, max: number, limits: TimeLimits, i
 
 function givenPool(pool: PostgresPool, waitMs: number) {
   ignoreErrorEvents(pool);
-  const connect = () => takenIn(waitMs, pool.connect());
+  const connect = () => acquireWithTimeout(waitMs, pool.connect());
   return { pool: { options: pool.options ?? {}, on: pool.on.bind(pool), connect }, end: async () => {} };
 }
 

@@ -4,7 +4,7 @@ import type { Browsing } from '../queries/job-browser.js';
 import type { QueueNames } from '../queue-registry.js';
 import { type JobNames, NOBODY } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
-import type { ActedRow, ActValues, SqlDatabase } from '../statements.js';
+import type { ActionValues, AffectedRow, SqlDatabase } from '../statements.js';
 import type { Piece, Planning } from './selection-planner.js';
 
 export type Act =
@@ -92,7 +92,7 @@ export class Acting {
     return done;
   }
 
-  async #run(act: Act, values: ActValues, queueId: number): Promise<readonly ActedRow[]> {
+  async #run(act: Act, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
     const { database } = this.#parts;
     const [numbers, snapshot] = values;
     if (act.kind === 'remove') return database.run('remove', [numbers, snapshot]);

@@ -1,14 +1,14 @@
 import { expect, it, vi } from 'vitest';
-import { StoreCondition } from './connection-health.js';
+import { ConnectionHealth } from './connection-health.js';
 
 it('asks nothing of a database that was reached', async () => {
   const call = vi.fn(async () => {});
-  await new StoreCondition(String).checkAgain(call);
+  await new ConnectionHealth(String).checkAgain(call);
   expect(call).not.toHaveBeenCalled();
 });
 
 it('checks a failed store with one call at a time, until one is answered', async () => {
-  const condition = new StoreCondition(String);
+  const condition = new ConnectionHealth(String);
   condition.reached(new Error('no answer'));
   const refused = vi.fn(() => Promise.reject(new Error('too many connections')));
   await Promise.all([condition.checkAgain(refused), condition.checkAgain(refused)]);

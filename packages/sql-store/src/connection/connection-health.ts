@@ -2,7 +2,7 @@ import type { StoreHealth } from '@holdfast/contract';
 import { Listeners } from '@holdfast/contract/rules';
 
 /** Whether the database can be reached, as the last call and the listening connection found it. */
-export class StoreCondition {
+export class ConnectionHealth {
   /** Told each time that it could not. */
   readonly failures = new Listeners<unknown>();
   readonly #detailOf: (error: unknown) => string;

@@ -1,4 +1,4 @@
-import { answeredIn } from './timeouts.js';
+import { withTimeout } from './timeouts.js';
 
 /** One that was used so recently is used again as it is. */
 const ASKED_AFTER_MS = 10_000;
@@ -46,7 +46,7 @@ export class IdleConnections<Connection> {
     const { sameOf, ask } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));
     if (usedAtMs === undefined || performance.now() - usedAtMs < ASKED_AFTER_MS) return true;
-    return answeredIn(ANSWER_MS, ask(connection)).then(
+    return withTimeout(ANSWER_MS, ask(connection)).then(
       () => true,
       () => false,
     );

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { answeredIn } from './timeouts.js';
+import { withTimeout } from './timeouts.js';
 
 /** For a pool to take its leave of the server. */
 const END_MS_MAX = 3000;
@@ -15,7 +15,7 @@ export class PoolSockets {
 
   /** @param ending of the pool. It fails where a connection could not even be made, which its call has told. */
   async closeAfter(ending: Promise<unknown>): Promise<void> {
-    await answeredIn(END_MS_MAX, ending).catch(() => {});
+    await withTimeout(END_MS_MAX, ending).catch(() => {});
     for (const socket of this.#open) socket.destroy();
   }
 }

@@ -1,5 +1,5 @@
 /** One after the other. */
-export class Turns {
+export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
   take<Answer>(work: () => Promise<Answer>): Promise<Answer> {
@@ -16,7 +16,7 @@ const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
  * Turns are shared by all stores of the process, and by all that was made from one object of a library.
  * @param connection or its transaction, as the server calls it. One object may be a proxy for many transactions, and one that waits for a lock of another must not hold up its calls.
  */
-export async function inTurnOf<Answer>(
+export async function serializeInTransaction<Answer>(
   transaction: { readonly source?: object },
   connection: string,
   call: () => Promise<Answer>,

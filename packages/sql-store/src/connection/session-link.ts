@@ -4,7 +4,7 @@ const SILENCE_MS_MIN = 3000;
 const SILENCE_MS_MAX = 30_000;
 
 /** A process that is busy for a moment is not silent, and nobody waits for a new leader for longer than half a minute. */
-export function silenceMsOf(callTimeoutMs: number): number {
+export function sessionTimeoutMs(callTimeoutMs: number): number {
   return Math.min(SILENCE_MS_MAX, Math.max(SILENCE_MS_MIN, callTimeoutMs));
 }
 

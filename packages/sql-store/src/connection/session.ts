@@ -2,7 +2,7 @@ import { StoreFailedError } from '@holdfast/contract';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
 import type { SessionConnection, SessionLink } from './session-link.js';
-import { answeredIn } from './timeouts.js';
+import { withTimeout } from './timeouts.js';
 
 const RECONNECT_MS_MIN = 100;
 const RECONNECT_MS_MAX = 3000;
@@ -128,7 +128,7 @@ export class Session {
   /** The last ping of a silence is given up with it. */
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
-    const ping = () => void answeredIn((PINGS - 1) * everyMs, connection.ping()).then(this.#options.pinged, lost);
+    const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).then(this.#options.pinged, lost);
     return setInterval(ping, everyMs).unref();
   }
 

@@ -2,7 +2,7 @@
  * What the query answers, or an error after so long. The time that the driver keeps begins when a query is sent: one that stands behind another
  * that is never answered would wait for ever. So the connection is of no use any more, and is closed by whoever has it.
  */
-export async function answeredIn<Answer>(ms: number, query: Promise<Answer>, what = 'answer'): Promise<Answer> {
+export async function withTimeout<Answer>(ms: number, query: Promise<Answer>, what = 'answer'): Promise<Answer> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`no ${what} came within ${ms} ms`)), ms);
@@ -15,12 +15,12 @@ export async function answeredIn<Answer>(ms: number, query: Promise<Answer>, wha
 }
 
 /** A pool may keep whoever asks it waiting for ever. A connection that comes too late goes back to it. */
-export async function takenIn<Connection extends { release(): void }>(
+export async function acquireWithTimeout<Connection extends { release(): void }>(
   ms: number,
   taking: Promise<Connection>,
 ): Promise<Connection> {
   try {
-    return await answeredIn(ms, taking, 'connection of the pool');
+    return await withTimeout(ms, taking, 'connection of the pool');
   } catch (error) {
     taking.then((connection) => connection.release()).catch(() => {});
     throw error;

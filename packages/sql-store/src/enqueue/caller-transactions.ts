@@ -1,5 +1,5 @@
 import type { Queries } from '../statements.js';
-import type { CommitLook } from './commit-watch.js';
+import type { CommitCheck } from './commit-watch.js';
 
 /** Works in transactions of callers. */
 export interface CallerTransactions<Transaction> {
@@ -8,5 +8,5 @@ export interface CallerTransactions<Transaction> {
   /** Makes a call when those before it in the same transaction have ended: locks keep out other transactions only. */
   inTurn<Answer>(transaction: Transaction, queries: Queries, call: () => Promise<Answer>): Promise<Answer>;
   /** Called in the transaction, with the last job that it stored. @returns how to find out what became of it */
-  look(queries: Queries, job: { readonly number: number }): Promise<CommitLook>;
+  look(queries: Queries, job: { readonly number: number }): Promise<CommitCheck>;
 }

@@ -1,4 +1,4 @@
-const LOOK_MS_MIN = 10;
+const POLL_INTERVAL_MS_MIN = 10;
 const LOOK_MS_MAX = 500;
 /** Then whoever waits has found the jobs by polling. */
 const WATCH_MS_MAX = 60_000;
@@ -9,10 +9,10 @@ const WATCH_MS_MAX = 60_000;
 const WATCHES_MAX = 32;
 
 /** What became of a transaction, as far as the database can tell; `ended` where it never will be committed. */
-export type CommitLook = () => Promise<'open' | 'committed' | 'ended'>;
+export type CommitCheck = () => Promise<'open' | 'committed' | 'ended'>;
 
 interface Watch {
-  readonly look: CommitLook;
+  readonly look: CommitCheck;
   readonly committed: () => void;
   readonly untilMs: number;
   timer?: NodeJS.Timeout;
@@ -23,12 +23,12 @@ export class CommitWatch {
   /** The oldest first. */
   readonly #watches = new Set<Watch>();
 
-  watch(look: CommitLook, committed: () => void): void {
+  watch(look: CommitCheck, committed: () => void): void {
     const middle = this.#watches.size < WATCHES_MAX ? undefined : [...this.#watches][WATCHES_MAX / 2];
     if (middle !== undefined) this.#end(middle);
     const watch = { look, committed, untilMs: performance.now() + WATCH_MS_MAX };
     this.#watches.add(watch);
-    this.#lookIn(LOOK_MS_MIN, watch);
+    this.#lookIn(POLL_INTERVAL_MS_MIN, watch);
   }
 
   stop(): void {

@@ -1,5 +1,5 @@
 import type { Enqueued, JobState } from '@holdfast/contract';
-import type { HolderRow } from '../statements.js';
+import type { KeyHolderRow } from '../statements.js';
 import type { CheckedJob } from './new-jobs.js';
 
 /** A live job that takes a key; one that this very call will store has a place in the call instead of a number. */
@@ -27,7 +27,7 @@ export class DedupePlan {
   readonly #nowMs: number;
 
   /** @param windows keys of completed jobs, within their time */
-  constructor(holders: readonly HolderRow[], windows: readonly Omit<HolderRow, 'state'>[], nowMs: number) {
+  constructor(holders: readonly KeyHolderRow[], windows: readonly Omit<KeyHolderRow, 'state'>[], nowMs: number) {
     for (const { queue_id, key, number, state } of holders) {
       this.#holdersOf(keyName(queue_id, key)).push({ number, state });
     }

@@ -2,14 +2,14 @@ import { type Enqueued, RequestMismatchError } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueNames } from '../queue-registry.js';
 import type { JobNames } from '../rows/job-ids.js';
-import type { PlacedRow, Queries, SqlDatabase } from '../statements.js';
+import type { EnqueuedRow, Queries, SqlDatabase } from '../statements.js';
 import { DedupePlan, keyName } from './dedupe-plan.js';
 import { type CheckedJob, jobRow, jobRows } from './new-jobs.js';
 
 export interface Stored {
   readonly answers: Enqueued[];
   /** Of jobs that were stored or held: the queue, and after how long the job may start. */
-  readonly starts: readonly PlacedRow[];
+  readonly starts: readonly EnqueuedRow[];
 }
 
 export interface EnqueueRequest {
@@ -107,7 +107,7 @@ export class Enqueuing {
     queueIds: ReadonlyMap<string, number>,
   ) {
     const replaced = new Map<number, CheckedJob>();
-    const taken: PlacedRow[] = [];
+    const taken: EnqueuedRow[] = [];
     for (let plans = 0; plans < PLANS_MAX; plans++) {
       const plan = await this.#plan(queries, jobs, queueIds);
       const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);

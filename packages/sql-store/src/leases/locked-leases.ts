@@ -1,5 +1,5 @@
 import { StoreFailedError } from '@holdfast/contract';
-import type { LeaseKey, TriedLease } from '../rows/lease-rows.js';
+import type { LeaseKey, LeaseLockRow } from '../rows/lease-rows.js';
 import type { Queries } from '../statements.js';
 
 const PAUSE_MS_MIN = 2;
@@ -19,7 +19,7 @@ interface LockWaits {
  * @param attempt leaves out the leases that are locked, and answers all live ones
  * @returns the live ones. Those that are locked still are being ended.
  */
-export async function pastLocks<Lease extends LeaseKey, Row extends TriedLease>(
+export async function pastLocks<Lease extends LeaseKey, Row extends LeaseLockRow>(
   queries: Queries,
   leases: readonly Lease[],
   { patienceMs, waitMs }: LockWaits,

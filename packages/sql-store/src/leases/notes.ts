@@ -2,7 +2,7 @@ import type { Attempt, LogLine, NoteItem, SettleResult } from '@holdfast/contrac
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
 import { type JobNames, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
-import type { Queries, RowOfNote, SqlDatabase } from '../statements.js';
+import type { AttemptNoteRow, Queries, SqlDatabase } from '../statements.js';
 import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
 import { answerOf, leaseName, locate } from './settlement.js';
 
@@ -53,7 +53,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
 }
 
 /** What a note tells beside an attempt. */
-export function toldOf(row: RowOfNote | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
+export function toldOf(row: AttemptNoteRow | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
   if (row === undefined) return {};
   const { progress, lines, droppedLines } = notesOf(row);
   return {
@@ -103,7 +103,7 @@ function withNote(
   return all.toReversed();
 }
 
-function notesOf({ token, progress, lines, dropped_lines }: RowOfNote): NotesOfAttempt {
+function notesOf({ token, progress, lines, dropped_lines }: AttemptNoteRow): NotesOfAttempt {
   return {
     token,
     progress: progress ?? undefined,

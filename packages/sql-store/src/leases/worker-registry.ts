@@ -1,6 +1,6 @@
 import type { WorkerName, WorkerSummary } from '@holdfast/contract';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import type { BusyRow, SqlDatabase } from '../statements.js';
+import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
 /** Other processes learn of the workers of this one so often, and sooner of one that is new. */
 const TELL_MS = 10_000;
@@ -150,7 +150,7 @@ function withLoad({ slots, ...worker }: Shown, busy: number): WorkerSummary {
   return { ...worker, busy, free: Math.max(0, slots - busy) };
 }
 
-function addBusy(shown: Map<WorkerName, Shown>, { worker, queues, leased_at_ms }: BusyRow): void {
+function addBusy(shown: Map<WorkerName, Shown>, { worker, queues, leased_at_ms }: BusyWorkerRow): void {
   if (worker === null) return;
   const seen = { slots: 0, waiting: false, lastSeenAtMs: leased_at_ms };
   shown.set(worker, { name: worker, queues: [...queues].sort(), ...seen });

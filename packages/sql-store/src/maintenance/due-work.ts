@@ -1,8 +1,8 @@
 import { leaseExpiredError } from '@holdfast/contract/rules';
 import { errorColumns } from '../leases/settlement.js';
-import { STEP_ROWS } from '../rows/counts.js';
+import { BATCH_ROWS } from '../rows/counts.js';
 import type { FailedLease } from '../rows/lease-rows.js';
-import type { LookRow, OverdueRow, SqlDatabase } from '../statements.js';
+import type { DueWorkRow, OverdueRow, SqlDatabase } from '../statements.js';
 
 /** Whatever else is done, what is due is looked for this often. */
 const LOOK_AGAIN_MS = 100;
@@ -13,7 +13,7 @@ export interface DueWorkOptions {
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
-/** A step of what is due at this moment. @returns how many rows; fewer than `STEP_ROWS` where there are no more */
+/** A step of what is due at this moment. @returns how many rows; fewer than `BATCH_ROWS` where there are no more */
 type DueStep = () => Promise<number>;
 
 /** Jobs and leases whose time has come. Each step takes rows that nobody else is taking. */
@@ -27,7 +27,7 @@ export class DueWork {
     this.#options = options;
   }
 
-  async look(): Promise<LookRow> {
+  async look(): Promise<DueWorkRow> {
     const [look] = await this.#options.database.run('look', []);
     if (look === undefined) throw new Error('The database answered nothing when it was asked what is due.');
     this.#lookedAtMs = performance.now();
@@ -36,7 +36,7 @@ export class DueWork {
   }
 
   /** Does what is due by a look, and what comes to be due meanwhile. */
-  async do(look: LookRow): Promise<void> {
+  async do(look: DueWorkRow): Promise<void> {
     for (let steps = this.#stepsOf(look); steps.length > 0; ) {
       const isDone = await inTurns(steps);
       // What comes after the first that was due is seen only now.
@@ -51,7 +51,7 @@ export class DueWork {
     if (performance.now() - this.#lookedAtMs >= LOOK_AGAIN_MS) await this.do(await this.look());
   }
 
-  #stepsOf(look: LookRow): DueStep[] {
+  #stepsOf(look: DueWorkRow): DueStep[] {
     const all: readonly (readonly [number | null, DueStep])[] = [
       [look.lease_ends_in_ms, () => this.#endLeases()],
       [look.job_expires_in_ms, () => this.#expireJobs()],
@@ -62,7 +62,7 @@ export class DueWork {
 
   async #endLeases(): Promise<number> {
     const rows = await this.#options.database.transaction(async (queries) => {
-      const overdue = await queries.run('overdueLeases', [STEP_ROWS]);
+      const overdue = await queries.run('overdueLeases', [BATCH_ROWS]);
       return overdue.length === 0 ? [] : queries.run('fail', [overdue.map(endOf), 'leaseExpired']);
     });
     this.#options.ready(
@@ -72,11 +72,11 @@ export class DueWork {
   }
 
   async #expireJobs(): Promise<number> {
-    return (await this.#options.database.run('expireJobs', [STEP_ROWS])).length;
+    return (await this.#options.database.run('expireJobs', [BATCH_ROWS])).length;
   }
 
   async #promote(): Promise<number> {
-    const rows = await this.#options.database.run('promote', [STEP_ROWS]);
+    const rows = await this.#options.database.run('promote', [BATCH_ROWS]);
     this.#options.ready(rows.map(({ queue_id }) => queue_id));
     return rows.reduce((sum, { count }) => sum + count, 0);
   }
@@ -88,7 +88,7 @@ async function inTurns(steps: readonly DueStep[]): Promise<boolean> {
   let left = steps;
   while (left.length > 0 && performance.now() < untilMs) {
     const more: DueStep[] = [];
-    for (const step of left) if ((await step()) >= STEP_ROWS) more.push(step);
+    for (const step of left) if ((await step()) >= BATCH_ROWS) more.push(step);
     left = more;
   }
   return left.length === 0;
@@ -99,7 +99,7 @@ export function isOver(inMs: number | null): boolean {
   return inMs !== null && inMs <= 0;
 }
 
-function nextOf({ job_expires_in_ms, due_in_ms, lease_ends_in_ms }: LookRow): number {
+function nextOf({ job_expires_in_ms, due_in_ms, lease_ends_in_ms }: DueWorkRow): number {
   const next = [job_expires_in_ms, due_in_ms, lease_ends_in_ms].filter((inMs) => inMs !== null && inMs > 0);
   return Math.min(...next.map(Number));
 }

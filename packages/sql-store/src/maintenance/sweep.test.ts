@@ -1,14 +1,14 @@
 import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
-import { STEP_ROWS } from '../rows/counts.js';
-import type { HeadRow, LookRow, Queries, SqlDatabase } from '../statements.js';
+import { BATCH_ROWS } from '../rows/counts.js';
+import type { DueWorkRow, OldestEndedRow, Queries, SqlDatabase } from '../statements.js';
 import { Sweeping } from './sweep.js';
 
 afterEach(() => {
   vi.useRealTimers();
 });
 
-const NOTHING_DUE: LookRow = {
+const NOTHING_DUE: DueWorkRow = {
   at_ms: 1_700_000_000_000,
   due_in_ms: null,
   lease_ends_in_ms: null,
@@ -36,7 +36,13 @@ class OldJob implements SqlDatabase {
     if (name === 'look') return [NOTHING_DUE];
     if (!this.isKept) return [];
     const { at_ms } = NOTHING_DUE;
-    const head: HeadRow = { queue_id: 1, name: 'mail', state: 'completed', ended_at_ms: at_ms - 2 * DAY_MS, at_ms };
+    const head: OldestEndedRow = {
+      queue_id: 1,
+      name: 'mail',
+      state: 'completed',
+      ended_at_ms: at_ms - 2 * DAY_MS,
+      at_ms,
+    };
     if (name === 'endedHeads') return [head];
     return name === 'beyondAge' ? [{ number: 1 }] : [];
   }
@@ -55,7 +61,7 @@ it('forgets an old job with the next look where the first one failed, though not
 it('does not ask again and again for old jobs that somebody holds', async () => {
   const database = new OldJob();
   const run = database.run.bind(database);
-  const held = Array.from({ length: STEP_ROWS }, (_, number) => ({ number }));
+  const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
   const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
   database.run = (name) => (name === 'beyondCount' ? find() : run(name));
   await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).all();
@@ -102,7 +108,7 @@ class MuchToDo implements SqlDatabase {
       this.done.push(name);
     }
     if (name === 'beyondCount' && this.#kind === 'forget' && isLeft) {
-      return Array.from({ length: STEP_ROWS }, (_, number) => ({ number }));
+      return Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
     }
     return name === this.#kind && isLeft ? this.#piece(name) : [];
   }
@@ -115,8 +121,8 @@ class MuchToDo implements SqlDatabase {
     if (this.#left === PIECES / 2) this.isOverdue = true;
     const more = this.#left > 0;
     return name === 'expireJobs'
-      ? Array.from({ length: more ? STEP_ROWS : 1 }, () => ({}))
-      : [{ more, queue_id: 1, count: more ? STEP_ROWS : 1 }];
+      ? Array.from({ length: more ? BATCH_ROWS : 1 }, () => ({}))
+      : [{ more, queue_id: 1, count: more ? BATCH_ROWS : 1 }];
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, STORE_LIMITS as LIMITS, retentionOf } from '@holdfast/contract/rules';
-import { STEP_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
-import type { HeadRow, PieceRow, SqlDatabase, StatementName, Statements } from '../statements.js';
+import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
+import type { BatchRow, OldestEndedRow, SqlDatabase, StatementName, Statements } from '../statements.js';
 import { DueWork, isOver } from './due-work.js';
 
 /** Events are kept for those who read them a little later. */
@@ -13,7 +13,7 @@ const MIN_AGE_MS = 1000;
 const GRAIN_MS_MAX = 60_000;
 
 /** Statements that do a piece of their work, and say whether there is more. */
-type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends PieceRow ? Name : never }[StatementName];
+type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends BatchRow ? Name : never }[StatementName];
 
 export interface SweepingOptions {
   readonly database: SqlDatabase;
@@ -79,7 +79,7 @@ export class Sweeping {
 
   /** @returns whether every job beyond the bounds was deleted */
   async #retainQueue(
-    head: HeadRow,
+    head: OldestEndedRow,
     { count, ageMs, bytes }: RetentionBounds,
     minAgeMs: number | null,
   ): Promise<boolean> {
@@ -93,14 +93,14 @@ export class Sweeping {
         const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, head.state, minAgeMs]);
         if (deleted < numbers.length) isComplete = false;
         // Skipped jobs would be found again and again.
-        return numbers.length >= STEP_ROWS && deleted > 0;
+        return numbers.length >= BATCH_ROWS && deleted > 0;
       });
-    await forget(() => database.run('beyondCount', [...of, count, STEP_ROWS]));
+    await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS]));
     if (ageMs !== null && keptUntilMs(head.ended_at_ms, ageMs) <= head.at_ms) {
       const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));
-      await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, STEP_ROWS]));
+      await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, BATCH_ROWS]));
     }
-    if (bytes !== null) await forget(() => database.run('beyondBytes', [...of, bytes, STEP_ROWS]));
+    if (bytes !== null) await forget(() => database.run('beyondBytes', [...of, bytes, BATCH_ROWS]));
     return isComplete;
   }
 

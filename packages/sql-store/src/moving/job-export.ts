@@ -3,16 +3,16 @@ import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@ho
 import { toldOf } from '../leases/notes.js';
 import { payloadOf } from '../payload-columns.js';
 import { resultIn } from '../rows/columns.js';
-import { type ActRow, type AttemptRow, actOf, attemptOf, headersOf } from '../rows/job-rows.js';
-import type { RowOfNote } from '../statements.js';
-import type { RowOfWhole } from './movable-rows.js';
+import { type ActionRow, type AttemptRow, actOf, attemptOf, headersOf } from '../rows/job-rows.js';
+import type { AttemptNoteRow } from '../statements.js';
+import type { ExportRow } from './movable-rows.js';
 
 /** What the rows of a job say, in the words that all stores share. */
 export function wholeJob(
-  row: RowOfWhole,
+  row: ExportRow,
   attempts: readonly AttemptRow[],
-  notes: readonly RowOfNote[],
-  acts: readonly ActRow[],
+  notes: readonly AttemptNoteRow[],
+  acts: readonly ActionRow[],
 ): ExportedJob {
   const isLive = row.end_number === null;
   return {
@@ -42,7 +42,7 @@ export function wholeJob(
   };
 }
 
-function backoffOf(row: RowOfWhole): Backoff {
+function backoffOf(row: ExportRow): Backoff {
   return {
     kind: row.backoff_name !== null ? 'named' : row.backoff_doubles ? 'exponential' : 'fixed',
     jitter: row.backoff_jitter as Backoff['jitter'],
@@ -52,17 +52,17 @@ function backoffOf(row: RowOfWhole): Backoff {
   };
 }
 
-function keyOf({ dedupe_key, held_until_ms, window_until_ms }: RowOfWhole): { dedupe?: ExportedKey } {
+function keyOf({ dedupe_key, held_until_ms, window_until_ms }: ExportRow): { dedupe?: ExportedKey } {
   if (dedupe_key === null) return {};
   const takenUntilMs = held_until_ms ?? window_until_ms;
   return { dedupe: { key: dedupe_key, ...(takenUntilMs === null ? {} : { takenUntilMs }) } };
 }
 
-function leaseOf({ token, worker, leased_at_ms, lease_ms }: RowOfWhole): NonNullable<ExportedJob['lease']> {
+function leaseOf({ token, worker, leased_at_ms, lease_ms }: ExportRow): NonNullable<ExportedJob['lease']> {
   return { token: token ?? 0, worker: worker ?? '', leasedAtMs: leased_at_ms ?? 0, leaseMs: lease_ms ?? 0 };
 }
 
-function endOf(row: RowOfWhole): ExportedEnd {
+function endOf(row: ExportRow): ExportedEnd {
   return {
     order: row.end_number ?? 0,
     ...(row.state === 'completed' ? { token: row.acked_token ?? 0 } : {}),
@@ -72,7 +72,11 @@ function endOf(row: RowOfWhole): ExportedEnd {
 }
 
 /** The attempt that runs, or that completed the job, stands with its lease or its end. */
-function attemptLog(row: RowOfWhole, attempts: readonly AttemptRow[], notes: readonly RowOfNote[]): ExportedAttempt[] {
+function attemptLog(
+  row: ExportRow,
+  attempts: readonly AttemptRow[],
+  notes: readonly AttemptNoteRow[],
+): ExportedAttempt[] {
   const told = (token: number) => toldOf(notes.find((note) => note.token === token));
   const ended = attempts.map((attempt) => ({ ...attemptOf(attempt), ...told(attempt.token), token: attempt.token }));
   if (row.state === 'leased') {

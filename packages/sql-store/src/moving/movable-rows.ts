@@ -1,12 +1,12 @@
 import type { JobState } from '@holdfast/contract';
 import type { StoreIdentity } from '@holdfast/contract/moving';
-import type { ActRow, AttemptRow, RowOfDetail } from '../rows/job-rows.js';
+import type { ActionRow, AttemptRow, JobDetailRow } from '../rows/job-rows.js';
 import type { PauseRow } from '../rows/queue-rows.js';
-import type { RowOfNote } from '../statements.js';
+import type { AttemptNoteRow } from '../statements.js';
 
 /** A job with all that its places say of it. */
-export interface RowOfWhole
-  extends Omit<RowOfDetail, 'notes' | 'acts' | 'attempt_log' | 'error_class' | 'error_message' | 'remaining_ms'> {
+export interface ExportRow
+  extends Omit<JobDetailRow, 'notes' | 'acts' | 'attempt_log' | 'error_class' | 'error_message' | 'remaining_ms'> {
   readonly backoff_base_ms: number;
   readonly backoff_max_ms: number;
   readonly backoff_doubles: boolean;
@@ -38,16 +38,16 @@ export interface RequestRow {
 }
 
 /** What is asked of a database of which a store is read as of one moment. Names of queues stand for their numbers. */
-export interface WholeRows {
+export interface TableReader {
   counts(): Promise<readonly { readonly queue: string; readonly state: JobState; readonly count: number }[]>;
   queues(): Promise<readonly (Partial<PauseRow> & { readonly name: string })[]>;
   /** Jobs with greater numbers, in their order. */
   sizes(after: number, limit: number): Promise<readonly (NumberedRow & { readonly payload_size: number })[]>;
   /** These are of all jobs between two numbers, in their order. */
-  jobs(first: number, last: number): Promise<readonly RowOfWhole[]>;
+  jobs(first: number, last: number): Promise<readonly ExportRow[]>;
   attempts(first: number, last: number): Promise<readonly (AttemptRow & NumberedRow)[]>;
-  notes(first: number, last: number): Promise<readonly (RowOfNote & NumberedRow)[]>;
-  acts(first: number, last: number): Promise<readonly (ActRow & NumberedRow)[]>;
+  notes(first: number, last: number): Promise<readonly (AttemptNoteRow & NumberedRow)[]>;
+  acts(first: number, last: number): Promise<readonly (ActionRow & NumberedRow)[]>;
   /** Of forgotten jobs, in the order of queues and keys. */
   windows(after: Pick<WindowRow, 'queue_id' | 'key'>, limit: number): Promise<readonly WindowRow[]>;
   /** Made after that, the oldest first. */
@@ -59,7 +59,7 @@ export interface WholeRows {
 export type TableRow = Readonly<Record<string, string | number | boolean | Uint8Array | null>>;
 
 /** The tables of a store that is written whole, in one transaction. */
-export interface WholeTables {
+export interface TableWriter {
   readonly atMs: number;
   /** @returns the numbers that the queues have got */
   addQueues(names: readonly string[]): Promise<ReadonlyMap<string, number>>;

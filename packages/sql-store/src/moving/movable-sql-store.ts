@@ -1,13 +1,13 @@
 import { type MovableStore, MoveRefusedError, type StoreContents } from '@holdfast/contract/moving';
 import type { MoveFailures } from './move-failures.js';
 import {
-  type HeldStore,
-  type HeldTarget,
+  type HeartbeatRow,
   identityOf,
+  type LockedStore,
+  type LockedTarget,
+  type MoveChecks,
   type MovingDatabase,
-  type Reach,
-  type StoreLooks,
-  type Teller,
+  type StoreCounters,
 } from './moving-database.js';
 import { WholeStore } from './store-export.js';
 import { writeWhole } from './store-import.js';
@@ -48,7 +48,7 @@ export class MovableSqlStore implements MovableStore {
     await this.#failures.told(() => this.#database.requireStore());
     await this.#requireNoTellers();
     return this.#failures.across(
-      (work: (held: HeldStore) => Promise<Answer>) => this.#database.reading(work),
+      (work: (held: LockedStore) => Promise<Answer>) => this.#database.reading(work),
       async ({ looks, rows }) => {
         await this.#requireClosed(looks);
         await this.#requireNoLease(looks);
@@ -63,7 +63,7 @@ export class MovableSqlStore implements MovableStore {
     await this.#failures.told(() => this.#database.make());
     await this.#requireNoTellers();
     return this.#failures.across(
-      (work: (held: HeldTarget) => Promise<Answer>) => this.#database.writing(work),
+      (work: (held: LockedTarget) => Promise<Answer>) => this.#database.writing(work),
       async ({ looks, rows, tables }) => {
         await this.#requireEmpty(looks, contents.identity.storeId);
         await writeWhole(contents, tables((await looks.reach()).at_ms));
@@ -77,13 +77,13 @@ export class MovableSqlStore implements MovableStore {
     return this.#database.end();
   }
 
-  async #requireClosed(looks: StoreLooks): Promise<void> {
+  async #requireClosed(looks: MoveChecks): Promise<void> {
     const open = await looks.openProcess();
     if (open === undefined) return;
     throw this.#refused(`is open in process ${open.pid} on ${open.host}`, 'Stop the application first.');
   }
 
-  async #requireNoLease(looks: StoreLooks): Promise<void> {
+  async #requireNoLease(looks: MoveChecks): Promise<void> {
     const lease = await looks.liveLease();
     if (lease === undefined) return;
     const many = `${lease.leases} leases that have not run out, one of them`;
@@ -106,7 +106,7 @@ export class MovableSqlStore implements MovableStore {
     }
   }
 
-  async #requireEmpty(looks: StoreLooks, comingId: string): Promise<void> {
+  async #requireEmpty(looks: MoveChecks, comingId: string): Promise<void> {
     await this.#requireClosed(looks);
     const nextStep = 'Choose another schema (--schema), or drop this one.';
     const heldId = await looks.heldId();
@@ -117,7 +117,7 @@ export class MovableSqlStore implements MovableStore {
     throw this.#refused(problem, nextStep);
   }
 
-  #requireSame(before: Reach, after: Reach): void {
+  #requireSame(before: StoreCounters, after: StoreCounters): void {
     const names = ['next_job_number', 'next_token', 'next_end_number', 'next_process_id'] as const;
     if (names.every((name) => before[name] === after[name])) return;
     throw this.#refused('was used while it was read, so nothing was moved', STOP_FIRST);
@@ -128,12 +128,12 @@ export class MovableSqlStore implements MovableStore {
   }
 }
 
-function isSame(one: Teller, other: Teller): boolean {
+function isSame(one: HeartbeatRow, other: HeartbeatRow): boolean {
   return one.process_id === other.process_id && one.told_at_ms === other.told_at_ms;
 }
 
 /** Somebody holds what has to be locked. */
-export function inUse(location: string): MoveRefusedError {
+export function storeInUseError(location: string): MoveRefusedError {
   return new MoveRefusedError(
     location,
     'is being used, opened or moved by another process',

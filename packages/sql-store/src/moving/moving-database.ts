@@ -1,8 +1,8 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
-import type { WholeRows, WholeTables } from './movable-rows.js';
+import type { TableReader, TableWriter } from './movable-rows.js';
 
 /** How far a store has counted: what it gives out next. Not as of the moment of a transaction, but as of now. */
-export interface Reach {
+export interface StoreCounters {
   readonly store_id: string;
   readonly at_ms: number;
   readonly next_job_number: number;
@@ -12,16 +12,16 @@ export interface Reach {
 }
 
 /** A process that told of its workers. */
-export interface Teller {
+export interface HeartbeatRow {
   readonly process_id: number;
   readonly told_at_ms: number;
   readonly ago_ms: number;
 }
 
 /** What is asked of a store to find out whether it can be moved. */
-export interface StoreLooks {
+export interface MoveChecks {
   /** @throws StoreOpenError for a schema that somebody has emptied */
-  reach(): Promise<Reach>;
+  reach(): Promise<StoreCounters>;
   /** The id of a store that holds anything. */
   heldId(): Promise<string | undefined>;
   /** A process that keeps no session is seen by nothing else while it has an empty store open. */
@@ -30,25 +30,25 @@ export interface StoreLooks {
   openProcess(): Promise<{ readonly host: string; readonly pid: number } | undefined>;
   liveLease(): Promise<{ readonly worker: string; readonly leases: number } | undefined>;
   /** Who told of workers within so long. Processes that are known to have ended are none of them. */
-  tellers(withinMs: number): Promise<readonly Teller[]>;
+  tellers(withinMs: number): Promise<readonly HeartbeatRow[]>;
   pauseAMoment(): Promise<unknown>;
 }
 
 /** A store in a transaction that nobody disturbs. */
-export interface HeldStore {
-  readonly looks: StoreLooks;
-  readonly rows: WholeRows;
+export interface LockedStore {
+  readonly looks: MoveChecks;
+  readonly rows: TableReader;
 }
 
-export interface HeldTarget extends HeldStore {
-  tables(atMs: number): WholeTables;
+export interface LockedTarget extends LockedStore {
+  tables(atMs: number): TableWriter;
 }
 
 /** One kind of database, with a store that is moved or moved to. Each call is told as `MoveFailures` tells it. */
 export interface MovingDatabase {
   /** For messages: without a password, with the schema. */
   readonly location: string;
-  readonly looks: StoreLooks;
+  readonly looks: MoveChecks;
   /** The same text for two names of one schema. */
   place(): Promise<string>;
   /** Whether the schema holds a store of this version. */
@@ -58,13 +58,13 @@ export interface MovingDatabase {
   /** Makes the tables. @throws StoreOpenError where the server could not keep the promises of a store */
   make(): Promise<void>;
   /** From the beginning to the end of the work nobody opens the store or changes it. @throws MoveRefusedError while it is used */
-  reading<Answer>(work: (store: HeldStore) => Promise<Answer>): Promise<Answer>;
+  reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer>;
   /** What the work writes is there when it has ended, or never; nobody opens the store meanwhile. @throws MoveRefusedError while it is used */
-  writing<Answer>(work: (store: HeldTarget) => Promise<Answer>): Promise<Answer>;
+  writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer>;
   end(): Promise<void>;
 }
 
-export function identityOf(reach: Reach): StoreIdentity {
+export function identityOf(reach: StoreCounters): StoreIdentity {
   return {
     storeId: reach.store_id,
     nextNumber: reach.next_job_number,

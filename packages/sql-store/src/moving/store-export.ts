@@ -12,7 +12,7 @@ import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { pauseOf } from '../queries/store-reader.js';
 import type { PauseRow } from '../rows/queue-rows.js';
 import { wholeJob } from './job-export.js';
-import type { NumberedRow, WholeRows } from './movable-rows.js';
+import type { NumberedRow, TableReader } from './movable-rows.js';
 
 const BATCH_JOBS = 500;
 const BATCH_BYTES = 4 * 1024 * 1024;
@@ -25,9 +25,9 @@ const BEFORE_ALL_KEYS = { queue_id: 0, key: '' };
 export class WholeStore implements StoreContents {
   readonly identity: StoreIdentity;
   readonly requireUnchanged: () => Promise<void>;
-  readonly #rows: WholeRows;
+  readonly #rows: TableReader;
 
-  constructor(rows: WholeRows, identity: StoreIdentity, requireUnchanged: () => Promise<void>) {
+  constructor(rows: TableReader, identity: StoreIdentity, requireUnchanged: () => Promise<void>) {
     this.#rows = rows;
     this.identity = identity;
     this.requireUnchanged = requireUnchanged;

@@ -1,10 +1,10 @@
 import type { JobState } from '@holdfast/contract';
 import type { ExportedJob, StoreContents } from '@holdfast/contract/moving';
 import { addJobRows, deathOf, type RowsOfTables } from './job-import.js';
-import type { TableName, TableRow, WholeTables } from './movable-rows.js';
+import type { TableName, TableRow, TableWriter } from './movable-rows.js';
 
 /** Fills the empty tables with all that a store holds. */
-export async function writeWhole(contents: StoreContents, tables: WholeTables): Promise<void> {
+export async function writeWhole(contents: StoreContents, tables: TableWriter): Promise<void> {
   const queues = new QueueIds(tables);
   for (const { name, pause } of await contents.queues()) {
     const id = await queues.add(name);
@@ -30,7 +30,7 @@ export async function writeWhole(contents: StoreContents, tables: WholeTables): 
   await tables.become(contents.identity);
 }
 
-async function writeRemembered(contents: StoreContents, tables: WholeTables, queues: QueueIds): Promise<void> {
+async function writeRemembered(contents: StoreContents, tables: TableWriter, queues: QueueIds): Promise<void> {
   for await (const keys of contents.keys()) {
     await queues.addAll(keys.map(({ queue }) => queue));
     const rows = keys.map(({ queue, key, number, untilMs }) => ({
@@ -49,7 +49,7 @@ async function writeRemembered(contents: StoreContents, tables: WholeTables, que
   }
 }
 
-async function insertAll(tables: WholeTables, rows: RowsOfTables): Promise<void> {
+async function insertAll(tables: TableWriter, rows: RowsOfTables): Promise<void> {
   for (const [table, added] of Object.entries(rows) as [TableName, TableRow[]][]) {
     if (added.length > 0) await tables.insert(table, added);
   }
@@ -57,7 +57,7 @@ async function insertAll(tables: WholeTables, rows: RowsOfTables): Promise<void>
 
 /** Numbers of queues, which are made as they are met. */
 class QueueIds {
-  readonly #tables: WholeTables;
+  readonly #tables: TableWriter;
   readonly #ids = new Map<string, number>();
   readonly id = (queue: string): number => {
     const id = this.#ids.get(queue);
@@ -65,7 +65,7 @@ class QueueIds {
     return id;
   };
 
-  constructor(tables: WholeTables) {
+  constructor(tables: TableWriter) {
     this.#tables = tables;
   }
 

@@ -8,7 +8,7 @@ import {
 import { holdsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueNames } from '../queue-registry.js';
 import type { JobNames } from '../rows/job-ids.js';
-import type { DeathRow, SqlDatabase } from '../statements.js';
+import type { DeadGroupRow, SqlDatabase } from '../statements.js';
 
 const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;
 
@@ -18,7 +18,7 @@ interface Place {
 }
 
 interface Kind extends Place {
-  readonly rows: readonly DeathRow[];
+  readonly rows: readonly DeadGroupRow[];
 }
 
 export interface DeadGroupParts {
@@ -63,7 +63,7 @@ async function kindsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<
   const { queue, name, errorClass, text, firstDeadFromMs = 0 } = filter;
   const [queueId] = queue === undefined ? [null] : await queues.known([queue]);
   if (queueId === undefined) return [];
-  const byKind = new Map<string, DeathRow[]>();
+  const byKind = new Map<string, DeadGroupRow[]>();
   for (const row of await database.run('deaths', [queueId, name ?? null, errorClass ?? null])) {
     if (text !== undefined && !holdsText(textOf(row), text)) continue;
     const rows = byKind.get(row.fingerprint) ?? [];
@@ -104,16 +104,16 @@ function shown({ fingerprint, rows, count }: Kind, samples: readonly string[]): 
   };
 }
 
-function textOf({ error_class, message, frame }: DeathRow): string {
+function textOf({ error_class, message, frame }: DeadGroupRow): string {
   return `${error_class ?? ''}: ${message ?? ''} ${frame ?? ''}`;
 }
 
-function sumOf(rows: readonly DeathRow[]): number {
+function sumOf(rows: readonly DeadGroupRow[]): number {
   return rows.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** Jobs by queue or name, the most first. */
-function tally(rows: readonly DeathRow[], by: (row: DeathRow) => string): [string, number][] {
+function tally(rows: readonly DeadGroupRow[], by: (row: DeadGroupRow) => string): [string, number][] {
   const counts = new Map<string, number>();
   for (const row of rows) counts.set(by(row), (counts.get(by(row)) ?? 0) + row.count);
   return [...counts]

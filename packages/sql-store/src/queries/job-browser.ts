@@ -5,7 +5,7 @@ import { payloadOf } from '../payload-columns.js';
 import type { QueueNames } from '../queue-registry.js';
 import type { JobNames } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
-import type { JobPlace, Queries, RowOfFound } from '../statements.js';
+import type { JobScope, Queries, SearchRow } from '../statements.js';
 import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
 
 /** Matches are counted no further. */
@@ -58,7 +58,7 @@ export class Browsing {
     snapshot: string,
     below: number | null,
     bounds: SearchBounds,
-    found: (row: RowOfFound) => void,
+    found: (row: SearchRow) => void,
   ): Promise<Searched> {
     const place = await this.#placeOf(filter, snapshot);
     if (place === undefined) return { scanned: 0 };
@@ -88,9 +88,9 @@ export class Browsing {
     return (await Promise.all(counts)).flat();
   }
 
-  async #search(filter: JobFilter, place: JobPlace, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
+  async #search(filter: JobFilter, place: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
     const { names, rows } = this.#parts;
-    const found: RowOfFound[] = [];
+    const found: SearchRow[] = [];
     const slice = this.#slice(filter, place, page, await this.#idMatch(filter));
     const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
     const { next, scanned } = await searchJobs(
@@ -112,12 +112,12 @@ export class Browsing {
   /**
    * Reads the jobs of a place that have the filter's id, with the payload columns that the filter and the page need.
    */
-  #slice(filter: JobFilter, place: JobPlace, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
+  #slice(filter: JobFilter, place: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
     const { database, names } = this.#parts;
     const isListed = page?.withPayload === true;
     const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
     const sliceOf =
-      (where: JobPlace): Slice =>
+      (where: JobScope): Slice =>
       (rows, below) =>
         database.run('page', [where, below, rows, withText, isListed]);
     if (filter.id === undefined) return sliceOf(place);
@@ -131,14 +131,14 @@ export class Browsing {
   }
 
   /** From the ledger, which does not count job names: an upper bound where the place has one. */
-  async #candidates({ queueId, state, errorFingerprint }: JobPlace): Promise<number> {
+  async #candidates({ queueId, state, errorFingerprint }: JobScope): Promise<number> {
     const wanted = state ?? (errorFingerprint === undefined ? undefined : 'dead');
     const [row] = await this.#parts.database.run('plannedCounts', [queueId ?? null]);
     const counts = (row?.counts ?? []).filter(([, counted]) => wanted === undefined || counted === wanted);
     return counts.reduce((sum, [, , count]) => sum + count, 0);
   }
 
-  async #shown(found: readonly RowOfFound[], { withPayload }: PageRequest): Promise<JobRow[]> {
+  async #shown(found: readonly SearchRow[], { withPayload }: PageRequest): Promise<JobRow[]> {
     const shown: JobRow[] = [];
     for (const row of found) {
       const payload = withPayload ? await this.#payloadOf(row) : undefined;
@@ -147,7 +147,7 @@ export class Browsing {
     return shown;
   }
 
-  async #payloadOf({ number, payload_text = null, payload_bytes }: RowOfFound): Promise<Payload | undefined> {
+  async #payloadOf({ number, payload_text = null, payload_bytes }: SearchRow): Promise<Payload | undefined> {
     if (payload_text !== null || payload_bytes !== undefined) return payloadOf(payload_text, payload_bytes ?? null);
     // The `page` statement of a third-party dialect may ignore `withBytes`.
     const [detail] = await this.#parts.database.run('detail', [number]);
@@ -155,7 +155,7 @@ export class Browsing {
   }
 
   /** What there is an index for. `undefined` where nothing can match. */
-  async #placeOf(filter: JobFilter, snapshot: string): Promise<JobPlace | undefined> {
+  async #placeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
     const place = await this.#parts.queues.placeOf(filter);
     return place && { ...place, since: snapshot };
   }

@@ -1,13 +1,13 @@
 import type { JobFilter, JobRow } from '@holdfast/contract';
 import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import type { RowReader } from '../rows/job-rows.js';
-import type { RowOfFound } from '../statements.js';
+import type { SearchRow } from '../statements.js';
 
 /** Rows that are asked for at once. */
 const SLICE_ROWS = 500;
 
 /** Reads up to `rows` jobs below a number, newest first. Returns fewer only when no more exist. */
-export type Slice = (rows: number, below: number | null) => Promise<readonly RowOfFound[]>;
+export type Slice = (rows: number, below: number | null) => Promise<readonly SearchRow[]>;
 
 export interface SearchBounds {
   /** Jobs that are found, at most. */
@@ -31,8 +31,8 @@ export interface Searched {
  */
 export async function searchJobs(
   slice: Slice,
-  matches: (row: RowOfFound) => boolean,
-  found: (row: RowOfFound) => void,
+  matches: (row: SearchRow) => boolean,
+  found: (row: SearchRow) => void,
   below: number | null,
   { limit, scanMax, longestMs }: SearchBounds,
 ): Promise<Searched> {
@@ -64,7 +64,7 @@ function nextOf(place: number | null) {
 /** A slice over the jobs in these ranges, which are given highest first. */
 export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRange) => Slice): Slice {
   return async (wanted, below) => {
-    const rows: RowOfFound[] = [];
+    const rows: SearchRow[] = [];
     for (const range of ranges) {
       const top = Math.min(range.below, below ?? range.below);
       if (top <= range.from || rows.length === wanted) continue;
@@ -76,13 +76,13 @@ export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRan
 }
 
 /** Whether a job matches what no index answers. */
-export function rowMatcher(filter: JobFilter, rows: RowReader): (row: RowOfFound) => boolean {
+export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow) => boolean {
   if (!isSearch(filter)) return () => true;
   const textsMatch = textMatcher(filter);
   return (row) => plainMatches(rows.job(row), filter) && textsMatch(row);
 }
 
-function textMatcher({ errorText, text, payload: field }: JobFilter): (row: RowOfFound) => boolean {
+function textMatcher({ errorText, text, payload: field }: JobFilter): (row: SearchRow) => boolean {
   const errorSearch = errorText === undefined ? undefined : new TextSearch(errorText);
   const textSearch = text === undefined ? undefined : new TextSearch(text);
   return ({ name, payload_text, error_class, error_message }) => {

@@ -11,7 +11,7 @@ import type {
   StoreMetrics,
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import { STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
+import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import { type JobNames, NOBODY } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { PauseRow, QueueRow } from '../rows/queue-rows.js';
@@ -92,7 +92,7 @@ export function pauseOf({ paused_since_ms, paused_until_ms, paused_actor, paused
 
 function queueSummary(row: QueueRow): QueueSummary {
   const { scheduled, ready, leased, completed, dead, cancelled, retrying } = row;
-  const first = Math.floor(row.at_ms / STEP_MS) - THROUGHPUT_STEPS + 1;
+  const first = Math.floor(row.at_ms / THROUGHPUT_STEP_MS) - THROUGHPUT_STEPS + 1;
   // Most steps of most queues show nothing: of very many queues nothing is asked step by step.
   const series = (column: 1 | 2 | 3) => {
     const shown = new Array<number>(THROUGHPUT_STEPS).fill(0);
@@ -108,8 +108,8 @@ function queueSummary(row: QueueRow): QueueSummary {
     retrying,
     ...(row.oldest_ready_at_ms === null ? {} : { oldestReadyAtMs: row.oldest_ready_at_ms }),
     throughput: {
-      fromMs: first * STEP_MS,
-      stepMs: STEP_MS,
+      fromMs: first * THROUGHPUT_STEP_MS,
+      stepMs: THROUGHPUT_STEP_MS,
       enqueued: series(1),
       completed: series(2),
       failed: series(3),

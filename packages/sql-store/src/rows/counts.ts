@@ -1,10 +1,10 @@
 /** Rows of one step of what is done for all, so that no transaction is long. */
-export const STEP_ROWS = 500;
+export const BATCH_ROWS = 500;
 /** Rows of one piece of what is only deleted: events, requests and the like. */
 export const DELETE_BATCH_ROWS = 5000;
 
 /** Milliseconds of a step of the throughput. */
-export const STEP_MS = 10_000;
+export const THROUGHPUT_STEP_MS = 10_000;
 /** Steps that are shown. */
 export const THROUGHPUT_STEPS = 60;
 

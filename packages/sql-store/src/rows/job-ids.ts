@@ -16,7 +16,7 @@ const STORE_ID = /^[0-9a-f]{32}$/;
 export const NOBODY = -1;
 
 /** What is wrong with a schema whose only row of `meta` is gone, and what to do. */
-export const NO_STORE =
+export const MISSING_STORE_ID =
   'its schema holds the tables of a store, but not its id. Restore the schema from a backup, or drop the schema.';
 
 /** How the numbers of jobs and leases are called outside of the store. */

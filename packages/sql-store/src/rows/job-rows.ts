@@ -12,12 +12,12 @@ import type {
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { toldOf } from '../leases/notes.js';
 import { payloadOf } from '../payload-columns.js';
-import type { RowOfNote } from '../statements.js';
+import type { AttemptNoteRow } from '../statements.js';
 import { resultIn } from './columns.js';
 import { type JobNames, NOBODY, tokenText } from './job-ids.js';
 
 /** A job as the database answers it. */
-export interface RowOfJob {
+export interface StoredJobRow {
   readonly number: number;
   readonly queue: string;
   readonly name: string;
@@ -51,7 +51,7 @@ export interface AttemptRow {
   readonly error_stack: string | null;
 }
 
-export interface ActRow {
+export interface ActionRow {
   readonly act: OperatorAction['act'];
   readonly at_ms: number;
   readonly actor: string;
@@ -62,7 +62,7 @@ export interface ActRow {
   readonly to_queue?: string | null;
 }
 
-export interface RowOfDetail extends RowOfJob {
+export interface JobDetailRow extends StoredJobRow {
   readonly payload_text: string | null;
   readonly payload_bytes: Uint8Array | null;
   readonly headers: string | null;
@@ -77,11 +77,11 @@ export interface RowOfDetail extends RowOfJob {
   readonly acked_leased_at_ms: number | null;
   readonly acked_token: number | null;
   readonly attempt_log: readonly AttemptRow[] | null;
-  readonly notes: readonly RowOfNote[] | null;
-  readonly acts: readonly ActRow[] | null;
+  readonly notes: readonly AttemptNoteRow[] | null;
+  readonly acts: readonly ActionRow[] | null;
 }
 
-export interface RowOfLease {
+export interface StoredLeaseRow {
   readonly number: number;
   readonly queue: string;
   readonly name: string;
@@ -96,7 +96,7 @@ export interface RowOfLease {
   readonly progress: string | null;
 }
 
-export interface RowOfExpiry {
+export interface ExpiryRow {
   readonly number: number;
   readonly queue: string;
   readonly name: string;
@@ -124,7 +124,7 @@ export class RowReader {
     this.#retention = retention;
   }
 
-  job(row: RowOfJob): JobRow {
+  job(row: StoredJobRow): JobRow {
     const queue = row.queue;
     const ageMs = boundsOf(retentionOf(this.#retention, queue), row.state)?.ageMs ?? null;
     return {
@@ -149,7 +149,7 @@ export class RowReader {
     };
   }
 
-  detail(row: RowOfDetail): JobDetail {
+  detail(row: JobDetailRow): JobDetail {
     const notes = new Map((row.notes ?? []).map((note) => [note.token, note]));
     const attempts = (row.attempt_log ?? []).map((attempt) => ({
       ...attemptOf(attempt),
@@ -176,7 +176,7 @@ export class RowReader {
     };
   }
 
-  lease(row: RowOfLease): LeaseRow {
+  lease(row: StoredLeaseRow): LeaseRow {
     const { number, queue, name, attempts, max_attempts, extensions } = row;
     return {
       id: this.#names.id(number),
@@ -190,7 +190,7 @@ export class RowReader {
     };
   }
 
-  expiry(row: RowOfExpiry): LeaseExpiry {
+  expiry(row: ExpiryRow): LeaseExpiry {
     const { number, queue, name, worker, attempt, at_ms, late_ms, then_state } = row;
     const texts = { queue: queue, name: name, worker: worker };
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
@@ -202,7 +202,7 @@ export function headersOf(stored: string): Record<string, string> {
   return JSON.parse(stored) as Record<string, string>;
 }
 
-function leaseFacts(row: Pick<RowOfJob, 'worker' | 'token' | 'leased_at_ms' | 'lease_ms' | 'remaining_ms'>) {
+function leaseFacts(row: Pick<StoredJobRow, 'worker' | 'token' | 'leased_at_ms' | 'lease_ms' | 'remaining_ms'>) {
   return {
     worker: row.worker ?? '',
     token: tokenText(row.token ?? 0),
@@ -213,7 +213,7 @@ function leaseFacts(row: Pick<RowOfJob, 'worker' | 'token' | 'leased_at_ms' | 'l
 }
 
 /** The attempt that runs or that completed the job is not noted beside: all of it stands with the lease or the end. */
-function lastAttempt(row: RowOfDetail): Attempt[] {
+function lastAttempt(row: JobDetailRow): Attempt[] {
   const attempt = row.attempts;
   if (row.state === 'leased') {
     const { worker, leasedAtMs } = leaseFacts(row);
@@ -248,7 +248,7 @@ export function actOf({
   priority,
   from_queue = null,
   to_queue = null,
-}: ActRow): OperatorAction {
+}: ActionRow): OperatorAction {
   return {
     act,
     atMs: at_ms,

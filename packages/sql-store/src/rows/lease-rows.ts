@@ -39,7 +39,7 @@ export interface SettledRow extends LeaseKey {
   readonly waits_ms: number | null;
 }
 
-export interface TriedLease extends LeaseKey {
+export interface LeaseLockRow extends LeaseKey {
   /** By another transaction, so nothing was done to it. */
   readonly is_locked: boolean;
 }

@@ -1,14 +1,14 @@
 import { HoldfastError } from '@holdfast/contract';
 import {
-  answeredIn,
   callFailure,
   IdleConnections,
   type Phase,
   type Queries,
-  repeated,
   type SqlDatabase,
   type StatementName,
   type Statements,
+  withRetries,
+  withTimeout,
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
@@ -88,7 +88,7 @@ export class Database implements SqlDatabase {
 
   /** The same work on one connection, in a transaction that begins with these statements. */
   begun<Answer>(begin: readonly string[], work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
-    return this.#repeated(() =>
+    return this.#withRetries(() =>
       this.#connected('open', (connection, enter) => {
         const { rows } = this.#workOn(connection);
         return this.#inTransaction(connection, begin, () => work(rows), enter);
@@ -117,7 +117,7 @@ export class Database implements SqlDatabase {
     run: (work: Work) => Promise<Answer>,
     isWorth?: (work: Work) => Promise<boolean>,
   ): Promise<Answer> {
-    return this.#repeated(() =>
+    return this.#withRetries(() =>
       this.#connected(scope === 'separately' ? 'sent' : 'open', async (connection, enter) => {
         const work = this.#workOn(connection);
         if (isWorth !== undefined && !(await isWorth(work))) return [] as unknown as Answer; // an empty answer of any step
@@ -162,7 +162,7 @@ export class Database implements SqlDatabase {
     const { callTimeoutMs, isOwnPool } = this.#options;
     const typeCast = isOwnPool ? true : castNumbers;
     const query = connection.query({ sql: text, values, typeCast, rowsAsArray: false, nestTables: false });
-    return answeredIn(callTimeoutMs, query);
+    return withTimeout(callTimeoutMs, query);
   }
 
   async #connected<Answer>(
@@ -195,8 +195,8 @@ export class Database implements SqlDatabase {
     }
   }
 
-  #repeated<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-    return repeated(call, this.location, mysqlErrors);
+  #withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+    return withRetries(call, this.location, mysqlErrors);
   }
 }
 

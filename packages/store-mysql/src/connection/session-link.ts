@@ -2,12 +2,12 @@ import { hostname } from 'node:os';
 import process from 'node:process';
 import { StoreFailedError } from '@holdfast/contract';
 import {
-  answeredIn,
   callFailure,
   type SessionConnection,
   type SessionLink,
   type SessionListener,
-  silenceMsOf,
+  sessionTimeoutMs,
+  withTimeout,
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
@@ -51,7 +51,7 @@ export class MysqlLink implements SessionLink {
   #kept: Kept | undefined;
 
   constructor(options: MysqlLinkOptions) {
-    this.silenceMs = silenceMsOf(options.callTimeoutMs);
+    this.silenceMs = sessionTimeoutMs(options.callTimeoutMs);
     this.#options = options;
   }
 
@@ -135,7 +135,7 @@ export class MysqlLink implements SessionLink {
     const options = { typeCast: castNumbers, rowsAsArray: false, nestTables: false };
     const asked = kept.connection.query({ sql: text, values: boundValues(query), ...options });
     try {
-      const [answer] = await answeredIn(callTimeoutMs, asked);
+      const [answer] = await withTimeout(callTimeoutMs, asked);
       return answer as Answer;
     } catch (error) {
       if (!mysqlErrors.isRefusal(error)) kept.lost(error);

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { NO_STORE, type Reach, type StoreLooks, type Teller } from '@holdfast/sql-store';
+import { type HeartbeatRow, MISSING_STORE_ID, type MoveChecks, type StoreCounters } from '@holdfast/sql-store';
 import { SERVER_NOW } from '../connection/database.js';
 import type { Schema } from '../schema/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -22,15 +22,15 @@ function nextOf(schema: Schema, table: string, column: string): SqlText {
   return sql`cast(greatest(coalesce(${told}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
 }
 
-export function storeLooks(ask: Work['rows'], findSchema: () => Promise<Schema>, location: string): StoreLooks {
+export function storeLooks(ask: Work['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
   return {
     async reach() {
       const schema = await findSchema();
-      const rows = await ask<Omit<Reach, 'next_job_number'> & { readonly next_number: number }>(sql`
+      const rows = await ask<Omit<StoreCounters, 'next_job_number'> & { readonly next_number: number }>(sql`
         select m.store_id, ${SERVER_NOW} as at_ms, m.processes + 1 as next_process_id, ${nextOf(schema, 'job', 'number')},
           ${nextOf(schema, 'lease', 'token')}, ${nextOf(schema, 'ended', 'end_number')} from hf.meta m`);
       const [reach] = rows;
-      if (reach === undefined) throw new StoreOpenError(location, NO_STORE);
+      if (reach === undefined) throw new StoreOpenError(location, MISSING_STORE_ID);
       return { ...reach, next_job_number: reach.next_number };
     },
     async heldId() {
@@ -54,7 +54,7 @@ export function storeLooks(ask: Work['rows'], findSchema: () => Promise<Schema>,
       return rows[0];
     },
     tellers: (withinMs) =>
-      ask<Teller>(sql`
+      ask<HeartbeatRow>(sql`
         select process_id, told_at_ms, ${SERVER_NOW} - told_at_ms as ago_ms from hf.crew
         where told_at_ms > ${SERVER_NOW} - ${withinMs} and process_id not in (select id from hf.process)`),
     pauseAMoment: () => ask(sql`select sleep(0.5)`),

@@ -1,12 +1,12 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { MoveRefusedError } from '@holdfast/contract/moving';
 import {
-  type HeldStore,
-  type HeldTarget,
-  inUse,
+  type LockedStore,
+  type LockedTarget,
+  type MoveChecks,
   type MoveFailures,
   type MovingDatabase,
-  type StoreLooks,
+  storeInUseError,
 } from '@holdfast/sql-store';
 import { Database } from '../connection/database.js';
 import { checkServer, type Server } from '../connection/server-checks.js';
@@ -28,7 +28,7 @@ type Ask = Work['rows'];
  */
 export class MysqlMoving implements MovingDatabase {
   readonly location: string;
-  readonly looks: StoreLooks;
+  readonly looks: MoveChecks;
   readonly end: () => Promise<void>;
   readonly #options: MysqlConnection;
   readonly #connection: CheckedConnection;
@@ -80,7 +80,7 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   /** What the transaction sees begins when one connection holds the tables. A second one reads: the first may not ask for them as it likes. */
-  async reading<Answer>(work: (store: HeldStore) => Promise<Answer>): Promise<Answer> {
+  async reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
       this.#transaction(found, READ, async (ask) => {
@@ -96,7 +96,7 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   /** Whoever opens a store locks its own row first. */
-  async writing<Answer>(work: (store: HeldTarget) => Promise<Answer>): Promise<Answer> {
+  async writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
     return this.#transaction(found, WRITE, async (ask) => {
       await this.#locking(() => ask(sql`select 1 from hf.meta for update`));
@@ -113,7 +113,7 @@ export class MysqlMoving implements MovingDatabase {
       try {
         // By its name an administrator finds the connection that holds the tables.
         const [named] = await ask<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
-        if (Number(named?.got) !== 1) throw inUse(this.location);
+        if (Number(named?.got) !== 1) throw storeInUseError(this.location);
         const tables = HELD.map((table) => `hf.${table} read`).join(', ');
         await this.#locking(() => ask(new SqlText(`lock tables ${tables}`)));
         return await work(ask);
@@ -137,7 +137,7 @@ export class MysqlMoving implements MovingDatabase {
       await lock();
     } catch (error) {
       const number = error instanceof Error && error.cause instanceof Error && numberOf(error.cause);
-      if (number === LOCK_WAIT_TIMEOUT) throw inUse(this.location);
+      if (number === LOCK_WAIT_TIMEOUT) throw storeInUseError(this.location);
       if (number !== DATABASE_DENIED && number !== TABLE_DENIED) throw error;
       const { schema } = await this.#find();
       throw new MoveRefusedError(
@@ -152,7 +152,7 @@ export class MysqlMoving implements MovingDatabase {
     return (query) => this.#failures.told(() => rows(query));
   }
 
-  #looks(ask: Ask): StoreLooks {
+  #looks(ask: Ask): MoveChecks {
     return storeLooks(ask, async () => (await this.#find()).schema, this.location);
   }
 

@@ -1,12 +1,12 @@
 import type {
-  ActRow,
+  ActionRow,
+  AttemptNoteRow,
   AttemptRow,
+  ExportRow,
   NumberedRow,
   PauseRow,
   RequestRow,
-  RowOfNote,
-  RowOfWhole,
-  WholeRows,
+  TableReader,
   WindowRow,
 } from '@holdfast/sql-store';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -55,7 +55,7 @@ function atMost(limit: number): SqlText {
   return sql`limit ${new SqlText(String(limit))}`;
 }
 
-export function wholeRows(ask: Work['rows']): WholeRows {
+export function wholeRows(ask: Work['rows']): TableReader {
   return {
     counts: () => ask(COUNTS),
     queues: () => ask<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),
@@ -63,7 +63,7 @@ export function wholeRows(ask: Work['rows']): WholeRows {
       ask(sql`select number, payload_size from hf.job force index (primary)
         where number > ${after} order by number ${atMost(limit)}`),
     async jobs(first, last) {
-      const rows = await ask<RowOfWhole>(
+      const rows = await ask<ExportRow>(
         sql`${WHOLE_JOBS} where j.number between ${first} and ${last} order by j.number`,
       );
       return rows.map((row) => ({ ...row, backoff_doubles: Number(row.backoff_doubles) === 1 }));
@@ -72,10 +72,10 @@ export function wholeRows(ask: Work['rows']): WholeRows {
       ask<AttemptRow & NumberedRow>(sql`select * from hf.attempt force index (primary)
         where number between ${first} and ${last} order by number, token`),
     notes: (first, last) =>
-      ask<RowOfNote & NumberedRow>(sql`select ${NOTE_COLUMNS} from hf.note force index (primary)
+      ask<AttemptNoteRow & NumberedRow>(sql`select ${NOTE_COLUMNS} from hf.note force index (primary)
         where number between ${first} and ${last} order by number, token`),
     acts: (first, last) =>
-      ask<ActRow & NumberedRow>(sql`
+      ask<ActionRow & NumberedRow>(sql`
         select a.*, f.name as from_queue, t.name as to_queue from hf.act a force index (act_of_job)
           left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
         where a.number between ${first} and ${last} order by a.number, a.id`),

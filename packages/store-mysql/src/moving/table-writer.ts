@@ -1,5 +1,5 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
-import type { TableName, TableRow, WholeTables } from '@holdfast/sql-store';
+import type { TableName, TableRow, TableWriter } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from '../sql/inserts.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
@@ -77,7 +77,7 @@ const NOWHERE = {
 const NO_LEASE = { ...NOWHERE, rank_ms: 0, keyed: 0, worker: '', leased_at_ms: 0, lease_ms: 0, deadline_ms: 0 };
 const NO_END = { ...NOWHERE, state: 'cancelled', ended_at_ms: 0 };
 
-export function wholeTables(work: Work, atMs: number): WholeTables {
+export function wholeTables(work: Work, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {

@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { foreignTables } from '@holdfast/sql-store';
+import { foreignTablesError } from '@holdfast/sql-store';
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import type { Server } from '../connection/server-checks.js';
 import { MADE_NAMES, MIGRATIONS, type Migration } from '../migrations/index.js';
@@ -85,7 +85,7 @@ async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): 
     where table_schema = ${schema.database} and table_name in (${tables}) order by table_name`);
   if (found.length === 0) return [...MIGRATIONS];
   const names = found.map(({ name }) => name);
-  if (!(await hasMigrationTable(ask, schema))) throw foreignTables(database.location, schema.database, names);
+  if (!(await hasMigrationTable(ask, schema))) throw foreignTablesError(database.location, schema.database, names);
   const rows = await ask<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;

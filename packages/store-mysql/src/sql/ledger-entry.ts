@@ -1,4 +1,4 @@
-import { COUNTS, type Count, STEP_MS } from '@holdfast/sql-store';
+import { COUNTS, type Count, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import type { Moment, Work } from './step-context.js';
 
@@ -14,7 +14,7 @@ export class Tally {
 
   /** One line in the ledger for each queue. */
   async note(work: Work, { atMs }: Moment): Promise<void> {
-    const step = Math.floor(atMs / STEP_MS);
+    const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({
       queue_id,
       step,

@@ -1,4 +1,4 @@
-import type { ActedRow } from '@holdfast/sql-store';
+import type { AffectedRow } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { ofJob, tell } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
@@ -57,7 +57,7 @@ function numbersOf(rows: readonly { readonly number: number }[]): number[] {
   return rows.map(({ number }) => number);
 }
 
-function acted(rows: readonly (ActedRow & { readonly token?: number })[]): ActedRow[] {
+function acted(rows: readonly (AffectedRow & { readonly token?: number })[]): AffectedRow[] {
   return rows.map(({ number, queue_id, token }) => ({ number, queue_id, token: token ?? null }));
 }
 

@@ -1,4 +1,4 @@
-import type { DeathRow } from '@holdfast/sql-store';
+import type { DeadGroupRow } from '@holdfast/sql-store';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
@@ -11,7 +11,7 @@ export const deaths: Step<'deaths'> = {
       ...(name === null ? [] : [sql`d.name = ${name}`]),
       ...(errorClass === null ? [] : [sql`k.error_class = ${errorClass}`]),
     ];
-    return work.rows<DeathRow>(sql`
+    return work.rows<DeadGroupRow>(sql`
       select d.kind as fingerprint, q.id as queue_id, q.name as queue, d.name, d.jobs as count, k.error_class, k.message,
         k.frame, d.first_at_ms, d.last_at_ms
       from (

@@ -1,4 +1,4 @@
-import type { NewJobRow, PlacedRow, Statements } from '@holdfast/sql-store';
+import type { EnqueuedRow, NewJobRow, Statements } from '@holdfast/sql-store';
 import { tell } from '../sql/event-writer.js';
 import { insertNumbered, insertRows } from '../sql/inserts.js';
 import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from '../sql/job-tables.js';
@@ -25,7 +25,7 @@ interface NumberedRow extends WaitingRow {
 export const enqueue: Step<'enqueue'> = { scope: 'together', run: (work, [jobs]) => enqueueJobs(work, jobs) };
 export const enqueueKeyed: Step<'enqueueKeyed'> = { scope: 'together', run: (work, [jobs]) => enqueueJobs(work, jobs) };
 
-async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<PlacedRow[]> {
+async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
   const change = await changeOf(work);
   const numbers = await insertNumbered(
     work,
@@ -109,7 +109,7 @@ export const holdWaiting: Step<'holdWaiting'> = {
   scope: 'together',
   async run(work, [numbers]) {
     const { atMs } = await momentOf(work);
-    const held: PlacedRow[] = [];
+    const held: EnqueuedRow[] = [];
     for (const number of numbers) {
       const row = (await lockWaiting(work, number))?.row;
       if (row?.keyed) held.push({ number, queue_id: row.queue_id, waits_ms: row.run_at_ms - atMs });

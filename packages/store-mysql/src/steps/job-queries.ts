@@ -1,13 +1,13 @@
 import type { JobState } from '@holdfast/contract';
 import type {
-  ActRow,
+  ActionRow,
+  AttemptNoteRow,
   AttemptRow,
-  JobPlace,
-  RowOfDetail,
-  RowOfExpiry,
-  RowOfFound,
-  RowOfLease,
-  RowOfNote,
+  ExpiryRow,
+  JobDetailRow,
+  JobScope,
+  SearchRow,
+  StoredLeaseRow,
 } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
@@ -42,7 +42,7 @@ const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(',
  * The tables that are looked at: those of one state, or all. Of all, each index is named: where a table is empty, or was when the server counted its rows, it would
  * read that as a whole, and then all jobs before it sorts them.
  */
-function joins({ state, queueId }: JobPlace): SqlText {
+function joins({ state, queueId }: JobScope): SqlText {
   if (state !== undefined) {
     const { table, alias } = PLACES[state];
     return new SqlText(
@@ -92,7 +92,7 @@ function errorText(column: string, places: readonly Alias[]): string {
 }
 
 /** Queues of Holdfast's own are listed only by name. */
-function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobPlace): SqlText {
+function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobScope): SqlText {
   const at = state === undefined ? 'j' : PLACES[state].alias;
   const column = (of: string) => new SqlText(`${at}.${of}`);
   return joined(
@@ -120,7 +120,7 @@ export const page: Step<'page'> = {
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
-    return work.rows<RowOfFound>(sql`
+    return work.rows<SearchRow>(sql`
       select straight_join ${rowColumns(work, place.state)}${payload}${bytes} from ${joins(place)}
       where ${wanted(place)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
   },
@@ -156,7 +156,7 @@ export const numbers: Step<'numbers'> = {
   },
 };
 
-type DetailRow = Omit<RowOfDetail, 'attempt_log' | 'notes' | 'acts'>;
+type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 
 /** One job with everything. */
 export const detail: Step<'detail'> = {
@@ -172,11 +172,13 @@ export const detail: Step<'detail'> = {
   },
 };
 
-async function historyOf(work: Work, number: number): Promise<Pick<RowOfDetail, 'attempt_log' | 'notes' | 'acts'>> {
+async function historyOf(work: Work, number: number): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
   return {
     attempt_log: await work.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
-    notes: await work.rows<RowOfNote>(sql`select ${NOTE_COLUMNS} from hf.note where number = ${number} order by token`),
-    acts: await work.rows<ActRow>(sql`
+    notes: await work.rows<AttemptNoteRow>(
+      sql`select ${NOTE_COLUMNS} from hf.note where number = ${number} order by token`,
+    ),
+    acts: await work.rows<ActionRow>(sql`
       select a.*, f.name as from_queue, t.name as to_queue from hf.act a
         left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
       where a.number = ${number} order by a.id`),
@@ -186,7 +188,7 @@ async function historyOf(work: Work, number: number): Promise<Pick<RowOfDetail, 
 export const leases: Step<'leases'> = {
   scope: 'separately',
   run(work, [limit]) {
-    return work.rows<RowOfLease>(sql`
+    return work.rows<StoredLeaseRow>(sql`
       select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
         l.deadline_ms - ${work.now} as remaining_ms, l.extensions, n.progress
       from hf.lease l join hf.job j on j.number = l.number join hf.queue q on q.id = l.queue_id
@@ -199,7 +201,7 @@ export const leases: Step<'leases'> = {
 export const leaseExpiries: Step<'leaseExpiries'> = {
   scope: 'separately',
   run(work, [after, limit]) {
-    return work.rows<RowOfExpiry>(sql`
+    return work.rows<ExpiryRow>(sql`
       select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
       from hf.lease_expiry x join hf.queue q on q.id = x.queue_id
       where x.id > ${after} order by x.id desc limit ${new SqlText(String(limit))}`);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { HolderRow, KeyRow } from '@holdfast/sql-store';
+import type { KeyHolderRow, KeyRow } from '@holdfast/sql-store';
 import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
 import { insertRows, updating } from '../sql/inserts.js';
 import { anyOf, slices } from '../sql/job-tables.js';
@@ -60,12 +60,12 @@ export const keyHolders: Step<'keyHolders'> = {
 const IS_LIVE = sql`coalesce(r.number, s.number,
   (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
 
-async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<HolderRow[]> {
-  const rows: HolderRow[] = [];
+async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
+  const rows: KeyHolderRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
-      ...(await work.rows<HolderRow>(sql`
+      ...(await work.rows<KeyHolderRow>(sql`
         select k.queue_id, k.dedupe_key as ${KEY}, k.number,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
@@ -84,7 +84,7 @@ async function liveOf(work: Work, numbers: readonly number[]): Promise<number[]>
 }
 
 /** Where a job is that both know: leased is what is committed; of two places to wait the transaction may have changed one. */
-function newerOf(own: HolderRow | undefined, latest: HolderRow | undefined): HolderRow {
+function newerOf(own: KeyHolderRow | undefined, latest: KeyHolderRow | undefined): KeyHolderRow {
   const one = own ?? latest;
   if (one === undefined) throw new Error('A key is held by a job that nobody knows.');
   return own !== undefined && latest !== undefined && (own.state === 'leased' || latest.state === 'leased')

@@ -1,4 +1,4 @@
-import type { LeaseKey, TriedLease } from '@holdfast/sql-store';
+import type { LeaseKey, LeaseLockRow } from '@holdfast/sql-store';
 import { slices } from '../sql/job-tables.js';
 import { sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
@@ -30,7 +30,7 @@ export const leasesToAwait: Step<'leasesToAwait'> = {
 export async function tryLeases<Item extends LeaseKey>(
   work: Work,
   items: readonly Item[],
-): Promise<(Found<Item> & TriedLease)[]> {
+): Promise<(Found<Item> & LeaseLockRow)[]> {
   const held = await findLeases(work, items, sql`for update skip locked`);
   const tokens = new Set(held.map(({ token }) => token));
   const others = items.filter(({ token }) => !tokens.has(token));

@@ -1,4 +1,4 @@
-import type { LeaseKey, RowOfNote } from '@holdfast/sql-store';
+import type { AttemptNoteRow, LeaseKey } from '@holdfast/sql-store';
 import { insertRows, updating } from '../sql/inserts.js';
 import { slices } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -10,9 +10,9 @@ export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `
 export const notedLeases: Step<'notedLeases'> = {
   scope: 'separately',
   async run(work, [leases]) {
-    const notes = new Map<number, RowOfNote[]>();
+    const notes = new Map<number, AttemptNoteRow[]>();
     for (const slice of slices(leases.map(({ number }) => number))) {
-      const rows = await work.rows<RowOfNote & LeaseKey>(
+      const rows = await work.rows<AttemptNoteRow & LeaseKey>(
         sql`select ${NOTE_COLUMNS} from hf.note where number in (${slice}) order by number, token`,
       );
       for (const row of rows) notes.set(row.number, [...(notes.get(row.number) ?? []), row]);

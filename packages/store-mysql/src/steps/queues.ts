@@ -1,4 +1,4 @@
-import { COUNTS, type Count, type PauseRow, type QueueRow, STEP_MS } from '@holdfast/sql-store';
+import { COUNTS, type Count, type PauseRow, type QueueRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetWhere } from '../sql/batch-deletes.js';
 import { tell } from '../sql/event-writer.js';
 import { insertRows, type NewRow } from '../sql/inserts.js';
@@ -161,7 +161,7 @@ function adding(columns: readonly string[]): string {
 
 export const forgetThroughput: Step<'forgetThroughput'> = forgetWhere(
   'throughput',
-  ({ now }, [steps]) => sql`step < ${now} div ${STEP_MS} - ${steps}`,
+  ({ now }, [steps]) => sql`step < ${now} div ${THROUGHPUT_STEP_MS} - ${steps}`,
 );
 
 export const queueIds: Step<'queueIds'> = {

@@ -1,6 +1,6 @@
 import type { JobState } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
-import type { HeadRow, OverdueRow } from '@holdfast/sql-store';
+import type { OldestEndedRow, OverdueRow } from '@holdfast/sql-store';
 import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { Tally } from '../sql/ledger-entry.js';
@@ -100,7 +100,7 @@ export const overdueLeases: Step<'overdueLeases'> = {
 export const endedHeads: Step<'endedHeads'> = {
   scope: 'separately',
   async run(work) {
-    const rows = await work.rows<HeadRow & { readonly ended_at_ms: number | null }>(sql`
+    const rows = await work.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
       select q.id as queue_id, q.name, x.state, ${work.now} as at_ms,
         (select e.ended_at_ms from hf.ended e force index (ended_order)
           where e.queue_id = q.id and e.state = x.state order by e.end_number limit 1) as ended_at_ms

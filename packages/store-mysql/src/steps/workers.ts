@@ -1,4 +1,4 @@
-import type { BusyRow } from '@holdfast/sql-store';
+import type { BusyWorkerRow } from '@holdfast/sql-store';
 import { insertRows, updating } from '../sql/inserts.js';
 import { sql } from '../sql/sql-text.js';
 import { momentOf } from '../sql/step-context.js';
@@ -23,7 +23,7 @@ export const crews: Step<'crews'> = {
     ),
 };
 
-type RowOfBusy = Omit<BusyRow, 'queues'> & { readonly queues: string };
+type RowOfBusy = Omit<BusyWorkerRow, 'queues'> & { readonly queues: string };
 
 export const busyWorkers: Step<'busyWorkers'> = {
   scope: 'separately',

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { type CallerTransactions, type CommitLook, inTurnOf } from '@holdfast/sql-store';
+import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import type { MysqlLink } from '../connection/session-link.js';
 import type { Schema } from '../schema/schema.js';
@@ -127,7 +127,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
       const allowed = 'one on a connection whose charset is utf8mb4: any other would garble payloads';
       throw new InvalidArgumentError('transaction', 'in another character set', allowed);
     }
-    return inTurnOf(transaction, String(connection?.id), call);
+    return serializeInTransaction(transaction, String(connection?.id), call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: MysqlTransaction): CallerQueries {
@@ -155,7 +155,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /** The server tells nobody else of a transaction, but what it stored is seen when it is committed. That it was rolled back is not seen. */
-  async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitLook> {
+  async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitCheck> {
     const mark = await queries.mark;
     // A job that was only held or replaced is seen before the commit too.
     const stored = mark === undefined ? sql`hf.job where number = ${number}` : sql`hf.job_change where id = ${mark}`;

@@ -1,5 +1,5 @@
 import { HoldfastError } from '@holdfast/contract';
-import { callFailure, IdleConnections, type Phase, repeated, silenceMsOf } from '@holdfast/sql-store';
+import { callFailure, IdleConnections, type Phase, sessionTimeoutMs, withRetries } from '@holdfast/sql-store';
 import { boundValues, types } from '../encoding/bound-values.js';
 import type { Statement } from '../statement.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
@@ -39,17 +39,17 @@ export class Database implements Queries {
       close: (client) => client.release(true),
     });
     // Whoever was cut off in a transaction would hold its locks until the server notices, which may take hours.
-    this.#begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${silenceMsOf(options.callTimeoutMs)}`;
+    this.#begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${sessionTimeoutMs(options.callTimeoutMs)}`;
   }
 
   /** One statement, which commits by itself. */
   run<Row>(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): Promise<Row[]> {
-    return this.#repeated(() => this.#connected('sent', (client) => this.#send<Row>(client, statement, values)));
+    return this.#withRetries(() => this.#connected('sent', (client) => this.#send<Row>(client, statement, values)));
   }
 
   /** Several statements; none of them is applied if one fails or the work throws. */
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
-    return this.#repeated(() =>
+    return this.#withRetries(() =>
       this.#connected('open', async (client, enter) => {
         // A pool of the caller's has no time limit of its own.
         const say = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
@@ -112,8 +112,8 @@ export class Database implements Queries {
     }
   }
 
-  #repeated<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-    return repeated(call, this.location, postgresErrors);
+  #withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+    return withRetries(call, this.location, postgresErrors);
   }
 }
 

@@ -2,11 +2,11 @@ import { hostname } from 'node:os';
 import process from 'node:process';
 import {
   callFailure,
+  SerialQueue,
   type SessionConnection,
   type SessionLink,
   type SessionListener,
-  silenceMsOf,
-  Turns,
+  sessionTimeoutMs,
 } from '@holdfast/sql-store';
 import { boundValues, types } from '../encoding/bound-values.js';
 import type { Calls } from '../execution/calls.js';
@@ -30,7 +30,7 @@ export class PostgresLink implements SessionLink {
   readonly #options: PostgresLinkOptions;
 
   constructor(options: PostgresLinkOptions) {
-    this.silenceMs = silenceMsOf(options.callTimeoutMs);
+    this.silenceMs = sessionTimeoutMs(options.callTimeoutMs);
     this.#options = options;
   }
 
@@ -52,7 +52,7 @@ export class PostgresLink implements SessionLink {
     const { endWhenSilent, holdProcess, opened, lead, closed } = calls.statements;
     const channel = `holdfast_${this.#options.schema}`;
     // A client of pg that is asked while it is answering warns of it, and from pg 9 on it refuses.
-    const turns = new Turns();
+    const turns = new SerialQueue();
     const ask = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
       turns.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);
     await ask(endWhenSilent, [this.silenceMs]);

@@ -1,4 +1,4 @@
-import type { NewJobRow, PlacedRow } from '@holdfast/sql-store';
+import type { EnqueuedRow, NewJobRow } from '@holdfast/sql-store';
 import { isStoredAsGiven } from '../encoding/stored-text.js';
 import { textArray } from '../encoding/text-array.js';
 import { ABSENT_IF_ALIKE, ALIKE_COLUMNS } from '../sql/enqueue.js';
@@ -21,7 +21,7 @@ function isAlike(job: NewJobRow, first: NewJobRow): boolean {
 }
 
 /** What `ENQUEUE_ALIKE` answers: the first of numbers that follow each other, or all of them. */
-export function alikePlaced({ numbers }: { readonly numbers: string }, jobs: readonly NewJobRow[]): PlacedRow[] {
+export function alikePlaced({ numbers }: { readonly numbers: string }, jobs: readonly NewJobRow[]): EnqueuedRow[] {
   const given = numbersOf(numbers);
   return jobs.map(({ queue_id }, index) => {
     return { number: numbers.startsWith('{') ? given[index]! : given[0]! + index, queue_id, waits_ms: 0 };

@@ -1,11 +1,11 @@
 import { StoreOpenError } from '@holdfast/contract';
 import {
-  type HeldStore,
-  type HeldTarget,
-  inUse,
+  type LockedStore,
+  type LockedTarget,
+  type MoveChecks,
   type MoveFailures,
   type MovingDatabase,
-  type StoreLooks,
+  storeInUseError,
 } from '@holdfast/sql-store';
 import { Database } from '../connection/database.js';
 import { checkServer } from '../connection/server-checks.js';
@@ -19,7 +19,7 @@ import { wholeTables } from './table-writer.js';
 /** A store that is moved in or out of a schema of PostgreSQL: in one transaction, with the tables locked. */
 export class PostgresMoving implements MovingDatabase {
   readonly location: string;
-  readonly looks: StoreLooks;
+  readonly looks: MoveChecks;
   readonly end: () => Promise<void>;
   readonly #options: PostgresConnection;
   readonly #connection: CheckedConnection;
@@ -65,17 +65,17 @@ export class PostgresMoving implements MovingDatabase {
   }
 
   /** What the transaction sees begins behind the locks. */
-  reading<Answer>(work: (store: HeldStore) => Promise<Answer>): Promise<Answer> {
+  reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
     return this.#transaction('repeatable read', [text.HOLD_DOOR, text.HOLD_STILL], (ask) => work(this.#held(ask)));
   }
 
-  writing<Answer>(work: (store: HeldTarget) => Promise<Answer>): Promise<Answer> {
+  writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
     return this.#transaction('read committed', [text.HOLD_ALL], (ask) =>
       work({ ...this.#held(ask), tables: (atMs) => wholeTables(ask, atMs) }),
     );
   }
 
-  #held(ask: Ask): HeldStore {
+  #held(ask: Ask): LockedStore {
     return { looks: storeLooks(ask, this.location), rows: wholeRows(ask) };
   }
 
@@ -97,7 +97,7 @@ export class PostgresMoving implements MovingDatabase {
     try {
       await ask(statement);
     } catch (error) {
-      throw isHeld(error) ? inUse(this.location) : error;
+      throw isHeld(error) ? storeInUseError(this.location) : error;
     }
   }
 }

@@ -1,13 +1,13 @@
 import { StoreOpenError } from '@holdfast/contract';
 import {
+  type ExportRow,
+  type HeartbeatRow,
+  MISSING_STORE_ID,
+  type MoveChecks,
   type MoveFailures,
-  NO_STORE,
-  type Reach,
   type RequestRow,
-  type RowOfWhole,
-  type StoreLooks,
-  type Teller,
-  type WholeRows,
+  type StoreCounters,
+  type TableReader,
   type WindowRow,
 } from '@holdfast/sql-store';
 import type { Queries } from '../connection/database.js';
@@ -22,28 +22,28 @@ export function asking(queries: Queries, schema: string, failures: MoveFailures)
     failures.told(() => queries.run<Row>({ text: inSchema(sql, schema) }, values));
 }
 
-export function storeLooks(ask: Ask, location: string): StoreLooks {
+export function storeLooks(ask: Ask, location: string): MoveChecks {
   return {
     async reach() {
-      const [reach] = await ask<Reach>(text.REACH);
-      if (reach === undefined) throw new StoreOpenError(location, NO_STORE);
+      const [reach] = await ask<StoreCounters>(text.REACH);
+      if (reach === undefined) throw new StoreOpenError(location, MISSING_STORE_ID);
       return reach;
     },
     heldId: async () => (await ask<{ store_id: string }>(text.HOLDS))[0]?.store_id,
     wasOpened: async () => (await ask(text.WAS_OPENED)).length > 0,
     openProcess: async () => (await ask<{ host: string; pid: number }>(text.OPEN_PROCESS))[0],
     liveLease: async () => (await ask<{ worker: string; leases: number }>(text.LIVE_LEASE))[0],
-    tellers: (withinMs) => ask<Teller>(text.TELLERS, [withinMs]),
+    tellers: (withinMs) => ask<HeartbeatRow>(text.TELLERS, [withinMs]),
     pauseAMoment: () => ask(text.PAUSE_A_MOMENT),
   };
 }
 
-export function wholeRows(ask: Ask): WholeRows {
+export function wholeRows(ask: Ask): TableReader {
   return {
     counts: () => ask(text.COUNT_JOBS),
     queues: () => ask(text.ALL_QUEUES),
     sizes: (after, limit) => ask(text.SIZES, [after, limit]),
-    jobs: (first, last) => ask<RowOfWhole>(text.WHOLE_JOBS, [first, last]),
+    jobs: (first, last) => ask<ExportRow>(text.WHOLE_JOBS, [first, last]),
     attempts: (first, last) => ask(text.ATTEMPTS, [first, last]),
     notes: (first, last) => ask(text.NOTES, [first, last]),
     acts: (first, last) => ask(text.ACTS, [first, last]),

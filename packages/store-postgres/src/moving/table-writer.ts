@@ -1,5 +1,5 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
-import type { TableRow, WholeTables } from '@holdfast/sql-store';
+import type { TableRow, TableWriter } from '@holdfast/sql-store';
 import { storedText } from '../encoding/stored-text.js';
 import type { Ask } from './table-reader.js';
 
@@ -18,7 +18,7 @@ select setval('hf.job_number', $1::int8, false), setval('hf.token', $2::int8, fa
 /** So much of JSON goes in one statement, or one row. */
 const PIECE_CHARACTERS = 16 * 1024 * 1024;
 
-export function wholeTables(ask: Ask, atMs: number): WholeTables {
+export function wholeTables(ask: Ask, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {

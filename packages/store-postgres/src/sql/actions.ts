@@ -1,4 +1,4 @@
-import { STEP_ROWS } from '@holdfast/sql-store';
+import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
   counted,
   freed,
@@ -70,10 +70,10 @@ export const EXPIRE_JOBS = `
 with ${MOMENT},
 late_ready as (
   select r.number from hf.ready r cross join moment m where r.expires_at_ms <= m.at_ms
-  order by r.expires_at_ms, r.number limit ${STEP_ROWS} for update of r skip locked),
+  order by r.expires_at_ms, r.number limit ${BATCH_ROWS} for update of r skip locked),
 late_scheduled as (
   select s.number from hf.scheduled s cross join moment m where s.expires_at_ms <= m.at_ms
-  order by s.expires_at_ms, s.number limit ${STEP_ROWS} for update of s skip locked),
+  order by s.expires_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
 from_ready as (
   delete from hf.ready where number = any(array(select number from late_ready)) returning *, expires_at_ms as first),
 from_scheduled as (

@@ -1,4 +1,4 @@
-import { STEP_MS } from '@holdfast/sql-store';
+import { THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { counted, isAsSeen, JOB_FACTS, LISTENED, MOMENT, PLACE, PLACED, place, STILL_OPEN, told } from './fragments.js';
 
 const COLUMNS = [
@@ -131,7 +131,7 @@ to_ready as (
   select ${place('', ALIKE_PLACE)}, ${AT}, ${AT} + ${alike('expires_in_ms')} from stored),
 counted as (
   insert into hf.ledger (queue_id, step, total_enqueued, ready)
-  select ${alike('queue_id')}, at_ms / ${STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
+  select ${alike('queue_id')}, at_ms / ${THROUGHPUT_STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
 told as (
   insert into hf.event (at_ms, kind, queue_id, count)
   select at_ms, 'enqueued', ${alike('queue_id')}, cardinality($1::text[]) from moment where ${LISTENED})

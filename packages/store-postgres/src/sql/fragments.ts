@@ -1,4 +1,4 @@
-import { type Count, DELETE_BATCH_ROWS, STEP_MS } from '@holdfast/sql-store';
+import { type Count, DELETE_BATCH_ROWS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 
 /** Pieces that several statements have in common. `moment` is the one time of a statement, whatever it waits for. */
 export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
@@ -28,7 +28,7 @@ export function counted(from: string, changes: Partial<Record<Count, string>>): 
   const columns = Object.keys(changes).join(', ');
   return `counted as (
     insert into hf.ledger (queue_id, step, ${columns})
-    select x.queue_id, min(m.at_ms) / ${STEP_MS}, ${Object.values(changes).join(', ')}
+    select x.queue_id, min(m.at_ms) / ${THROUGHPUT_STEP_MS}, ${Object.values(changes).join(', ')}
     from ${from} x cross join moment m group by x.queue_id)`;
 }
 

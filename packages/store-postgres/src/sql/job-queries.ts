@@ -1,5 +1,5 @@
 import type { JobState } from '@holdfast/contract';
-import type { JobPlace } from '@holdfast/sql-store';
+import type { JobScope } from '@holdfast/sql-store';
 import { MOMENT, PLACED, unchangedSince } from './fragments.js';
 
 /** Where the jobs of a state are, and what that table is called in every statement below. */
@@ -90,7 +90,7 @@ const FEW = 2000;
  * Newest first, below a number. A state is looked for where its jobs are, so that a page of few among many is quick, and everything else is read of the
  * jobs of the page alone. Number and limit stand in the text: for any number and any limit the planner would rather sort all that match.
  */
-export function pageText(place: JobPlace, bounds: PageBounds): PlaceText {
+export function pageText(place: JobScope, bounds: PageBounds): PlaceText {
   const { where, values } = wanted(place);
   const isDivided = place.queueId !== undefined && stateOf(place) !== undefined;
   const numbers = isDivided ? dividedNumbers(place, where, bounds) : numbersBelow(place, where, bounds);
@@ -102,7 +102,7 @@ select ${ROW}${payload} from p ${EACH_OF} ${LAST_ERROR} cross join moment m orde
   return { text, values };
 }
 
-function numbersBelow(place: JobPlace, where: string, { below, limit }: PageBounds): string {
+function numbersBelow(place: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(place);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
   return `
@@ -115,7 +115,7 @@ p as materialized (
  * others need not be passed. How many there are is counted here, because a planner would choose by what it has heard of the table, perhaps when that was
  * empty. So neither branch leaves it a choice: where one goes by number, the queue is no column that an index could find.
  */
-function dividedNumbers(place: JobPlace, where: string, { below, limit }: PageBounds): string {
+function dividedNumbers(place: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(place);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
@@ -132,7 +132,7 @@ p as materialized (
 }
 
 /** How many match, counted no further than a limit. */
-export function countText(place: JobPlace, limit: number): PlaceText {
+export function countText(place: JobScope, limit: number): PlaceText {
   const { where, values } = wanted(place);
   return {
     text: `select count(*) as count from (select 1 ${source(place).from} where ${where} limit ${limit}) x`,
@@ -154,10 +154,10 @@ export function numbersText(place: JobInState): PlaceText {
   return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number`, values };
 }
 
-type JobInState = JobPlace & { readonly state: JobState };
+type JobInState = JobScope & { readonly state: JobState };
 
 /** Where jobs of a place are looked for: where only they can be. What the jobs of a queue are joined with is left out where nothing is asked of it. */
-function source(place: JobPlace): { readonly alias: string; readonly from: string } {
+function source(place: JobScope): { readonly alias: string; readonly from: string } {
   const state = stateOf(place);
   if (state !== undefined) {
     const { table, alias } = PLACES[state];
@@ -169,11 +169,11 @@ function source(place: JobPlace): { readonly alias: string; readonly from: strin
 }
 
 /** Only dead jobs have a kind of error. */
-function stateOf({ state, errorFingerprint }: JobPlace): JobState | undefined {
+function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
   return errorFingerprint === undefined ? state : (state ?? 'dead');
 }
 
-function wanted(place: JobPlace) {
+function wanted(place: JobScope) {
   const { queueId, name, errorFingerprint, since, numbers } = place;
   const state = stateOf(place);
   const conditions: string[] = [];

@@ -1,4 +1,4 @@
-import { COUNTS, STEP_MS } from '@holdfast/sql-store';
+import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetPiece, LISTENED, MOMENT } from './fragments.js';
 
 /** What is folded and what is not, in one view of the database: exact at every moment. */
@@ -91,7 +91,10 @@ series as (
 select count(*) = ${PIECE_LINES} as more from gone`;
 
 /** $1 steps are kept. */
-export const FORGET_THROUGHPUT = forgetPiece('hf.throughput', `step < (select hf.now_ms()) / ${STEP_MS} - $1::int8`);
+export const FORGET_THROUGHPUT = forgetPiece(
+  'hf.throughput',
+  `step < (select hf.now_ms()) / ${THROUGHPUT_STEP_MS} - $1::int8`,
+);
 
 export const QUEUE_IDS = 'select id, name from hf.queue where name = any($1::text[])';
 export const ADD_QUEUES = `

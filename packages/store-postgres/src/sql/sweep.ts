@@ -1,4 +1,4 @@
-import { STEP_ROWS } from '@holdfast/sql-store';
+import { BATCH_ROWS } from '@holdfast/sql-store';
 import { counted, forgetPiece, MOMENT, PLACE, place } from './fragments.js';
 
 /** What is there to do: asked by the leader again and again, so one quick look at indexes and at small tables. */
@@ -18,7 +18,7 @@ with ${MOMENT},
 due as (
   select s.number from hf.scheduled s cross join moment m
   where s.run_at_ms <= m.at_ms and (s.expires_at_ms is null or s.expires_at_ms > m.at_ms)
-  order by s.run_at_ms, s.number limit ${STEP_ROWS} for update of s skip locked),
+  order by s.run_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
 gone as (delete from hf.scheduled where number = any(array(select number from due)) returning *),
 moved as (
   insert into hf.ready (${PLACE}, updated_at_ms, expires_at_ms)
@@ -37,7 +37,7 @@ export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
 export const OVERDUE_LEASES = `
 select l.number, l.token, l.worker, l.lease_ms, m.at_ms - l.deadline_ms as late_ms
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
-where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${STEP_ROWS} for update of l skip locked`;
+where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
 
 /** Jobs that came to an end, by queue and state: how many, and when the first of them ended. */
 export const ENDED_HEADS = `

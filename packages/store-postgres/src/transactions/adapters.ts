@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@holdfast/contract';
-import { type CallerTransactions, type CommitLook, inTurnOf } from '@holdfast/sql-store';
+import { type CallerTransactions, type CommitCheck, serializeInTransaction } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import type { Calls } from '../execution/calls.js';
 import { TRANSACTION } from '../sql/session.js';
@@ -147,7 +147,7 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
     queries: CallerQueries,
     call: () => Promise<Answer>,
   ): Promise<Answer> {
-    return inTurnOf(transaction, (await queries.begun).id, call);
+    return serializeInTransaction(transaction, (await queries.begun).id, call);
   }
 
   queriesIn(call: 'enqueue' | 'ack', transaction: PostgresTransaction): CallerQueries {
@@ -162,7 +162,7 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
   }
 
   /** Nothing is notified in the transaction itself: its commit would take a lock of the whole database. */
-  async look(queries: CallerQueries): Promise<CommitLook> {
+  async look(queries: CallerQueries): Promise<CommitCheck> {
     const { transactionStatus } = this.#calls.statements;
     const { id } = await queries.begun;
     return async () => {

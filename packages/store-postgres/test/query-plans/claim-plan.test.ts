@@ -1,4 +1,4 @@
-import { STEP_ROWS } from '@holdfast/sql-store';
+import { BATCH_ROWS } from '@holdfast/sql-store';
 import pg from 'pg';
 import { expect, it } from 'vitest';
 import { PLANNER } from '../../src/options.js';
@@ -89,7 +89,7 @@ it('what is due is found and moved by indexes too', async (context) => {
       );
       await client.query('rollback');
       const plan = rows[0]?.['QUERY PLAN'][0]?.Plan;
-      expect(plan && mostRows(plan), JSON.stringify(plan)).toBeLessThanOrEqual(2 * STEP_ROWS);
+      expect(plan && mostRows(plan), JSON.stringify(plan)).toBeLessThanOrEqual(2 * BATCH_ROWS);
     }
   } finally {
     await client.end();
