@@ -1,35 +1,34 @@
 import type { Metrics } from './metrics.js';
 import type { Peer, PeerName } from './peer.js';
 
-/** The runs of one round, in which every peer had its turn. */
+/** The metrics of each peer in one round. */
 export type Round = Readonly<Partial<Record<PeerName, Metrics>>>;
 
-/** What Holdfast wants to reach. Judged by the median over the rounds. */
+/** A performance target, compared with the median over all rounds. */
 export interface Goal {
   readonly title: string;
   readonly atLeast?: number;
   readonly atMost?: number;
-  /** `undefined` where a peer is missing. */
+  /** Returns `undefined` if a peer was not measured. */
   readonly figure: (round: Round) => number | undefined;
 }
 
 export interface BenchRun {
-  /** An empty directory of this run's own. */
+  /** An empty directory for this run. */
   readonly directory: string;
   readonly jobs: number;
-  /** Opens the peer whose turn it is. The case closes it. */
+  /** Opens the peer being measured. The case must close it. */
   open(): Promise<Peer>;
 }
 
 export interface BenchCase {
   readonly name: string;
-  /** What is measured, in the words of the results page. */
+  /** The label in the results table. */
   readonly title: string;
-  /** Those who take part. */
   readonly peers: readonly PeerName[];
-  /** Jobs of a full run. */
+  /** The number of jobs at `--scale 1`. */
   readonly jobs: number;
-  /** Every fsync takes this much longer (shim/slow-sync.c). */
+  /** Added to the duration of every fsync (see shim/slow-sync.c). */
   readonly syncDelayMs?: number;
   readonly goals: readonly Goal[];
   run(run: BenchRun): Promise<Metrics>;

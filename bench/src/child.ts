@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
-/** A script in a process of its own, that answers each message with one. */
+/** A child process that sends one reply to each message. */
 export class Child<Message extends object | string, Answer> {
   readonly #process: ChildProcess;
 
@@ -13,14 +13,17 @@ export class Child<Message extends object | string, Answer> {
     });
   }
 
-  /** What it says by itself, or says to this. @throws Error if it ends instead */
+  /**
+   * Sends the message, if any, and returns the next reply.
+   * @throws Error if the process exits first
+   */
   async told(message?: Message): Promise<Answer> {
     const over = new AbortController();
     const { signal } = over;
     const heard = once(this.#process, 'message', { signal });
     if (message !== undefined) this.#process.send(message);
     const ended = once(this.#process, 'exit', { signal }).then(() => {
-      throw new Error('A process of the measurement ended without an answer.');
+      throw new Error('A benchmark process exited without replying.');
     });
     try {
       const [answer] = await Promise.race([heard, ended]);

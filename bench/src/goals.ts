@@ -2,7 +2,7 @@ import type { Goal, Round } from './bench-case.js';
 import type { MetricName } from './metrics.js';
 import type { PeerName } from './peer.js';
 
-/** How often Holdfast's figure holds that of another peer. */
+/** The ratio of Holdfast's metric to a peer's. */
 export function times(metric: MetricName, peer: PeerName): Goal['figure'] {
   return ({ holdfast, ...others }: Round) => {
     const own = holdfast?.[metric];
@@ -11,7 +11,7 @@ export function times(metric: MetricName, peer: PeerName): Goal['figure'] {
   };
 }
 
-/** Holdfast's own figure, or one divided by another. */
+/** One of Holdfast's metrics, optionally divided by another. */
 export function own(metric: MetricName, divisor?: MetricName): Goal['figure'] {
   return ({ holdfast }: Round) => {
     const figure = holdfast?.[metric];

@@ -4,11 +4,11 @@ import type { Peer } from './peer.js';
 import { processorTime } from './processor-time.js';
 import { percentile } from './statistics.js';
 
-/** So many that compilers are through with the code that is measured. */
+/** Enough jobs for the JIT compiler to optimize the measured code. */
 export const WARM_UP_JOBS = 50_000;
 const PER_CALL = 1000;
 
-/** Warms up with a small run, then measures a full one: how fast, and what it costs. */
+/** Warms up, then measures the throughput and CPU cost of a full run. */
 export async function throughput(jobs: number, work: (jobs: number) => Promise<void>): Promise<Metrics> {
   await work(Math.min(WARM_UP_JOBS, jobs));
   const stop = startMeasuring(jobs);
@@ -16,7 +16,7 @@ export async function throughput(jobs: number, work: (jobs: number) => Promise<v
   return stop();
 }
 
-/** @returns what to call when these jobs are done */
+/** Returns the function to call when the jobs are done. */
 export function startMeasuring(jobs: number): () => Metrics {
   const before = processorTime();
   const startMs = performance.now();
@@ -38,7 +38,7 @@ export function waits(latenciesMs: readonly number[]): { readonly p50Ms: number;
   return { p50Ms: percentile(latenciesMs, 0.5), p99Ms: percentile(latenciesMs, 0.99) };
 }
 
-/** Enqueues one after the other. @returns how long each took */
+/** Enqueues sequentially and returns the latency of each call. */
 export async function enqueueInTurn(peer: Peer, jobs: number, latenciesMs: number[] = []): Promise<number[]> {
   for (let number = 0; number < jobs; number++) {
     const startMs = performance.now();
@@ -48,7 +48,7 @@ export async function enqueueInTurn(peer: Peer, jobs: number, latenciesMs: numbe
   return latenciesMs;
 }
 
-/** A thousand producers, each of which waits for its own job to be durable before it enqueues its next. */
+/** Runs `inFlight` producers, each of which awaits its enqueue before starting the next. */
 export async function enqueueInFlight(peer: Pick<Peer, 'enqueue'>, jobs: number, inFlight = 1000): Promise<void> {
   let next = 0;
   const produce = async () => {
@@ -64,7 +64,7 @@ export async function enqueueInBulk(peer: Peer, jobs: number): Promise<void> {
   }
 }
 
-/** A worker handles as many jobs as wait, with a handler that does nothing. */
+/** Processes `jobs` jobs with a no-op handler. */
 export async function drainAll(
   peer: Peer,
   jobs: number,

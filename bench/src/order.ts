@@ -1,4 +1,4 @@
-/** The payload of every benchmark: an order of about a hundred bytes of JSON. */
+/** The payload of every benchmark: an order of 126 bytes of JSON. */
 export interface Order {
   readonly orderId: string;
   readonly customer: string;

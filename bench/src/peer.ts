@@ -2,20 +2,20 @@ import type { Order } from './order.js';
 
 export const PEERS = ['holdfast', 'bare', 'sqlite'] as const;
 
-/** Holdfast, the least that a store has to do, and the hardest of the other queues. */
+/** `bare` is a lower bound on the work of any durable store. `sqlite` is the fastest competing design. */
 export type PeerName = (typeof PEERS)[number];
 
-/** What each of them can do. A call resolves when its jobs would survive a power cut. */
+/** The operations that benchmarks use. An enqueue resolves when its jobs are durable. */
 export interface Peer {
   enqueue(order: Order): Promise<unknown>;
   enqueueMany(orders: readonly Order[]): Promise<unknown>;
-  /** Handles the jobs there are and those that come, at most `concurrency` at a time. */
+  /** Starts a worker that runs at most `concurrency` jobs at a time. */
   work(concurrency: number, handler: (order: Order) => Promise<void>): PeerWorker;
   close(): Promise<void>;
 }
 
 export interface PeerWorker {
-  /** Resolves when the store knows the end of each job that was handled. */
+  /** Resolves when every handled job has been settled in the store. */
   close(): Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Microseconds of processor time so far: of this thread, where the system tells, and of all threads. */
+/** CPU time so far in microseconds: of the main thread, if available, and of the whole process. */
 export interface ProcessorTime {
   readonly thread: number | undefined;
   readonly process: number;
@@ -11,7 +11,7 @@ export function processorTime(): ProcessorTime {
   return { thread: mainThreadMicroseconds(), process: user + system };
 }
 
-/** Linux keeps it to the nanosecond; elsewhere there is no such figure on Node 20. */
+/** Node 20 has no API for this, so it is available only on Linux. */
 function mainThreadMicroseconds(): number | undefined {
   try {
     const [onProcessor] = readFileSync(`/proc/self/task/${process.pid}/schedstat`, 'utf8').split(' ');

@@ -9,16 +9,16 @@ const benchCase: BenchCase = {
   peers: ['holdfast', 'sqlite'],
   jobs: 1,
   goals: [
-    { title: 'as fast again', atLeast: 2, figure: times('jobsPerSecond', 'sqlite') },
+    { title: 'twice as fast', atLeast: 2, figure: times('jobsPerSecond', 'sqlite') },
     { title: 'soon', atMost: 1, figure: own('p50Ms') },
     { title: 'beside others', atMost: 2, figure: own('p50Ms', 'otherP50Ms') },
   ],
   run: () => Promise.reject(new Error('not run here')),
 };
 
-it('judges a goal by the median of the ratios within the rounds', () => {
+it('checks a target against the median of the per-round ratios', () => {
   const { goals, peers } = summarise(benchCase, 7, [
-    // A slow round of the machine, which a ratio of the medians would blame on one of both.
+    // A slow round, which would distort a ratio of medians.
     { holdfast: { jobsPerSecond: 30, p50Ms: 5, otherP50Ms: 4 }, sqlite: { jobsPerSecond: 10 } },
     { holdfast: { jobsPerSecond: 300, p50Ms: 0.5, otherP50Ms: 0.1 }, sqlite: { jobsPerSecond: 200 } },
     { holdfast: { jobsPerSecond: 310, p50Ms: 0.75, otherP50Ms: 0.25 }, sqlite: { jobsPerSecond: 100 } },
@@ -29,8 +29,8 @@ it('judges a goal by the median of the ratios within the rounds', () => {
   expect(peers.sqlite).toEqual({ jobsPerSecond: { median: 100, least: 10, most: 200 } });
 });
 
-it('judges nothing where a peer was missing', () => {
+it('does not check a target when a peer is missing', () => {
   const { goals } = summarise(benchCase, 7, [{ holdfast: { jobsPerSecond: 30, p50Ms: 0.5 } }]);
-  expect(goals[0]).toEqual({ title: 'as fast again', atLeast: 2 });
+  expect(goals[0]).toEqual({ title: 'twice as fast', atLeast: 2 });
   expect(goals[1]).toMatchObject({ reached: true });
 });

@@ -5,7 +5,7 @@ import { METRICS, type MetricName } from './metrics.js';
 import { PEERS, type PeerName } from './peer.js';
 import { median } from './statistics.js';
 
-/** Over the rounds of one case. */
+/** The median and range of a figure over all rounds. */
 export interface Spread {
   readonly median: number;
   readonly least: number;
@@ -18,7 +18,7 @@ export interface GoalResult {
   readonly title: string;
   readonly atLeast?: number;
   readonly atMost?: number;
-  /** Of the rounds' own figures; absent where a peer was missing. */
+  /** Absent if a peer was not measured. */
   readonly figure?: Spread;
   readonly reached?: boolean;
 }
@@ -48,9 +48,9 @@ export interface RunFacts {
 }
 
 export interface BenchResults extends RunFacts {
-  /** What stands behind the peer `sqlite`; absent where there is none. */
+  /** The SQLite driver, if one is available. */
   readonly sqlite?: string;
-  /** Those that had ended when this was written. */
+  /** The number of completed rounds. */
   readonly rounds: number;
   readonly roundsWanted: number;
   readonly cases: readonly CaseResult[];
@@ -75,7 +75,7 @@ function summarisePeer(runs: readonly Partial<Record<MetricName, number>>[]): Pe
   return result;
 }
 
-/** The median of the rounds' own ratios: what slows a whole round down falls out of it. */
+/** Uses the median of the per-round ratios, which cancels out anything that slows a whole round. */
 function judge({ figure: figureOf, ...goal }: Goal, rounds: readonly Round[]): GoalResult {
   const figures = rounds.flatMap((round) => figureOf(round) ?? []);
   if (figures.length === 0) return goal;

@@ -18,7 +18,7 @@ function benchCase(name: string): BenchCase {
   };
 }
 
-it('keeps what was measured in a run that is ended in its third round', () => {
+it('keeps the completed rounds when a run is interrupted', () => {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-rounds-'));
   const file = join(directory, 'new', 'results.json');
   const order: string[] = [];

@@ -8,11 +8,11 @@ export interface RoundsPlan {
   readonly rounds: number;
   jobsOf(benchCase: BenchCase): number;
   run(benchCase: BenchCase, jobs: number, round: number): Round;
-  /** Called after each round with all that is known so far, so that a run that is ended early keeps what it found. */
+  /** Called after each round with the results so far, so that an interrupted run keeps them. */
   ended(round: number, cases: readonly CaseResult[]): void;
 }
 
-/** Cases take turns within a round, so that a slow minute of the machine does not hit one of them alone. */
+/** Interleaves the cases, so that machine noise affects all of them alike. */
 export function runRounds({ cases, rounds, jobsOf, run, ended }: RoundsPlan): void {
   const runs = new Map<BenchCase, Round[]>(cases.map((benchCase) => [benchCase, []]));
   for (let round = 1; round <= rounds; round++) {
@@ -24,7 +24,7 @@ export function runRounds({ cases, rounds, jobsOf, run, ended }: RoundsPlan): vo
   }
 }
 
-/** Under its name the file is never there in part. */
+/** Replaces the file atomically. */
 export function writeResults(file: string, results: object): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.tmp`, `${JSON.stringify(results, null, 2)}\n`);

@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { CASES } from './cases.js';
 import { openPeer, PEERS } from './peer.js';
 
-/**
- * Runs one case once for one peer, in a process of its own with an empty directory, and prints what it measured as one line of
- * JSON. Arguments: case, peer, jobs, directory to make that directory in.
- */
+/** Runs one case once for one peer in an empty directory, and prints the metrics as one line of JSON. */
 const [, , name, peerName, jobs, parent] = process.argv;
 const benchCase = CASES.find((candidate) => candidate.name === name);
 const peer = PEERS.find((candidate) => candidate === peerName);

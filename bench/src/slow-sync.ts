@@ -6,9 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 let library: string | undefined;
 
-/**
- * The environment of a process whose fsyncs take longer; `undefined` where that library cannot be built (no C compiler, no Linux).
- */
+/** Returns an environment in which every fsync is delayed, or `undefined` without Linux and a C compiler. */
 export function slowSyncEnvironment(delayMs: number): NodeJS.ProcessEnv | undefined {
   try {
     library ??= build();

@@ -2,16 +2,16 @@ import { METRICS, type MetricName } from './metrics.js';
 import { PEERS, type PeerName } from './peer.js';
 import type { BenchResults, CaseResult, GoalResult, PeerResult, RunFacts } from './results.js';
 
-const PEER_TITLES: Record<PeerName, string> = { holdfast: 'Holdfast', bare: 'bare limit', sqlite: 'SQLite' };
+const PEER_TITLES: Record<PeerName, string> = { holdfast: 'Holdfast', bare: 'bare lower bound', sqlite: 'SQLite' };
 
-/** The results as Markdown that also reads well on a terminal: what was measured, then which goals that reaches. */
+/** Formats the measurements and the targets as Markdown tables that are also readable in a terminal. */
 export function resultTable(results: BenchResults): string {
   const measured = results.cases.flatMap(measuredRows);
   const goals = results.cases.flatMap((result) => result.goals.map(goalRow));
   return [
     `${runLine(results)} · SQLite: ${results.sqlite ?? 'none'} · medians of ${results.rounds} rounds`,
     '',
-    ...markdownTable(['case', 'of', 'median (least – most of the rounds)'], measured),
+    ...markdownTable(['case', 'of', 'median (range)'], measured),
     '',
     ...markdownTable(['goal', 'wanted', 'found', 'reached'], goals),
   ].join('\n');

@@ -2,7 +2,7 @@ import type { BenchCase } from '../bench-case.js';
 import { times } from '../goals.js';
 import { enqueueInBulk, throughput } from '../measure.js';
 
-/** Calls of a thousand jobs each, one call after the other. */
+/** Sequential calls of 1,000 jobs each. */
 export const bulkEnqueue: BenchCase = {
   name: 'bulk-enqueue',
   title: 'enqueueMany, 1,000 a call',

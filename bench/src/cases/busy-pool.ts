@@ -6,15 +6,15 @@ import { enqueueInTurn, waits } from '../measure.js';
 const HASHES = 4;
 const ROUNDS = 100_000;
 
-/** The application keeps the thread pool of Node full of hashing: the log must not wait in its queue. */
+/** Saturates Node's thread pool with hashing, to show that the log's I/O does not queue behind it. */
 export const busyPool: BenchCase = {
   name: 'busy-pool',
-  title: 'enqueue, one at a time, beside four pbkdf2',
+  title: 'enqueue, one at a time, thread pool saturated',
   peers: ['holdfast', 'bare'],
   jobs: 3000,
   goals: [
-    { title: 'beside four pbkdf2: p99, ms', atMost: 5, figure: own('p99Ms') },
-    { title: 'beside four pbkdf2: p50 / p50 without', atMost: 2, figure: own('p50Ms', 'otherP50Ms') },
+    { title: 'thread pool saturated: p99, ms', atMost: 5, figure: own('p99Ms') },
+    { title: 'thread pool saturated: p50 / baseline p50', atMost: 2, figure: own('p50Ms', 'otherP50Ms') },
   ],
   async run({ open, jobs }) {
     const peer = await open();

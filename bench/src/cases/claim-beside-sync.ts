@@ -5,10 +5,10 @@ import { own } from '../goals.js';
 import { waits } from '../measure.js';
 import { makeOrder, type Order } from '../order.js';
 
-/** While fsyncs of 5 ms follow each other without a gap, a worker asks for one waiting job after the other. */
+/** Measures claim latency while the log syncs continuously and each fsync takes 5 ms. */
 export const claimBesideSync: BenchCase = {
   name: 'claim-beside-sync',
-  title: 'claim → handler beside a stream of enqueues, each fsync 5 ms longer',
+  title: 'claim → handler during continuous enqueues, fsync + 5 ms',
   peers: ['holdfast'],
   jobs: 3000,
   syncDelayMs: 5,
@@ -53,7 +53,7 @@ export const claimBesideSync: BenchCase = {
   },
 };
 
-/** Some producers, so that the next sync is always wanted before the last one has ended. */
+/** Runs enough producers that a sync is always pending when the previous one ends. */
 function enqueueUntil(queue: Queue<Record<string, Order>>) {
   let stopped = false;
   const produce = async () => {

@@ -9,19 +9,19 @@ import { makeOrder, type Order } from '../order.js';
 const PER_CALL = 1000;
 const SAMPLES_MAX = 40_000;
 const SAMPLES_MIN = 500;
-/** Where a compaction is over before there are enough samples, another one is made. */
+/** Compaction is repeated, up to this many times, until there are enough samples. */
 const COMPACTIONS_MAX = 10;
 const PER_LOOK = 20;
 
 type Orders = Queue<Record<string, Order>>;
 
-/** Two thirds of the jobs end, so that the segments of all of them are written anew, while single jobs go on being enqueued. */
+/** Completes two thirds of the jobs, so that every segment is compacted, and measures single enqueues meanwhile. */
 export const compaction: BenchCase = {
   name: 'compaction',
   title: 'enqueue, one at a time, while segments are compacted',
   peers: ['holdfast'],
   jobs: 3_000_000,
-  goals: [{ title: 'during compaction: p99 / p99 without', atMost: 2, figure: own('p99Ms', 'otherP99Ms') }],
+  goals: [{ title: 'during compaction: p99 / baseline p99', atMost: 2, figure: own('p99Ms', 'otherP99Ms') }],
   async run({ directory, jobs }) {
     const store = await openLogStore({ directory: join(directory, 'log') });
     const kept: Orders = new Queue('kept', { store });
@@ -29,7 +29,8 @@ export const compaction: BenchCase = {
     const isCompacting = async () => (await store.storage()).compaction?.running === true;
     const during: number[] = [];
     for (let compaction = 0; during.length < SAMPLES_MIN; compaction++) {
-      if (compaction === COMPACTIONS_MAX) throw new Error(`Only ${during.length} samples: take more jobs.`);
+      if (compaction === COMPACTIONS_MAX)
+        throw new Error(`Collected only ${during.length} samples during compaction. Increase --scale.`);
       await fill(kept, done, jobs);
       await drain(store, done);
       during.push(...(await sample(kept, SAMPLES_MAX, isCompacting)));
@@ -41,7 +42,7 @@ export const compaction: BenchCase = {
   },
 };
 
-/** A third of the jobs is kept, in turn with those that will be done. */
+/** Interleaves the jobs that stay (one third) with the jobs that will be completed. */
 async function fill(kept: Orders, done: Orders, jobs: number): Promise<void> {
   for (let number = 0; number < jobs; number += PER_CALL) {
     const batch = Array.from({ length: PER_CALL }, (_, index) => ({ name: 'p', payload: makeOrder(number + index) }));
@@ -49,7 +50,7 @@ async function fill(kept: Orders, done: Orders, jobs: number): Promise<void> {
   }
 }
 
-/** Looks again and again whether to go on; what was measured since the last look counts only then. */
+/** Samples enqueue latency in groups. A group is discarded if the condition no longer holds after it. */
 async function sample(queue: Orders, count: number, goesOn: () => Promise<boolean>): Promise<number[]> {
   const latenciesMs: number[] = [];
   while (latenciesMs.length < count) {

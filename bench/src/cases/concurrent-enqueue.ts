@@ -2,7 +2,7 @@ import type { BenchCase } from '../bench-case.js';
 import { times } from '../goals.js';
 import { enqueueInFlight, throughput } from '../measure.js';
 
-/** A thousand producers in one process, each waiting for its own job to be durable before it enqueues its next. */
+/** 1,000 producers in one process, each of which awaits its enqueue before starting the next. */
 export const concurrentEnqueue: BenchCase = {
   name: 'concurrent-enqueue',
   title: 'enqueue, 1,000 in flight',

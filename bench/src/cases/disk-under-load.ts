@@ -6,7 +6,7 @@ import { own } from '../goals.js';
 import { enqueueInFlight } from '../measure.js';
 import type { Order } from '../order.js';
 
-/** A quarter of the default, so that the log turns over several times in a run. */
+/** A quarter of the default, so that the log rotates several times in a run. */
 const SEGMENT_BYTES = 16 * 1024 * 1024;
 const LONG_LIVED_JOBS = 100_000;
 const YEAR_MS = 365 * 24 * 3_600_000;
@@ -17,7 +17,7 @@ const LOOK_MS = 100;
 interface Load {
   readonly jobs: number;
   readonly attachedBytes: number;
-  /** One job of so many fails in each of its five attempts. */
+  /** One in this many jobs fails all of its five attempts. */
   readonly failingOneOf?: number;
 }
 
@@ -27,7 +27,7 @@ export const DISK_UNDER_LOAD: readonly BenchCase[] = [
   diskUnder('failing-jobs', { jobs: 400_000, attachedBytes: 200, failingOneOf: 50 }),
 ];
 
-/** Producers and a worker go as fast as they can, while jobs for next year have to be moved again and again. */
+/** Runs producers and a worker at full speed, while compaction repeatedly relocates jobs scheduled for next year. */
 function diskUnder(name: string, load: Load): BenchCase {
   return {
     name: `disk-${name}`,
@@ -69,7 +69,7 @@ async function applyLoad(store: LogStore, { jobs, attachedBytes, failingOneOf }:
     concurrency: 100,
     handler({ name }, { attempt }) {
       if (attempt === 1) begun++;
-      if (name === 'fail') throw new Error('The warehouse does not answer.');
+      if (name === 'fail') throw new Error('The warehouse is unavailable.');
     },
   });
   const enqueue = async (order: Order) => {

@@ -4,10 +4,10 @@ import { drainAll, enqueueInBulk, startMeasuring, WARM_UP_JOBS } from '../measur
 import type { Metrics } from '../metrics.js';
 
 const CONCURRENCY = 100;
-/** For the warm-up, and for what a worker had claimed already when the last job that counts was handled. */
+/** Extra jobs for the warm-up and for the claims still in flight when the measurement ends. */
 const SPARE_JOBS = WARM_UP_JOBS + 3000;
 
-/** A worker with a handler that does nothing claims and acks jobs that wait already. */
+/** A worker with a no-op handler drains a backlog. */
 export const drain: BenchCase = {
   name: 'drain',
   title: 'claim + ack, no-op handler, concurrency 100',
@@ -17,10 +17,10 @@ export const drain: BenchCase = {
   run: measureDrain,
 };
 
-/** Acks wait for no fsync: here it shows. */
+/** Shows that acks do not wait for an fsync. */
 export const drainOnSlowDisk: BenchCase = {
   name: 'drain-slow-disk',
-  title: 'the same, each fsync 1 ms longer',
+  title: 'claim + ack, no-op handler, fsync + 1 ms',
   peers: ['holdfast', 'sqlite'],
   jobs: 50_000,
   syncDelayMs: 1,
@@ -28,7 +28,7 @@ export const drainOnSlowDisk: BenchCase = {
   run: measureDrain,
 };
 
-/** The worker that warms up goes on: to close it and start another would make V8 throw away what it has compiled. */
+/** One worker does both the warm-up and the measurement, because a new worker would make V8 deoptimize. */
 async function measureDrain({ open, jobs }: BenchRun): Promise<Metrics> {
   const peer = await open();
   await enqueueInBulk(peer, jobs + SPARE_JOBS);

@@ -5,7 +5,7 @@ import { enqueueInFlight, throughput } from '../measure.js';
 
 const NS_PER_MS = 1e6;
 
-/** How late timers of the application are while it enqueues as fast as it can. */
+/** Measures the application's event loop delay while it enqueues at full speed. */
 export const eventLoop: BenchCase = {
   name: 'event-loop',
   title: 'event-loop delay, 1,000 enqueues in flight',

@@ -4,18 +4,20 @@ import { own } from '../goals.js';
 import { drainAll, enqueueInBulk } from '../measure.js';
 import { processorTime } from '../processor-time.js';
 
-/** V8 tidies the memory of each thread seven to sixteen seconds after its work, once: that is the work's cost, not idleness. */
+/**
+ * V8 runs one garbage collection per thread 7 to 16 seconds after activity stops. Waiting keeps it out of the result.
+ */
 const SETTLE_MS = 20_000;
-/** Long enough that reading the processor times, a millisecond or two, does not count. */
+/** Long enough that the cost of reading CPU times (1 to 2 ms) is negligible. */
 const IDLE_MS = 30_000;
 
-/** A store and a worker that have worked and have nothing left to do. */
+/** CPU use of a store and a worker after they have processed all jobs. */
 export const idle: BenchCase = {
   name: 'idle',
   title: 'an idle store and worker',
   peers: ['holdfast'],
   jobs: 5000,
-  goals: [{ title: 'idle: CPU ms in a second', atMost: 1, figure: own('cpuMsPerSecond') }],
+  goals: [{ title: 'idle: CPU ms per second', atMost: 1, figure: own('cpuMsPerSecond') }],
   async run({ open, jobs }) {
     const peer = await open();
     await enqueueInBulk(peer, jobs);

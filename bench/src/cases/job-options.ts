@@ -9,10 +9,10 @@ type Orders = Queue<Record<string, Order>>;
 const NAMES = ['place', 'send-receipt', 'refund'];
 const TRACE = '00-5d1c0e7a93b24f68a0c4e19b7d3f8256-7b3e90c15a2d4f86-01';
 
-/** Jobs as applications have them: what is fast for the plainest job says little about these. */
+/** Jobs with the options that real applications set, which take a slower path than plain jobs. */
 export const enqueueWithOptions = inFlight(
   'enqueue-options',
-  'enqueue, 1,000 in flight, three names, each job with a key, a trace and a time limit',
+  'enqueue, 1,000 in flight, three names, with dedupe key, trace header and timeout',
   (queue, order, number) =>
     queue.enqueue(NAMES[number % NAMES.length]!, order, {
       dedupe: { key: `key-${number}` },
@@ -21,7 +21,7 @@ export const enqueueWithOptions = inFlight(
     }),
 );
 
-/** More of them than the store remembers, so that it forgets one for each. */
+/** Uses more request ids than the store retains, so that each new id evicts an old one. */
 export const enqueueWithRequestIds = inFlight(
   'enqueue-request-ids',
   'enqueue, 1,000 in flight, each with a request id',

@@ -6,11 +6,11 @@ import { makeOrder } from '../order.js';
 
 const PER_SECOND = 200;
 const WARM_UP = 0.2;
-/** Enough for compilers to know the way of a job: an application that has run for a minute knows it. */
+/** Enough jobs for V8 to optimize the hot path, as it has in any long-running application. */
 const WARM_UP_JOBS = 10_000;
 const WARM_UP_IN_FLIGHT = 100;
 
-/** Two hundred jobs a second for a worker that has nothing else to do. */
+/** Latency from enqueue to handler at 200 jobs per second. */
 export const lightLoad: BenchCase = {
   name: 'light-load',
   title: 'enqueue → handler, 200 jobs/s',

@@ -15,7 +15,7 @@ const OPENS = 3;
 const QUEUES = ['mail', 'orders', 'thumbnails'];
 const NAMES = ['place', 'send-receipt', 'refund', 'archive'];
 
-/** A log of jobs, half of which are done, is opened again, beside a loop that only reads its files and sums all bytes. */
+/** Reopens a log in which half the jobs are completed. The baseline only reads the files and computes their CRC. */
 export const recovery: BenchCase = {
   name: 'recovery',
   title: 'open a log of many jobs',
@@ -37,7 +37,7 @@ export const recovery: BenchCase = {
   },
 };
 
-/** So many jobs wait that the start of the engine's thread hardly counts. Also from the disk itself, as after a power cut. */
+/** Reopens a log so large that thread startup is negligible, with a warm and with a cold page cache. */
 export const recoveryOfBacklog: BenchCase = {
   name: 'recovery-backlog',
   title: 'open a log of millions of waiting jobs',
@@ -50,7 +50,7 @@ export const recoveryOfBacklog: BenchCase = {
       figure: own('megabytesPerSecond', 'bareMegabytesPerSecond'),
     },
     {
-      title: 'the same, both from the disk',
+      title: 'recovery of a backlog / bare read + CRC, cold cache',
       atLeast: 1 / 3,
       figure: own('coldMegabytesPerSecond', 'coldBareMegabytesPerSecond'),
     },
@@ -74,9 +74,9 @@ export const recoveryOfBacklog: BenchCase = {
 type Fill = (store: LogStore, jobs: number) => Promise<void>;
 type OptionsOf = (order: Order) => Parameters<Queue['enqueue']>[2];
 
-/** An open costs by the record and by what it says, the bare loop by the byte. */
+/** Recovery time depends on the number and kind of records, whereas the baseline depends only on bytes. */
 export const RECOVERY_BY_KIND: readonly BenchCase[] = [
-  recoveryOf('mixed', 'waiting jobs of twelve kinds in turn', 2_000_000, mixed()),
+  recoveryOf('mixed', 'waiting jobs with twelve queue and name pairs', 2_000_000, mixed()),
   recoveryOf(
     'keys',
     'jobs with dedupe keys',
@@ -110,7 +110,7 @@ function recoveryOf(name: string, what: string, size: number, fill: Fill): Bench
   };
 }
 
-/** No job is like the one before it. */
+/** Rotates queues and names, so that consecutive jobs never share a template. */
 function mixed(optionsOf?: OptionsOf): Fill {
   return (store, jobs) => {
     const queues = QUEUES.map((name) => new Queue<Record<string, Order>>(name, { store }));
@@ -121,7 +121,7 @@ function mixed(optionsOf?: OptionsOf): Fill {
   };
 }
 
-/** All die of one cause, each with a message of its own. */
+/** Fails every job with the same kind of error but a distinct message. */
 async function failedNight(store: LogStore, jobs: number): Promise<void> {
   const queue = new Queue('mail', { store });
   await enqueueInFlight({ enqueue: (order) => queue.enqueue('send', order, { maxAttempts: 1 }) }, jobs);
@@ -166,7 +166,7 @@ async function openMicroseconds(directory: string): Promise<number> {
   return microseconds;
 }
 
-/** Needs no rights, but the `dd` of GNU. @returns whether it could */
+/** Evicts the log from the page cache. Needs GNU `dd` but no privileges. Returns whether it succeeded. */
 function dropFromCache(log: string): boolean {
   return readdirSync(log).every(
     (name) => spawnSync('dd', [`if=${join(log, name)}`, 'iflag=nocache', 'count=0']).status === 0,
@@ -179,7 +179,7 @@ function timed<Result>(work: () => Result): { readonly result: Result; readonly 
   return { result, microseconds: (performance.now() - startMs) * 1000 };
 }
 
-/** @returns bytes */
+/** Returns the number of bytes read. */
 function readAndSum(log: string): number {
   const piece = new Uint8Array(PIECE_BYTES);
   let bytes = 0;

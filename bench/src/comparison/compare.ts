@@ -18,14 +18,14 @@ export interface Comparison {
   readonly entrants: readonly Entrant[];
   readonly missing: readonly Missing[];
   readonly rounds: number;
-  /** The same for all runs. */
+  /** Settings common to all runs. */
   readonly shared: Omit<RunPlan, 'entrant' | 'workload'>;
   readonly head: Pick<ComparisonResults, 'command' | 'node' | 'scale' | 'roundsWanted'>;
-  /** Called after each round with all that is known so far, so that a run that is ended early keeps what it found. */
+  /** Called after each round with the results so far, so that an interrupted run keeps them. */
   ended(results: ComparisonResults): void;
 }
 
-/** Workloads take turns within a round, and peers within a workload. */
+/** Runs every workload for every queue in each round, interleaved so that machine noise affects all of them alike. */
 export async function compare(comparison: Comparison): Promise<ComparisonResults> {
   const { workloads, entrants, rounds, ended } = comparison;
   const found: Found = { records: [], problems: [], versions: new Map() };
@@ -59,7 +59,7 @@ interface Run {
   readonly turn: number;
 }
 
-/** A run that fails leaves no figure, and is told of: it ends no other. */
+/** A failed run is recorded as a problem and does not stop the other runs. */
 async function measureOne({ shared }: Comparison, found: Found, { entrant, ...run }: Run): Promise<void> {
   const named = { ...run, entrant: entrant.name };
   try {
@@ -68,7 +68,7 @@ async function measureOne({ shared }: Comparison, found: Found, { entrant, ...ru
     found.records.push({ ...named, figures });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`  no figure: ${message}\n`);
+    process.stderr.write(`  failed: ${message}\n`);
     found.problems.push({ entrant: entrant.title, workload: run.workload, round: run.round, message });
   }
 }

@@ -1,37 +1,37 @@
 import type { Peer } from '../peer.js';
 
-/** A job is tried so often, where its queue tries again at all; the next time as soon as the queue allows. */
+/** Attempts per job, for queues that support retries. Retries use the shortest delay that the queue allows. */
 export const ATTEMPTS_MAX = 3;
 export const QUEUE = 'orders';
 export const JOB_NAME = 'place';
 
-/** A queue as the workloads see it. It also counts, so that no figure comes from a queue that lost a job or ran one twice. */
+/** The adapter that workloads use. `counts` lets them reject a result from a queue that lost or duplicated a job. */
 export interface ComparedQueue extends Peer {
-  /** Of the packages that it is made of. */
+  /** The versions of the queue's packages and server. */
   readonly version: string;
   counts(): Promise<JobCounts>;
-  /** What it takes on disk; a server writes out first what it holds back. */
+  /** Disk usage, after the server has flushed its buffers. */
   diskBytes(): Promise<number>;
 }
 
 export interface JobCounts {
   readonly unfinished: number;
-  /** Out of attempts. */
+  /** Jobs that used all their attempts. */
   readonly failed: number;
 }
 
-/** Where a run may open its queue: empty, and nobody else's. */
+/** Empty storage that belongs to one run. */
 export interface Place {
   readonly directory: string;
   readonly server?: ServerAddress;
 }
 
 export interface ServerAddress {
-  /** Absent for a server that somebody else started. */
+  /** Absent for an external server. */
   readonly pid?: number;
   readonly port: number;
-  /** Of a database of this run's own, where there are databases. */
+  /** The URL of this run's database, if the server has databases. */
   readonly url?: string;
-  /** Where it keeps its files. */
+  /** The server's data directory. */
   readonly directory?: string;
 }

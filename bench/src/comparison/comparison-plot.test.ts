@@ -4,7 +4,7 @@ import { someResults } from './some-results.js';
 
 const all = [someResults('v20.1.0', 1000), someResults('v24.1.0', 2000)];
 
-it('draws a dot and a line for each queue and Node, inside the picture', () => {
+it('draws a dot and a range for each queue and Node version within the image bounds', () => {
   const svg = comparisonPlot(all);
   const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!.map(Number);
   const dots = [...svg.matchAll(/<circle class="([^"]+)" cx="([\d.]+)" cy="([\d.]+)"/g)];
@@ -14,14 +14,14 @@ it('draws a dot and a line for each queue and Node, inside the picture', () => {
     expect(Number(x)).toBeLessThan(width! / 2);
     expect(Number(y)).toBeLessThan(height!);
   }
-  // Twice as fast is the same way to the right wherever it is: the scale is logarithmic.
+  // The faster result is further to the right.
   const [, , slower, faster] = dots.map(([, , x]) => Number(x));
   expect(faster).toBeGreaterThan(slower!);
   expect([...svg.matchAll(/class="range"/g)]).toHaveLength(4);
   expect(svg).toContain('dots: Node 20, rings: Node 24');
 });
 
-it('follows the reader into the dark, and escapes what it writes', () => {
+it('supports dark mode and escapes labels', () => {
   const [first] = all;
   const entrants = first!.entrants.map((entrant) => ({ ...entrant, title: 'A & <B>' }));
   const svg = comparisonPlot([{ ...first!, entrants }]);
@@ -29,7 +29,7 @@ it('follows the reader into the dark, and escapes what it writes', () => {
   expect(svg).toContain('A &amp; &lt;B>');
 });
 
-it('leaves out what nobody measured', () => {
+it('omits workloads without results', () => {
   const [first] = all;
   const idle = { name: 'idle', title: 'idle', compared: ['cpuMsPerSecond' as const], entrants: {} };
   expect(comparisonPlot([{ ...first!, workloads: [...first!.workloads, idle] }])).not.toContain('>idle<');

@@ -13,7 +13,7 @@ const HEAD_HEIGHT = 70;
 const TITLE_HEIGHT = 52;
 const AXIS_HEIGHT = 30;
 
-/** Follows what the reader has chosen, dark or light, also where it is shown as an image. */
+/** Follows the reader's color scheme, even when the SVG is embedded as an image. */
 const STYLE = `
   svg { --back: #ffffff; --text: #1f2328; --faint: #59636e; --line: #d1d9e0; --own: #0a7d4b; --other: #8250df }
   @media (prefers-color-scheme: dark) {
@@ -27,7 +27,7 @@ const STYLE = `
   .later { fill: var(--back) }
 `;
 
-/** One mark: the median of an entrant on one Node, with the least and the most of its rounds. */
+/** The median and range of one queue on one Node version. */
 interface Mark {
   readonly spread: Spread;
   readonly isFirstNode: boolean;
@@ -45,7 +45,9 @@ interface Panel {
   readonly rows: readonly Row[];
 }
 
-/** All workloads, each with a logarithmic scale of its own; full dots are the first Node, rings the second. */
+/**
+ * Draws one panel per workload, each on its own logarithmic scale. Dots are the first Node version, rings the second.
+ */
 export function comparisonPlot(all: readonly ComparisonResults[]): string {
   const panels = panelsOf(all);
   const heights = panels.map(({ rows }) => TITLE_HEIGHT + rows.length * ROW_HEIGHT + AXIS_HEIGHT);
@@ -60,16 +62,11 @@ export function comparisonPlot(all: readonly ComparisonResults[]): string {
   const nodes = all.map(({ node }, index) => `${index === 0 ? 'dots' : 'rings'}: Node ${major(node)}`).join(', ');
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-labelledby="title">`,
-    '<title id="title">Holdfast beside other queues: medians with the least and the most of the rounds, on logarithmic scales</title>',
+    '<title id="title">Holdfast compared with other queues: medians and ranges on logarithmic scales</title>',
     `<style>${STYLE}</style>`,
     `<rect class="back" width="${WIDTH}" height="${height}"/>`,
-    textAt(MARGIN, 32, 'title', 'Holdfast beside other queues'),
-    textAt(
-      MARGIN,
-      54,
-      'faint',
-      `Medians, lines from the least to the most of the rounds; logarithmic scales; ${nodes}`,
-    ),
+    textAt(MARGIN, 32, 'title', 'Holdfast compared with other queues'),
+    textAt(MARGIN, 54, 'faint', `Medians with the range over all rounds; logarithmic scales; ${nodes}`),
     ...drawn,
     '</svg>',
     '',
@@ -119,7 +116,7 @@ function rowText({ title, isOwn, marks }: Row, namesRight: number, y: number, at
   const shift = marks.length > 1 ? 4 : 0;
   const drawn = marks.flatMap(({ spread, isFirstNode }) => {
     const markY = y + (isFirstNode ? -shift : shift);
-    // The least may be nothing at all, which no logarithmic scale has.
+    // The minimum can be zero, which a logarithmic scale cannot show.
     const least = at(Math.max(spread.least, spread.median / 10));
     return [
       `<line class="range" x1="${least}" x2="${at(spread.most)}" y1="${markY}" y2="${markY}"/>`,
@@ -131,7 +128,7 @@ function rowText({ title, isOwn, marks }: Row, namesRight: number, y: number, at
   );
 }
 
-/** From the decade below the least to the one above the most. */
+/** Returns a scale whose ends are the powers of ten that enclose all values. */
 function logarithmic(rows: readonly Row[], left: number, right: number) {
   const values = rows.flatMap(({ marks }) =>
     marks.flatMap(({ spread }) => [Math.max(spread.least, spread.median / 10), spread.most]),

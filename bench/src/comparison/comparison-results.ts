@@ -4,7 +4,7 @@ import { FIGURES, type FigureName, type Figures, timesBetter } from './figures.j
 import { nearestTurn, type Turn } from './turns.js';
 import type { Workload } from './workload.js';
 
-/** One run that went well. */
+/** A successful run. */
 export interface RunRecord extends Turn {
   readonly round: number;
   readonly workload: string;
@@ -16,9 +16,9 @@ export type Spreads = Readonly<Partial<Record<FigureName, Spread>>>;
 export interface EntrantResult {
   readonly runs: number;
   readonly figures: Spreads;
-  /** How many times better the log store was in the run beside it. */
+  /** How many times better the log store was in the adjacent run. */
   readonly timesLog: Spreads;
-  /** The same of the PostgreSQL store, for those on PostgreSQL. */
+  /** The same ratio for the PostgreSQL store. Set only for queues on PostgreSQL. */
   readonly timesPostgres?: Spreads;
 }
 
@@ -32,19 +32,19 @@ export interface WorkloadResult {
 export interface PresentEntrant {
   readonly name: string;
   readonly title: string;
-  /** Absent while none of its runs went well. */
+  /** Absent until one of its runs has succeeded. */
   readonly version?: string;
   readonly afterPowerCut: string;
   readonly settings: readonly Setting[];
 }
 
-/** A peer that cannot be had here, and why. */
+/** A queue that is unavailable on this machine. */
 export interface Missing {
   readonly title: string;
   readonly reason: string;
 }
 
-/** A run without figures. */
+/** A failed run. */
 export interface Problem {
   readonly entrant: string;
   readonly workload: string;
@@ -59,7 +59,7 @@ export interface ComparisonResults {
   readonly machine: Machine;
   readonly node: string;
   readonly scale: number;
-  /** Those that had ended when this was written. */
+  /** The number of completed rounds. */
   readonly rounds: number;
   readonly roundsWanted: number;
   readonly entrants: readonly PresentEntrant[];
@@ -73,7 +73,7 @@ export interface References {
   readonly postgres: string;
 }
 
-/** All runs of one workload, of all rounds. */
+/** Summarizes the runs of one workload over all rounds. */
 export function summariseWorkload(
   { name, title, compared }: Pick<Workload, 'name' | 'title' | 'compared'>,
   entrants: readonly Pick<Entrant, 'name' | 'server'>[],
@@ -95,7 +95,7 @@ export function summariseWorkload(
   return { name, title, compared, entrants: Object.fromEntries(results) };
 }
 
-/** The ratios within pairs, each of two runs of one round that stood beside each other. */
+/** Divides each run by the nearest run of the reference queue in the same round. */
 function timesOf(runs: readonly RunRecord[], all: readonly RunRecord[], reference: string): Spreads {
   if (runs[0]?.entrant === reference) return {};
   const ofReference = all.filter(({ entrant }) => entrant === reference);

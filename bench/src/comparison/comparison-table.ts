@@ -6,7 +6,7 @@ import { joinNodes, major } from './join-nodes.js';
 
 const NOTHING = '–';
 
-/** Runs on several Nodes as one text of Markdown: who took part, then a table a workload with the Nodes side by side. */
+/** Formats runs as Markdown: the participants, then one table per workload with the Node versions side by side. */
 export function comparisonTables(runs: readonly ComparisonResults[]): string {
   const all = joinNodes(runs);
   const titles = new Map(all.flatMap(({ workloads }) => workloads.map(({ name, title }) => [name, title])));
@@ -25,19 +25,18 @@ export function summaryLines(results: ComparisonResults): string {
   return comparisonTables([results]);
 }
 
-/** What was run, when and on what. */
+/** Describes the command and the machine of a run. */
 export function describeOne({ command, at, commit, machine, node, rounds, scale }: ComparisonResults): string {
-  const short =
-    scale < 1 || rounds < 3 ? ' **A short run, to try the script and show the form: not to be judged by.**' : '';
+  const short = scale < 1 || rounds < 3 ? ' **This was a short run, so its figures are not reliable.**' : '';
   const { cores, cpu, memoryGiB, kernel } = machine;
   return (
-    `- \`${command}\`: Node ${node}, ${at.slice(0, 10)}, commit ${commit}, ${cores} × ${cpu}, ${memoryGiB} GiB, ` +
+    `- \`${command}\`: Node ${node}, ${cores} × ${cpu}, ${memoryGiB} GiB, ` +
     `kernel ${kernel}, ${rounds} ${rounds === 1 ? 'round' : 'rounds'}.${short}`
   );
 }
 
 function participants(all: readonly ComparisonResults[]): string[] {
-  const head = ['peer', ...all.map(({ node }) => `on Node ${major(node)}`), 'after a power cut the disk has'];
+  const head = ['peer', ...all.map(({ node }) => `on Node ${major(node)}`), 'survives a power failure'];
   const rows = all[0]!.entrants.map(({ name, title, afterPowerCut }) => [
     title,
     ...all.map(({ entrants }) => entrants.find((entrant) => entrant.name === name)?.version ?? NOTHING),
@@ -53,7 +52,7 @@ function notes(all: readonly ComparisonResults[]): string[] {
   const problems = all.flatMap((results) =>
     results.problems.map(
       ({ entrant, workload, round, message }) =>
-        `- No figure on Node ${major(results.node)}: ${entrant}, ${workload}, round ${round}. ${message}`,
+        `- Failed on Node ${major(results.node)}: ${entrant}, ${workload}, round ${round}. ${message}`,
     ),
   );
   const lines = [...missing, ...problems];
@@ -94,7 +93,7 @@ function cellsOf(result: EntrantResult | undefined, compared: readonly FigureNam
   ]);
 }
 
-/** What was measured beside what is compared, on the first Node. */
+/** Formats the secondary figures, for the first Node version only. */
 function alsoOf({ entrants, compared }: WorkloadResult, entrant: string): string {
   const figures = entrants[entrant]?.figures ?? {};
   const others = (Object.keys(figures) as FigureName[]).filter((name) => !compared.includes(name));

@@ -2,33 +2,33 @@ import type { ComparedQueue, Place } from './compared-queue.js';
 
 export type RedisDurability = 'no' | 'everysec' | 'always';
 
-/** What has to run beside the application. */
+/** The server that a queue requires. */
 export type ServerNeed =
   | { readonly kind: 'redis'; readonly appendFsync: RedisDurability }
   | { readonly kind: 'postgres' }
   | { readonly kind: 'beanstalkd' };
 
-/** What was chosen for a peer, why, and where that is advised. */
+/** A configuration choice made for a queue, with its reason. */
 export interface Setting {
   readonly setting: string;
   readonly why: string;
-  /** A page of the peer, or of ours for what is written by hand. */
+  /** The documentation that recommends the setting. */
   readonly source: string;
 }
 
-/** A queue at one setting of its durability. */
+/** A queue at one durability setting. */
 export interface Entrant {
   readonly name: string;
   readonly title: string;
   readonly server?: ServerNeed;
-  /** A driver of SQLite that is built for the Node of the run. */
+  /** Whether it needs an SQLite driver built for the Node version under test. */
   readonly sqlite?: true;
-  /** What the disk has of a job whose enqueue was answered, when the power goes. */
+  /** Which confirmed jobs survive a power failure. */
   readonly afterPowerCut: string;
   readonly settings: readonly Setting[];
-  /** Jobs that it drains in about two seconds. */
+  /** The number of jobs that it drains in about two seconds. */
   readonly drainJobs: number;
-  /** Absent: those that every peer is asked for. 1 where there are no retries. */
+  /** Defaults to `ATTEMPTS_MAX`. Set to 1 for a queue without retries. */
   readonly attemptsMax?: number;
   open(place: Place): Promise<ComparedQueue>;
 }

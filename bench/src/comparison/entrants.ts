@@ -7,7 +7,7 @@ import { pgBoss } from './queues/pg-boss.js';
 import { plainjob, plainjobDurable } from './queues/plainjob.js';
 import { sqliteGrouped, sqlitePlain } from './queues/sqlite.js';
 
-/** In the order of the tables. Those on PostgreSQL stand together, so that they run one after the other. */
+/** In table order. The PostgreSQL queues are adjacent so that they run consecutively. */
 export const ENTRANTS: readonly Entrant[] = [
   holdfastLog,
   holdfastPostgres,
@@ -24,7 +24,7 @@ export const ENTRANTS: readonly Entrant[] = [
   plainjob,
 ];
 
-/** What all others are compared with, in pairs. */
+/** The queue that every other queue is compared with. */
 export const REFERENCE = holdfastLog.name;
-/** And those on PostgreSQL with this one too. */
+/** The second reference for queues on PostgreSQL. */
 export const POSTGRES_REFERENCE = holdfastPostgres.name;

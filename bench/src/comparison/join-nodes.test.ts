@@ -9,7 +9,7 @@ function run(node: string, at: string, names: readonly string[], jobsPerSecond: 
   return { ...results, at, workloads: names.map((name) => ({ ...workload!, name })) };
 }
 
-it('joins the runs of a Node, and keeps Nodes apart', () => {
+it('merges runs on the same Node version and keeps versions apart', () => {
   const joined = joinNodes([
     run('v20.1.0', '2026-01-31T12:00:00.000Z', ['enqueue', 'drain'], 1000),
     run('v20.1.0', '2026-01-31T11:00:00.000Z', ['idle', 'enqueue'], 2000),

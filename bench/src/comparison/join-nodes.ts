@@ -1,9 +1,8 @@
 import type { ComparisonResults, WorkloadResult } from './comparison-results.js';
 
 /**
- * One result for each Node, in the order given, whose workloads may be of several runs: those that count memory and idle processors take long and
- * mind no other work, the others do. Of a workload that was measured twice the later run counts. What is said of a run as a whole is that of the
- * Node's first.
+ * Merges runs into one result per Node version, so that slow workloads can be measured separately. If a workload was
+ * measured twice, the later run wins. The command and machine are those of the version's first run.
  */
 export function joinNodes(all: readonly ComparisonResults[]): ComparisonResults[] {
   const nodes = [...new Set(all.map(({ node }) => major(node)))];

@@ -8,11 +8,11 @@ import { sqliteFor } from './sqlite-build.js';
 export interface Presence {
   readonly present: readonly Entrant[];
   readonly missing: readonly Missing[];
-  /** Where a better-sqlite3 is that the Node of the runs can load. */
+  /** The path of a better-sqlite3 build that the Node version under test can load. */
   readonly sqlite?: string;
 }
 
-/** Who can take part here. Nobody is left out without being named. */
+/** Splits the queues into those that can run on this machine and those that cannot, with a reason for each. */
 export function findPresent(entrants: readonly Entrant[], node: string, postgresUrl: string | undefined): Presence {
   const sqlite = entrants.some((entrant) => entrant.sqlite) ? sqliteFor(node) : undefined;
   const reasonOf = ({ server, sqlite: needsSqlite }: Entrant): string | undefined => {
@@ -31,12 +31,12 @@ function serverReason({ kind }: ServerNeed, postgresUrl: string | undefined): st
   switch (kind) {
     case 'redis':
       if (redisCommand() !== undefined) return undefined;
-      return 'There is no redis-server: install it (Debian: redis-server) or name it in REDIS_SERVER.';
+      return 'redis-server was not found. Install it, or set REDIS_SERVER to its path.';
     case 'beanstalkd':
       if (beanstalkdCommand() !== undefined) return undefined;
-      return 'There is no beanstalkd: install it (Debian: beanstalkd) or name it in BEANSTALKD.';
+      return 'beanstalkd was not found. Install it, or set BEANSTALKD to its path.';
     case 'postgres':
       if (postgresUrl !== undefined || postgresCommand() !== undefined) return undefined;
-      return 'There is no PostgreSQL: install its server, name its initdb in POSTGRES_INITDB, or give --postgres a URL.';
+      return 'PostgreSQL was not found. Install it, set POSTGRES_INITDB to the path of initdb, or pass --postgres <url>.';
   }
 }

@@ -23,11 +23,11 @@ export interface RunPlan {
   readonly scale: number;
   readonly node: string;
   readonly sqlite?: string;
-  /** There where an entrant needs one. */
+  /** Set if the queue needs PostgreSQL. */
   readonly postgres?: PostgresServer;
 }
 
-/** In a process of its own, with an empty directory and a server or database of its own, all of which are gone afterwards. */
+/** Runs one workload in a new process, with its own directory and server or database, and removes them afterwards. */
 export async function runOnce(plan: RunPlan): Promise<RunAnswer> {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-peers-'));
   try {
@@ -92,15 +92,15 @@ async function runProcess(plan: RunPlan, directory: string, server: ServerAddres
   });
   const [code, signal] = await once(run, 'close');
   if (code === 0) return JSON.parse(printed.trim().split('\n').at(-1)!) as RunAnswer;
-  throw new Error(signal === null ? reasonIn(complaints) : `It was ended after ${SECONDS_MAX} s.`);
+  throw new Error(signal === null ? reasonIn(complaints) : `The run was killed after ${SECONDS_MAX} s.`);
 }
 
-/** The first line that says what went wrong, of all that a process wrote when it failed. */
+/** Picks the most informative line from a failed process's stderr. */
 function reasonIn(complaints: string): string {
   const lines = complaints.split('\n').map((line) => line.trim());
   return (
     lines.find((line) => /^(Uncaught )?\w*Error\b/.test(line)) ??
     lines.filter((line) => line !== '').at(-1) ??
-    'It failed.'
+    'The run failed without any output.'
   );
 }

@@ -5,7 +5,7 @@ import { ENTRANTS } from './entrants.js';
 import type { Figures } from './figures.js';
 import { WORKLOADS } from './workloads.js';
 
-/** What the process of a run is told, as the JSON of its only argument. */
+/** The process's only argument, as JSON. */
 export interface RunOrder {
   readonly entrant: string;
   readonly workload: string;
@@ -14,7 +14,7 @@ export interface RunOrder {
   readonly server?: ServerAddress;
 }
 
-/** What it prints, as JSON. */
+/** The process's output, as JSON. */
 export interface RunAnswer {
   readonly version: string;
   readonly figures: Figures;
@@ -23,7 +23,7 @@ export interface RunAnswer {
 const order = JSON.parse(process.argv[2] ?? '{}') as RunOrder;
 const entrant = ENTRANTS.find(({ name }) => name === order.entrant);
 const workload = WORKLOADS.find(({ name }) => name === order.workload);
-if (entrant === undefined || workload === undefined) throw new Error('Usage: run-workload <order as JSON>');
+if (entrant === undefined || workload === undefined) throw new Error('Usage: run-workload <request as JSON>');
 
 const { directory, scale, server } = order;
 const place = { directory, ...(server === undefined ? {} : { server }) };
@@ -31,5 +31,5 @@ const queue = await entrant.open(place);
 const figures = await workload.run({ queue, entrant, scale, ...(server === undefined ? {} : { server }) });
 await queue.close();
 writeSync(1, `${JSON.stringify({ version: queue.version, figures } satisfies RunAnswer)}\n`);
-// A peer may have left a timer or a connection behind: that is not what is measured here.
+// Some peers leave a timer or a connection open, which would keep the process alive.
 process.exit(0);

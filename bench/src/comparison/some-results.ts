@@ -2,7 +2,7 @@ import type { ComparisonResults, EntrantResult } from './comparison-results.js';
 
 const exactly = (value: number) => ({ median: value, least: value, most: value });
 
-/** Of a run that never was: for tests. */
+/** A fixture for tests. */
 export function someResults(node: string, jobsPerSecond: number): ComparisonResults {
   const own: EntrantResult = {
     runs: 3,
@@ -27,7 +27,7 @@ export function someResults(node: string, jobsPerSecond: number): ComparisonResu
       { name: 'holdfast-log', title: 'Holdfast', version: 'holdfast 1.0', afterPowerCut: 'every job', settings: [] },
       { name: 'other', title: 'Other', afterPowerCut: 'nothing', settings: [] },
     ],
-    missing: [{ title: 'beanstalkd', reason: 'There is no beanstalkd.' }],
+    missing: [{ title: 'beanstalkd', reason: 'beanstalkd was not found.' }],
     problems: [{ entrant: 'Other', workload: 'drain', round: 2, message: 'Order 7 was handled 2 times, not 1.' }],
     workloads: [
       { name: 'enqueue', title: 'enqueue', compared: ['jobsPerSecond'], entrants: { 'holdfast-log': own, other } },

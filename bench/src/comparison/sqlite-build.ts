@@ -9,14 +9,14 @@ const bench = fileURLToPath(new URL('../../', import.meta.url));
 const LOADS = 'new (require(process.argv[1]))(":memory:").close()';
 
 export interface SqliteBuild {
-  /** A folder that the Node of the runs can require. */
+  /** The path to require. */
   readonly place?: string;
   readonly reason?: string;
 }
 
 /**
- * better-sqlite3 is a native addon, so each major version of Node needs one of its own: that of the workspace if it is built and fits, else one in a folder
- * beside it, installed by npm the first time. pnpm is not let build it, because nothing but this comparison needs it.
+ * Finds a better-sqlite3 build for the given Node binary. Each major Node version needs its own build of the addon, so
+ * npm builds one in a cache folder on first use. The workspace install skips the build, as only this suite needs it.
  */
 export function sqliteFor(node: string): SqliteBuild {
   const installed = join(bench, 'node_modules', PACKAGE);
@@ -44,9 +44,9 @@ function loads(node: string, place: string): boolean {
   }
 }
 
-/** npm runs the scripts of the package with the first node in PATH; its headers are beside it in most installations. */
+/** npm runs install scripts with the first `node` in PATH. Most installations keep the headers next to the binary. */
 function install(node: string, prefix: string, what: string): void {
-  process.stderr.write(`${what} is built for ${node}, once\n`);
+  process.stderr.write(`Building ${what} for ${node}\n`);
   mkdirSync(prefix, { recursive: true });
   const root = dirname(dirname(node));
   const headers = existsSync(join(root, 'include/node/node.h')) ? { npm_config_nodedir: root } : {};

@@ -6,8 +6,8 @@ import { parseStat } from './servers/server-time.js';
 import { Tally } from './tally.js';
 import { attemptsWanted, failsForGood } from './workloads/mix.js';
 
-describe('a tally', () => {
-  it('counts the attempts of each order and finds one that is lost or handled twice', () => {
+describe('Tally', () => {
+  it('counts attempts and detects a lost or duplicated order', () => {
     const tally = new Tally(3);
     expect([tally.note(makeOrder(0)), tally.note(makeOrder(2)), tally.note(makeOrder(2))]).toEqual([1, 1, 2]);
     expect(tally.total).toBe(3);
@@ -19,34 +19,34 @@ describe('a tally', () => {
   });
 });
 
-describe('the mix of handlers', () => {
+describe('the mixed workload', () => {
   const hundred = Array.from({ length: 100 }, (_, number) => number);
 
-  it('has eight that fail once and two that fail for good', () => {
+  it('has eight jobs in a hundred that fail once and two that always fail', () => {
     expect(hundred.reduce((sum, number) => sum + attemptsWanted(number, 3), 0)).toBe(90 + 8 * 2 + 2 * 3);
     expect(hundred.filter((number) => failsForGood(number, 3))).toEqual([98, 99]);
   });
 
-  it('loses all ten where nothing is tried again', () => {
+  it('fails all ten on a queue without retries', () => {
     expect(hundred.every((number) => attemptsWanted(number, 1) === 1)).toBe(true);
     expect(hundred.filter((number) => failsForGood(number, 1))).toHaveLength(10);
   });
 });
 
-describe('what figures say', () => {
-  it('is how many times better the reference is, whichever way is better', () => {
+describe('figures', () => {
+  it('compares with the reference whether higher or lower is better', () => {
     expect(timesBetter('jobsPerSecond', { jobsPerSecond: 30 }, { jobsPerSecond: 10 })).toBe(3);
     expect(timesBetter('p99Ms', { p99Ms: 2 }, { p99Ms: 8 })).toBe(4);
     expect(timesBetter('p99Ms', { p99Ms: 2 }, {})).toBeUndefined();
     expect(timesBetter('diskBytes', { diskBytes: 100 }, { diskBytes: 0 })).toBeUndefined();
   });
 
-  it('is read behind the name of a program, whatever that holds', () => {
+  it('parses /proc/<pid>/stat when the program name contains parentheses', () => {
     const line = '42 (a b) c) S 7 1 1 0 -1 0 0 0 0 0 100 200 30 4 20 0 1 0 5';
     expect(parseStat(line)).toEqual({ parent: 7, endedChildrenTicks: 34 });
   });
 
-  it('knows which Node is new enough', () => {
+  it('compares Node versions', () => {
     expect(isNodeAtLeast(22, 12, '22.12.0')).toBe(true);
     expect(isNodeAtLeast(22, 12, '22.11.9')).toBe(false);
     expect(isNodeAtLeast(22, 12, '24.0.0')).toBe(true);

@@ -2,7 +2,7 @@ import type { Order } from '../order.js';
 
 const ORDER_ID = 'order-'.length;
 
-/** How often each order was handled: a queue that loses one or hands one out twice has no figure. */
+/** Counts how often each order was handled, to detect lost and duplicated jobs. */
 export class Tally {
   readonly #attempts: Uint8Array;
   total = 0;
@@ -11,7 +11,7 @@ export class Tally {
     this.#attempts = new Uint8Array(orders);
   }
 
-  /** @returns which attempt of this order it is */
+  /** Records an attempt and returns its number, starting at 1. */
   note(order: Order): number {
     const number = numberOf(order);
     if (!(number < this.#attempts.length)) throw new RangeError(`${order.orderId} was never enqueued.`);
@@ -19,7 +19,7 @@ export class Tally {
     return ++this.#attempts[number]!;
   }
 
-  /** @throws Error naming the first order that was handled more or less often than it should */
+  /** @throws Error naming the first order with an unexpected number of attempts */
   expect(attemptsOf: (number: number) => number): void {
     const wrong = this.#attempts.findIndex((attempts, number) => attempts !== attemptsOf(number));
     if (wrong === -1) return;

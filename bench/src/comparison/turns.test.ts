@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nearestTurn, planTurns } from './turns.js';
 
-describe('turns', () => {
-  it('gives everybody one turn a round and the reference one beside each', () => {
+describe('planTurns', () => {
+  it('runs each queue once per round, next to a run of the reference', () => {
     for (const others of [['a'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'b', 'c', 'd', 'e', 'f']]) {
       for (let round = 1; round <= 4; round++) {
         const turns = planTurns(['own', ...others], 'own', round);
@@ -15,17 +15,17 @@ describe('turns', () => {
     }
   });
 
-  it('lets another one begin each round', () => {
+  it('starts each round with a different queue', () => {
     expect(planTurns(['own', 'a', 'b'], 'own', 1)).toEqual(['own', 'b', 'a', 'own']);
     expect(planTurns(['own', 'a', 'b'], 'own', 2)).toEqual(['own', 'a', 'b', 'own']);
   });
 
-  it('does without a reference, and with nothing else', () => {
+  it('works without the reference, and with only the reference', () => {
     expect(planTurns(['a', 'b'], 'own', 1)).toEqual(['b', 'a']);
     expect(planTurns(['own'], 'own', 1)).toEqual(['own']);
   });
 
-  it('pairs with the nearest run, the earlier of two', () => {
+  it('pairs a run with the nearest reference run, preferring the earlier one', () => {
     const turns = [0, 3, 6].map((turn) => ({ turn, entrant: 'own' }));
     expect(nearestTurn(turns, 2)?.turn).toBe(3);
     expect(nearestTurn(turns, 1)?.turn).toBe(0);

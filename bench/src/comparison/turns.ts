@@ -1,23 +1,23 @@
-/** One run's place among those of its workload and round. */
+/** A run's position within its workload and round. */
 export interface Turn {
   readonly turn: number;
   readonly entrant: string;
 }
 
 /**
- * Who runs when, within one round of a workload: another one begins each round, and every other one stands beside a run of the reference, so that
- * both of a pair saw the same minute of the machine.
+ * Orders the runs of one round. The order rotates between rounds, and every queue runs next to a run of the reference,
+ * so that each pair sees similar machine conditions.
  */
 export function planTurns(entrants: readonly string[], reference: string, round: number): string[] {
   const others = entrants.filter((name) => name !== reference);
   if (!entrants.includes(reference)) return rotated(others, round);
   if (others.length === 0) return [reference];
-  // Before the first of two and behind the second: each has one beside it.
+  // The pattern is: reference, a, b, reference, c, d, reference.
   const turns = rotated(others, round).flatMap((name, index) => (index % 2 === 0 ? [reference, name] : [name]));
   return others.length % 2 === 0 ? [...turns, reference] : turns;
 }
 
-/** The run of the reference that is nearest to this turn; the earlier one of two. */
+/** Returns the run nearest to `turn`. The earlier one wins a tie. */
 export function nearestTurn<One extends Turn>(turns: readonly One[], turn: number): One | undefined {
   let nearest: One | undefined;
   for (const candidate of turns) {

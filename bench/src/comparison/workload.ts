@@ -8,19 +8,22 @@ export interface WorkloadRun {
   readonly queue: ComparedQueue;
   readonly entrant: Entrant;
   readonly server?: ServerAddress;
-  /** Multiplies times and numbers of jobs. */
+  /** Multiplies durations and job counts. */
   readonly scale: number;
 }
 
 export interface Workload {
   readonly name: string;
   readonly title: string;
-  /** What is compared; the last of them is drawn. */
+  /** The primary figures. The last one is plotted. */
   readonly compared: readonly FigureName[];
   run(run: WorkloadRun): Promise<Figures>;
 }
 
-/** Microseconds of processor time since the call: of this process and of its queue's server. `undefined` where the server's is not known. */
+/**
+ * Starts measuring the CPU time of this process plus the server, in microseconds. The result is `undefined` if the
+ * server's time is unknown.
+ */
 export function meterProcessor(server: ServerAddress | undefined): () => number | undefined {
   const before = microseconds(server);
   return () => {
@@ -36,7 +39,7 @@ function microseconds(server: ServerAddress | undefined): number | undefined {
   return ofServer === undefined ? undefined : user + system + ofServer;
 }
 
-/** @throws Error when the queue does not hold so many jobs */
+/** @throws Error if the queue's job counts differ */
 export async function expectCounts(queue: ComparedQueue, unfinished: number, failed = 0): Promise<void> {
   const counts = await queue.counts();
   if (counts.unfinished === unfinished && counts.failed === failed) return;

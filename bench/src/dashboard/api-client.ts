@@ -1,6 +1,6 @@
 import { Agent, get } from 'node:http';
 
-/** Asks the API over connections that are kept, as a browser does. */
+/** An admin API client that uses keep-alive connections, as a browser does. */
 export class ApiClient {
   readonly #base: string;
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 6 });
@@ -18,14 +18,14 @@ export class ApiClient {
     return JSON.parse((await this.#text(path)).toString('utf8')) as Answer;
   }
 
-  /** Milliseconds until the answer was there, to its last byte. */
+  /** Returns the time until the last byte of the response, and its size. */
   async timed(path: string): Promise<{ readonly ms: number; readonly bytes: number }> {
     const startMs = performance.now();
     const { byteLength } = await this.#text(path);
     return { ms: performance.now() - startMs, bytes: byteLength };
   }
 
-  /** A stream of events that is read and thrown away. @returns how to end it */
+  /** Opens an event stream and discards its data. Returns a function that closes it. */
   stream(actor: string): () => void {
     const sent = get(`${this.#base}events`, { headers: { 'X-Bench-Actor': actor }, agent: false }, (answer) => {
       answer.on('error', () => {});
@@ -36,7 +36,7 @@ export class ApiClient {
   }
 
   #text(path: string): Promise<Buffer> {
-    // Somebody else now and then, because what one person may ask for has a bound.
+    // The actor changes regularly to stay within the per-user rate limit.
     const actor = `bench-${Math.floor(this.#asked++ / 100)}`;
     return new Promise((resolve, reject) => {
       const sent = get(
@@ -48,8 +48,7 @@ export class ApiClient {
           answer.on('error', reject);
           answer.on('end', () => {
             if (answer.statusCode === 200) resolve(Buffer.concat(chunks));
-            else
-              reject(new Error(`GET ${path} was answered ${answer.statusCode}: ${Buffer.concat(chunks).toString()}`));
+            else reject(new Error(`GET ${path} returned ${answer.statusCode}: ${Buffer.concat(chunks).toString()}`));
           });
         },
       );

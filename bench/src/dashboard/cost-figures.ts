@@ -3,31 +3,28 @@ import type { App, Dashboards } from './dashboard-figures.js';
 import type { Answer, Order } from './measured-app.js';
 import type { OfferedFigures } from './offered-load.js';
 
-/** Connections are made and ended before anything is measured. */
+/** Time for connections to open or close before a measurement. */
 const SETTLE_MS = 500;
-/** In which each dashboard asks once for its lists, and the server looks four times at its counters. */
+/** Long enough for each dashboard to refresh its lists once and for the server to poll its counters four times. */
 const WINDOW_MS = 4000;
-/**
- * So few that what the jobs themselves take differs little from window to window: at 20,000 it differs by more than dashboards take, which
- * depends on the clock and not on the jobs.
- */
+/** Kept low because, at 20,000 per second, the noise in the jobs' own cost exceeds the cost of the dashboards. */
 export const OFFERED_PER_SECOND = 2000;
 
-/** One window: a fixed load, then as much as 64 callers can enqueue, all in the same process and beside the same store. */
+/** One measurement: a fixed enqueue rate, followed by the maximum rate of 64 producers. */
 interface Window {
   readonly offered: OfferedFigures;
   readonly jobsPerSecond: number;
 }
 
-/** Of two windows without dashboards and two with ten, in turns, so that what changes steadily meanwhile falls out. */
+/** Two windows without dashboards and two with ten, interleaved so that steady drift cancels out. */
 export interface CostBlock {
   readonly alone: readonly Window[];
   readonly beside: readonly Window[];
-  /** Milliseconds of a processor that the browsers' stand-ins took in their own process, for each second with dashboards. */
+  /** CPU milliseconds per second used by the process that simulates the browsers. */
   readonly clientsMsPerSecond: number;
 }
 
-/** Before anything counts: the application's code is compiled, and its caches are filled. */
+/** Lets the JIT compiler and the caches warm up. */
 export async function warmUp(app: App, dashboards: Dashboards): Promise<void> {
   await dashboards.told('open');
   await window(app);
@@ -35,7 +32,7 @@ export async function warmUp(app: App, dashboards: Dashboards): Promise<void> {
   await window(app);
 }
 
-/** ABBA, and BAAB in each other block. */
+/** Even blocks run in the order ABBA, odd blocks in the order BAAB. */
 export async function costBlock(app: App, dashboards: Dashboards, number: number): Promise<CostBlock> {
   const alone: Window[] = [];
   const beside: Window[] = [];
@@ -64,22 +61,24 @@ async function window(app: App): Promise<Window> {
 
 function of<Key extends string>(answer: Answer, key: Key): Extract<Answer, Record<Key, unknown>>[Key] {
   if (key in answer) return (answer as Extract<Answer, Record<Key, unknown>>)[key];
-  throw new Error('The application answered something else.');
+  throw new Error(`The application's reply has no "${key}" field.`);
 }
 
-/** Percent of one processor that ten dashboards took of the application, beside the same jobs. @param time of which of its threads */
+/**
+ * Returns the application's extra CPU use with ten dashboards, in percent of one core.
+ * @param time `processorUs` for the whole process, `threadUs` for the main thread
+ */
 export function takenPercent({ alone, beside }: CostBlock, time: 'processorUs' | 'threadUs'): number {
   const percent = ({ offered }: Window) => (offered[time] ?? Number.NaN) / offered.tookMs / 10;
   return mean(beside.map(percent)) - mean(alone.map(percent));
 }
 
-/** Percent by which fewer jobs were enqueued. */
+/** Returns the drop in enqueue throughput, in percent. */
 export function lostPercent({ alone, beside }: CostBlock): number {
   const jobs = (windows: readonly Window[]) => mean(windows.map(({ jobsPerSecond }) => jobsPerSecond));
   return 100 * (1 - jobs(beside) / jobs(alone));
 }
 
-/** Of one side of a block. */
 export function meanOf(windows: readonly Window[], of: (window: Window) => number): number {
   return mean(windows.map(of));
 }

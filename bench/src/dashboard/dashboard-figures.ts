@@ -10,20 +10,19 @@ import type { SearchFigures } from './timed-search.js';
 export type App = Child<Order, Answer>;
 export type Dashboards = Child<'open' | 'close', DashboardsAnswer>;
 
-/** Requests of one figure in one round. */
+/** Requests per figure and round. */
 const REQUESTS = 300;
-/** Of each page of a list: a 99th percentile of fewer is the story of two or three slow moments. */
+/** Requests per list page. With fewer, two or three outliers would decide the 99th percentile. */
 const PAGE_REQUESTS = 1000;
-/** Before those that count. */
 const WARMING_REQUESTS = 100;
 const FIRST_PAGE_REQUESTS = 200;
 const BIG_REQUESTS = 20;
 const OWN_LOOKS = 40;
-/** As docs/reference/rest-api.md says it. */
+/** How long the admin API caches queue counters. */
 const LOOK_SHARED_MS = 500;
 const SETTLE_MS = 500;
 
-/** One question for a list, and where its deep page begins. */
+/** A list query, with the cursor of a page deep in its results. */
 export interface ListQuestion {
   readonly title: string;
   readonly query: string;
@@ -31,14 +30,14 @@ export interface ListQuestion {
   readonly cursor: string;
 }
 
-/** What every request took, in milliseconds. */
+/** The duration of each request, in milliseconds. */
 export interface ListFigures {
   readonly first: readonly number[];
   readonly deep: readonly number[];
   readonly bytes: number;
 }
 
-/** Walks to the page that begins behind so many jobs. */
+/** Pages through the list to get the cursor after `skip` jobs. */
 export async function deepPage(api: ApiClient, title: string, query: string, skip: number): Promise<ListQuestion> {
   let cursor = '';
   let walked = 0;
@@ -52,7 +51,7 @@ export async function deepPage(api: ApiClient, title: string, query: string, ski
   return { title, query, pageNumber: walked / 50 + 1, cursor: encodeURIComponent(cursor) };
 }
 
-/** Both pages in turns, so that a slow moment of the machine does not hit one of them alone. */
+/** Alternates between the two pages, so that machine noise affects both. */
 export async function listFigures(api: ApiClient, { query, cursor }: ListQuestion): Promise<ListFigures> {
   const first: number[] = [];
   const deep: number[] = [];
@@ -68,7 +67,7 @@ export async function listFigures(api: ApiClient, { query, cursor }: ListQuestio
   return { first, deep, bytes };
 }
 
-/** The 99th percentile of the first page of a list that must not be empty. */
+/** Returns the p99 latency of a list's first page. Throws if the list is empty. */
 export async function firstPageP99Ms(api: ApiClient, query: string): Promise<number> {
   const path = `jobs?limit=50&${query}`;
   if ((await api.json<JobsResponse>(path)).rows.length === 0) throw new Error(`GET ${path} returned no jobs.`);
@@ -84,9 +83,9 @@ export async function searchFigures(app: App, filter: JobFilter): Promise<Search
 }
 
 export interface OverviewFigures {
-  /** One after the other, which share a look at the counters as many dashboards do. */
+  /** Back-to-back requests, which share cached counters. */
   readonly sharedP95Ms: number;
-  /** With so much time between that each looks for itself. */
+  /** Requests far enough apart that each reads the counters again. */
   readonly ownP95Ms: number;
   readonly bytes: number;
 }
@@ -108,9 +107,9 @@ export async function overviewFigures(api: ApiClient): Promise<OverviewFigures> 
 export interface BigJobFigures {
   readonly detailP95Ms: number;
   readonly detailBytes: number;
-  /** The whole payload, as a file. */
+  /** Downloading the complete payload. */
   readonly fileP95Ms: number;
-  /** For how long the application could do nothing else. */
+  /** The longest event loop delay in the application. */
   readonly loopBlockedMs: number;
 }
 
@@ -134,7 +133,7 @@ export async function bigJobFigures(app: App, api: ApiClient, id: string): Promi
   };
 }
 
-/** Ten dashboards of an application that has nothing else to do: percent of one processor. */
+/** Returns the CPU that ten dashboards cost an idle application, in percent of one core. */
 export async function idleCostPercent(app: App, dashboards: Dashboards, forMs: number): Promise<number> {
   await dashboards.told('open');
   await delay(SETTLE_MS);
@@ -149,6 +148,6 @@ export async function idleCostPercent(app: App, dashboards: Dashboards, forMs: n
 
 async function value(app: App, order: Order): Promise<number> {
   const answer = await app.told(order);
-  if (!('value' in answer)) throw new Error('The application answered something else.');
+  if (!('value' in answer)) throw new Error('The application\'s reply has no "value" field.');
   return answer.value;
 }

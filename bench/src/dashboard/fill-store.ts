@@ -1,17 +1,20 @@
 import { openLogStore } from '@holdfast/core';
 
-/** Makes the store that the dashboard looks at; a process of its own, so that what it leaves in memory is not measured. Prints one line of JSON. */
+/**
+ * Fills the store for the dashboard suite and prints one line of JSON. It is a separate process so that its memory is
+ * not measured.
+ */
 export interface FilledStore {
   readonly bigJobId: string;
 }
 
-/** As many as an application with a queue for each kind of work has. */
+/** Typical of an application with one queue per kind of work. */
 const QUEUES = 200;
 const BATCH = 2000;
 const DEAD_PART = 0.05;
 const COMPLETED = 500;
 const CLAIMED = 1000;
-/** What a store takes at most: a payload of 1 MiB. */
+/** The maximum payload size. */
 const BIG_BYTES = 1024 * 1024;
 
 const [, , directory, jobsText] = process.argv;
@@ -46,7 +49,7 @@ function queueOf(number: number): string {
   return `queue-${String(number % QUEUES).padStart(3, '0')}`;
 }
 
-/** A tenth waits for tomorrow; the others are ready. */
+/** One job in ten is scheduled for tomorrow; the rest are ready. */
 function jobOf(number: number) {
   const payload = JSON.stringify({ order: number, to: `customer-${number % 1000}@example.org`, text: 'x'.repeat(60) });
   const job = { queue: queueOf(number), name: number % 3 === 0 ? 'send' : 'place', payload, maxAttempts: 1 };
@@ -60,14 +63,14 @@ function deadly(id: string, token: string, number: number) {
   return { id, token, error: { class: 'Error', message, stack }, then: 'dead' as const };
 }
 
-/** Thousands of small members, because each is looked at for secrets. */
+/** Has thousands of small fields, because redaction inspects each one. */
 function bigPayload(): string {
   const lines: string[] = [];
   let bytes = 2;
   for (let number = 0; ; number++) {
     const line = JSON.stringify({
       sku: `sku-${number}`,
-      title: 'A thing of some kind',
+      title: 'A product with a name',
       quantity: number % 7,
       price: 1.25,
     });

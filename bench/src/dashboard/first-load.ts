@@ -7,7 +7,7 @@ const SCRIPT = /<script[^>]*\ssrc="([^"]+\.js)"/g;
 const PRELOAD = /<link[^>]*\srel="modulepreload"[^>]*\shref="([^"]+\.js)"/g;
 const STYLE = /<link[^>]*\srel="stylesheet"[^>]*\shref="([^"]+\.css)"/g;
 
-/** Bytes, gzipped at level 9, of what the built page loads before it shows anything. */
+/** Returns the gzipped (level 9) size of the assets that the dashboard loads before its first render. */
 export function firstLoadBytes(): { readonly script: number; readonly style: number } {
   const built = join(dirname(createRequire(import.meta.url).resolve('@holdfast/dashboard/package.json')), 'dist');
   const html = readFileSync(join(built, 'index.html'), 'utf8');

@@ -46,13 +46,13 @@ const HELP = `Measures what the dashboard's API answers beside very many jobs, a
   --help             this text
 `;
 
-/** One line of the table. */
+/** One row of the results table. */
 export interface Figure {
   readonly title: string;
   readonly unit: string;
   readonly atMost?: number;
   readonly found: Spread;
-  /** Where it would be with very many rounds. */
+  /** The 95 % confidence interval. */
   readonly likely?: Interval;
 }
 
@@ -83,7 +83,7 @@ async function main(): Promise<void> {
   const directory = mkdtempSync(join(options.directory, 'holdfast-dashboard-'));
   const jobs = Number(options.jobs);
   try {
-    say(`enqueues ${jobs.toLocaleString('en-US')} jobs`);
+    say(`enqueueing ${jobs.toLocaleString('en-US')} jobs`);
     const { bigJobId } = JSON.parse(script('fill-store', directory, options.jobs)) as FilledStore;
     const figures = [...(await measure(directory, jobs, bigJobId)), ...firstLoad()];
     const command = ['npm run bench:dashboard', ...(args.length === 0 ? [] : ['--', ...args])].join(' ');
@@ -116,7 +116,7 @@ async function measure(directory: string, jobs: number, bigJobId: string): Promi
     }
     api.close();
     await app.told({ kind: 'close' });
-    // Last, because to say how sure they are takes seconds in which connections would fall asleep.
+    // Bootstrapping the intervals blocks for seconds, which would time out the idle connections, so it comes last.
     return [...listed.flatMap(({ question, rounds }) => listRows(question, rounds)), ...figures];
   } finally {
     app.end();
@@ -133,7 +133,7 @@ interface Listed {
 }
 
 async function lists(api: ApiClient, jobs: number): Promise<Listed[]> {
-  say('walks to the deep pages');
+  say('finding the deep pages');
   const questions = [
     await deepPage(api, 'GET jobs', '', jobs / 2),
     await deepPage(api, 'GET jobs?state=ready', '&state=ready', jobs / 2),
@@ -159,7 +159,7 @@ function listRows({ title, pageNumber }: ListQuestion, rounds: readonly ListFigu
         figure(`${title}, ${deepTitle}, ${name}`, 'ms', atMostMs, rounds, ({ deep }) => at(deep)),
         {
           ...figure(
-            `the same, deep by first, ${name}`,
+            `${title}, deep page / first page, ${name}`,
             'times',
             1.5,
             rounds,
@@ -173,7 +173,7 @@ function listRows({ title, pageNumber }: ListQuestion, rounds: readonly ListFigu
   ];
 }
 
-/** Filters that match only jobs behind nearly all others. */
+/** Measures filters that match only the oldest jobs, the worst case for a newest-first list. */
 async function oldestPages(api: ApiClient, oldestId: string): Promise<Figure[]> {
   const figures: Figure[] = [];
   for (const query of ['queue=documents', 'name=index', 'state=completed', `id=${oldestId}`]) {
@@ -190,7 +190,7 @@ async function searches(app: App): Promise<Figure[]> {
   const filters = { text: { text: '"ORDER":7,' }, 'payload field': { payload: { path: 'order', value: '7' } } };
   const figures: Figure[] = [];
   for (const [name, filter] of Object.entries(filters)) {
-    say(`searches by ${name}`);
+    say(`searching by ${name}`);
     const rounds = await inRounds(options.rounds, () => searchFigures(app, filter));
     figures.push(
       figure(`search of all jobs by ${name}`, 's', 10, rounds, ({ tookMs }) => tookMs / 1000),
@@ -206,7 +206,7 @@ async function overview(api: ApiClient): Promise<Figure[]> {
   const rounds = await inRounds(options.rounds, () => overviewFigures(api));
   return [
     figure('GET overview of 200 queues, p95', 'ms', 20, rounds, ({ sharedP95Ms }) => sharedP95Ms),
-    figure('the same, each with a look of its own, p95', 'ms', 20, rounds, ({ ownP95Ms }) => ownP95Ms),
+    figure('GET overview of 200 queues, uncached, p95', 'ms', 20, rounds, ({ ownP95Ms }) => ownP95Ms),
     figure('GET overview of 200 queues, size', 'kB', undefined, rounds, ({ bytes }) => bytes / 1000),
   ];
 }
@@ -214,48 +214,48 @@ async function overview(api: ApiClient): Promise<Figure[]> {
 async function bigJob(app: App, api: ApiClient, id: string): Promise<Figure[]> {
   say('GET jobs/:id of a job with 1 MiB of JSON');
   const rounds = await inRounds(options.rounds, () => bigJobFigures(app, api, id));
-  const title = 'a job with 1 MiB of JSON (the most that a store takes)';
+  const title = 'a job with a 1 MiB payload';
   return [
     figure(`${title}, detail, p95`, 'ms', undefined, rounds, ({ detailP95Ms }) => detailP95Ms),
-    figure('the same, size of the answer', 'kB', undefined, rounds, ({ detailBytes }) => detailBytes / 1000),
-    figure('the same, whole payload as a file, p95', 'ms', undefined, rounds, ({ fileP95Ms }) => fileP95Ms),
-    figure('the same, event loop blocked at most', 'ms', undefined, rounds, ({ loopBlockedMs }) => loopBlockedMs),
+    figure(`${title}, response size`, 'kB', undefined, rounds, ({ detailBytes }) => detailBytes / 1000),
+    figure(`${title}, download, p95`, 'ms', undefined, rounds, ({ fileP95Ms }) => fileP95Ms),
+    figure(`${title}, longest event loop delay`, 'ms', undefined, rounds, ({ loopBlockedMs }) => loopBlockedMs),
   ];
 }
 
 async function cost(app: App, dashboards: Dashboards): Promise<Figure[]> {
-  say('warms up');
+  say('warming up');
   await warmUp(app, dashboards);
-  say('ten dashboards of an idle application');
+  say('ten dashboards on an idle application');
   const idle = await inRounds(options.rounds, () => idleCostPercent(app, dashboards, IDLE_MS));
   say('enqueues with and without ten dashboards');
   const blocks = await inRounds(options.blocks, (number) => costBlock(app, dashboards, number));
   const both = (title: string, unit: string, of: (offered: OfferedFigures) => number) => [
     figure(`${title}, alone`, unit, undefined, blocks, ({ alone }) => meanOf(alone, ({ offered }) => of(offered))),
-    figure(`${title}, beside ten`, unit, undefined, blocks, ({ beside }) =>
+    figure(`${title}, with ten dashboards`, unit, undefined, blocks, ({ beside }) =>
       meanOf(beside, ({ offered }) => of(offered)),
     ),
   ];
-  const load = `${OFFERED_PER_SECOND.toLocaleString('en-US')} enqueues a second`;
+  const load = `${OFFERED_PER_SECOND.toLocaleString('en-US')} enqueues per second`;
   return [
-    figure('ten dashboards, one processor of an idle application', '%', undefined, idle, (percent) => percent),
-    ...both(`${load}: processor time of a job`, 'µs', ({ processorUs, jobs }) => processorUs / jobs),
-    paired('ten dashboards beside them, of one processor', 2, blocks, (block) => takenPercent(block, 'processorUs')),
-    ...both("the application's thread, busy", '%', ({ threadUs = Number.NaN, tookMs }) => threadUs / tookMs / 10),
-    paired('ten dashboards, of that thread', 2, blocks, (block) => takenPercent(block, 'threadUs')),
-    ...both('answered after, p50', 'ms', ({ p50Ms }) => p50Ms),
-    ...both('answered after, p99', 'ms', ({ p99Ms }) => p99Ms),
-    figure('64 callers without a pause, alone', 'jobs/s', undefined, blocks, ({ alone }) => {
+    figure('CPU cost of ten dashboards, idle application', '%', undefined, idle, (percent) => percent),
+    ...both(`${load}: CPU time per job`, 'µs', ({ processorUs, jobs }) => processorUs / jobs),
+    paired('CPU cost of ten dashboards under that load', 2, blocks, (block) => takenPercent(block, 'processorUs')),
+    ...both('main thread utilization', '%', ({ threadUs = Number.NaN, tookMs }) => threadUs / tookMs / 10),
+    paired('main thread cost of ten dashboards', 2, blocks, (block) => takenPercent(block, 'threadUs')),
+    ...both('enqueue latency, p50', 'ms', ({ p50Ms }) => p50Ms),
+    ...both('enqueue latency, p99', 'ms', ({ p99Ms }) => p99Ms),
+    figure('throughput of 64 producers, alone', 'jobs/s', undefined, blocks, ({ alone }) => {
       return meanOf(alone, ({ jobsPerSecond }) => jobsPerSecond);
     }),
-    paired('fewer of them beside ten dashboards', 2, blocks, lostPercent),
-    figure("the dashboards' own process, on the same processors", '%', undefined, blocks, (block) => {
+    paired('throughput lost to ten dashboards', 2, blocks, lostPercent),
+    figure('CPU use of the simulated browsers', '%', undefined, blocks, (block) => {
       return block.clientsMsPerSecond / 10;
     }),
   ];
 }
 
-/** What was found in pairs, with what the median of many more of them may be. */
+/** A figure from paired measurements, with the confidence interval of its median. */
 function paired<Found>(title: string, atMost: number, rounds: readonly Found[], of: (found: Found) => number): Figure {
   return { ...figure(title, '%', atMost, rounds, of), likely: bootstrapInterval(rounds.map(of)) };
 }
@@ -263,8 +263,8 @@ function paired<Found>(title: string, atMost: number, rounds: readonly Found[], 
 function firstLoad(): Figure[] {
   const { script: scriptBytes, style } = firstLoadBytes();
   return [
-    { title: 'scripts of the first load, gzipped', unit: 'kB', atMost: 170, found: spreadOf([scriptBytes / 1000]) },
-    { title: 'style sheets of the first load, gzipped', unit: 'kB', atMost: 15, found: spreadOf([style / 1000]) },
+    { title: 'initial scripts, gzipped', unit: 'kB', atMost: 170, found: spreadOf([scriptBytes / 1000]) },
+    { title: 'initial style sheets, gzipped', unit: 'kB', atMost: 15, found: spreadOf([style / 1000]) },
   ];
 }
 
@@ -293,7 +293,7 @@ function resultTable(results: DashboardResults): string {
     atMost === undefined ? '–' : found.median <= atMost ? 'yes' : 'no',
   ]);
   const line = `${runLine(results)} · ${results.jobs.toLocaleString('en-US')} jobs`;
-  const heads = ['figure', 'goal', 'median (least – most of the rounds)', '95 of 100', 'reached'];
+  const heads = ['figure', 'goal', 'median (range)', '95 of 100', 'reached'];
   return [line, '', ...markdownTable(heads, rows)].join('\n');
 }
 

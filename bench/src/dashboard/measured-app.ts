@@ -10,8 +10,8 @@ import { LOAD_JOB, type OfferedFigures, offerLoad } from './offered-load.js';
 import { type SearchFigures, timedSearch } from './timed-search.js';
 
 /*
- * The application that is looked at: a Nest application over a log store, with the dashboard's API, that enqueues when it is told to. It is told
- * and answers by messages of its parent.
+ * The application under test: Nest with a log store and the admin API. It runs the commands that its parent process
+ * sends.
  */
 
 export type Order =
@@ -32,7 +32,8 @@ export type Answer =
 const PRODUCERS = 64;
 
 const [, , directory] = process.argv;
-if (directory === undefined || process.send === undefined) throw new Error('Usage: a child of main, with a directory');
+if (directory === undefined || process.send === undefined)
+  throw new Error('This script is started by the dashboard suite, with a directory as its argument.');
 const app = await start(directory);
 const store = app.get<JobStore>(HOLDFAST_STORE);
 const loop = monitorEventLoopDelay({ resolution: 1 });
@@ -46,7 +47,7 @@ async function start(into: string): Promise<INestApplication> {
       HoldfastModule.forRoot({ store: logStore({ directory: into }) }),
       HoldfastAdminModule.forRoot({
         path: '/ops',
-        // Each dashboard is somebody else: what one person may ask for is not what is measured.
+        // Each dashboard is a different user, so that per-user rate limits do not affect the measurement.
         authorize: ({ headers }) => ({ role: 'viewer', actor: String(headers['x-bench-actor'] ?? 'bench') }),
       }),
     ],
@@ -80,7 +81,7 @@ async function obey(order: Order): Promise<Answer> {
   }
 }
 
-/** Many callers that each enqueue one job after the other, and wait until it is on the disk. */
+/** Runs concurrent producers, each of which awaits its enqueue before starting the next. */
 async function enqueuedPerSecond(forMs: number): Promise<number> {
   const startMs = performance.now();
   let jobs = 0;

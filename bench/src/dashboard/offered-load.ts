@@ -2,22 +2,22 @@ import type { JobStore } from '@holdfast/contract';
 import { type ProcessorTime, processorTime } from '../processor-time.js';
 import { percentile } from '../statistics.js';
 
-/** What a fixed number of jobs a second took: the processor's time, and each caller's. */
+/** The CPU cost and latency of enqueueing at a fixed rate. */
 export interface OfferedFigures {
   readonly jobs: number;
-  /** Until the last was answered. */
+  /** Time until the last call returned. */
   readonly tookMs: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Of this process alone, all its threads, also of what it does for dashboards. */
+  /** CPU time of all threads in this process. */
   readonly processorUs: number;
-  /** Of the application's own thread; absent where the system does not tell. */
+  /** CPU time of the main thread. Absent without /proc. */
   readonly threadUs?: number;
 }
 
 export const LOAD_JOB = { queue: 'load', name: 'place', payload: JSON.stringify({ text: 'p'.repeat(89) }) };
 
-/** Enqueues one job after the other at this rate, whether the former are answered or not, as requests come to a server. */
+/** An open-loop load: enqueues at a fixed rate, whether or not earlier calls have returned. */
 export async function offerLoad(store: JobStore, jobsPerSecond: number, forMs: number): Promise<OfferedFigures> {
   const wanted = Math.round((jobsPerSecond * forMs) / 1000);
   const took: number[] = [];

@@ -2,16 +2,16 @@ import { processorTime } from '../processor-time.js';
 import { ApiClient } from './api-client.js';
 
 /*
- * Ten dashboards as their servers see them: each listens to the events, and asks again for what its page shows as often as the application does
- * while jobs come all the time. A process of its own; what it gets is thrown away. It is told by messages of its parent.
+ * Simulates ten open dashboards in a separate process. Each listens to the event stream and refreshes its page's data
+ * as often as the real dashboard does under constant load.
  */
 
 export interface DashboardsAnswer {
-  /** What this process has taken of the processors so far. */
+  /** CPU time used by this process so far. */
   readonly processorMs: number;
 }
 
-/** What each of them shows, beside the events. Nobody asks for the overview: the events have it in them. */
+/** The requests of each dashboard. None polls the overview, which arrives through the event stream. */
 const PAGES: readonly Page[] = [
   { calm: ['attention'] },
   { calm: ['attention'] },
@@ -24,7 +24,7 @@ const PAGES: readonly Page[] = [
   { fast: ['leases'], calm: ['workers', 'storage'] },
   { calm: ['storage', 'latency?measure=sync&stepMs=1000', 'latency?measure=commitRecords&stepMs=1000'] },
 ];
-/** As `apps/dashboard/src/live/streamed-answers.ts` has them, while changes do not stop. */
+/** The dashboard's refresh intervals while jobs change constantly. */
 const FAST_MS = 2000;
 const CALM_MS = 4000;
 
@@ -34,7 +34,8 @@ interface Page {
 }
 
 const [, , port] = process.argv;
-if (port === undefined || process.send === undefined) throw new Error('Usage: a child of main, with a port');
+if (port === undefined || process.send === undefined)
+  throw new Error('This script is started by the dashboard suite, with a port as its argument.');
 let close: (() => void) | undefined;
 process.on('message', (wanted: 'open' | 'close') => {
   if (wanted === 'open') close ??= openAll(Number(port));

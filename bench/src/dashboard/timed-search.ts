@@ -5,7 +5,7 @@ import { percentile } from '../statistics.js';
 export interface SearchFigures {
   readonly tookMs: number;
   readonly claimP99Ms: number;
-  /** Of claims in the second before the search. */
+  /** Claim latency in the second before the search. */
   readonly idleClaimP99Ms: number;
 }
 

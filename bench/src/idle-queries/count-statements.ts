@@ -2,19 +2,16 @@ import mysql from 'mysql2';
 import pg from 'pg';
 import { kindOf, type StatementKind } from './statement-kinds.js';
 
-/** So many statements of each kind. */
+/** Statement counts by kind. */
 export type Statements = Partial<Record<StatementKind, number>>;
 
 type Query = (this: object, ...given: unknown[]) => unknown;
 
-/**
- * Counts what the drivers send for this process, each statement once, prepared or not. The servers count for all of their clients, so their figures
- * are no use where others work too.
- */
+/** Counts the statements that this process's database drivers send. Server statistics would include other clients. */
 export class StatementCount {
   #statements: Statements = {};
 
-  /** Before the first connection. */
+  /** Must be called before the first connection is opened. */
   begin(): void {
     for (const { prototype } of [pg.Client, mysql.Connection] as readonly { readonly prototype: { query: Query } }[]) {
       const { query } = prototype;
@@ -26,7 +23,7 @@ export class StatementCount {
     }
   }
 
-  /** What came since the last call. */
+  /** Returns the counts since the last call. */
   take(): Statements {
     const statements = this.#statements;
     this.#statements = {};

@@ -6,8 +6,8 @@ import { openPostgresStore } from '@holdfast/store-postgres';
 import { StatementCount, type Statements } from './count-statements.js';
 
 /*
- * A process of an application: a store and a worker that has done a job and has nothing to do. It answers each message of its parent with the statements
- * that it has sent since the last one.
+ * An application process with a store and an idle worker. It replies to each `count` message with the statements sent
+ * since the previous one.
  */
 
 export type Order = 'count' | 'close';
@@ -17,7 +17,9 @@ const OPEN = { PostgreSQL: openPostgresStore, MariaDB: openMysqlStore } as const
 
 const [, , kind, connectionString, schema] = process.argv;
 if (connectionString === undefined || schema === undefined || process.send === undefined)
-  throw new Error('Usage: a child of main, with a kind of database, its URL and a schema');
+  throw new Error(
+    'This script is started by the idle-queries suite, with a database kind, a URL and a schema as its arguments.',
+  );
 const statements = new StatementCount();
 statements.begin();
 const store: JobStore = await OPEN[kind as keyof typeof OPEN]({ connectionString, schema });
@@ -28,7 +30,8 @@ const isDone = new Promise<void>((resolve) => {
 });
 const worker = startWorker({ store, queue: 'idle', concurrency: 1, handler: async () => done() });
 await queue.enqueue('noop', null);
-await Promise.race([isDone, new Promise((resolve) => setTimeout(resolve, 1000))]); // another process may have got it
+// Another process may have claimed the job.
+await Promise.race([isDone, new Promise((resolve) => setTimeout(resolve, 1000))]);
 process.on('message', (order: Order) => {
   if (order === 'count') process.send?.(statements.take());
   else void close();

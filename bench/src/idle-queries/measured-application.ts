@@ -4,7 +4,7 @@ import type { Answer, Order } from './idle-application.js';
 import type { Database } from './measured-database.js';
 import { STATEMENT_KINDS } from './statement-kinds.js';
 
-/** Some processes of one application. */
+/** Several processes that share one store. */
 export class MeasuredApplication {
   readonly database: Database;
   readonly processes: number;
@@ -27,7 +27,7 @@ export class MeasuredApplication {
     }
   }
 
-  /** What they have asked since the last call. */
+  /** Returns the statements that all processes have sent since the last call. */
   async count(): Promise<Answer> {
     const sum: Answer = {};
     for (const statements of await Promise.all(this.#children.map((child) => child.told('count')))) {

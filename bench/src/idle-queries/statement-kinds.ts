@@ -1,23 +1,23 @@
-/** What a store asks while nothing happens, by what it is for. The first that fits a text is its kind. */
+/** The statements of an idle store, by purpose. The first matching pattern wins. */
 const KINDS = [
-  ['looks for jobs', /insert into \S+\.lease|exists \(select 1 from \S+\.ready/],
-  ['looks what is due', /due_in_ms|due_at_ms/],
-  ['asks for the lead', /\bas leads$/],
-  ['shows that it is alive', /^select (1|.* as is_read_only)$/],
-  ['tells of its workers', /\.crew\b|^select \(timestampdiff.* as heard_until_ms$/],
+  ['polls for jobs', /insert into \S+\.lease|exists \(select 1 from \S+\.ready/],
+  ['polls for due work', /due_in_ms|due_at_ms/],
+  ['leader election', /\bas leads$/],
+  ['health check', /^select (1|.* as is_read_only)$/],
+  ['reports workers', /\.crew\b|^select \(timestampdiff.* as heard_until_ms$/],
   [
-    'forgets what is old',
+    'deletes old rows',
     /delete from|for update skip locked|\.(?:lease_expiry|ended|throughput|key_window|request)|\.event where at_ms/,
   ],
 ] as const;
 
-const OTHER = 'anything else';
+const OTHER = 'other';
 export type StatementKind = (typeof KINDS)[number][0] | typeof OTHER;
 
 export const STATEMENT_KINDS: readonly StatementKind[] = [...KINDS.map(([kind]) => kind), OTHER];
 
 export function kindOf(text: string): StatementKind {
   const oneLine = text.trim().replaceAll(/\s+/g, ' ');
-  if (/^(?:start transaction|begin|commit|rollback|set )/i.test(oneLine)) return 'forgets what is old';
+  if (/^(?:start transaction|begin|commit|rollback|set )/i.test(oneLine)) return 'deletes old rows';
   return KINDS.find(([, pattern]) => pattern.test(oneLine))?.[0] ?? OTHER;
 }

@@ -61,7 +61,7 @@ export async function onMysql(url: string, schema: string): Promise<LookedStore>
 const BATCH = 1000;
 const AT_ONCE = 4;
 
-/** Stores so many jobs. @returns the one in the middle, in order of enqueue */
+/** Enqueues `jobs` jobs and returns the middle one. */
 export async function fill(
   store: JobStore,
   jobs: number,

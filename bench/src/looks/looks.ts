@@ -1,26 +1,29 @@
 import type { JobStore } from '@holdfast/contract';
 
-/** Most jobs are in one queue, and one of a million has this name: the last that a claim comes to. */
+/**
+ * Most jobs are in the queue `MANY`. Only its last job has `RARE_NAME`, which is the worst case for a claim by name.
+ */
 export const MANY = 'many';
 export const FEW = 'few';
 export const COMMON_NAME = 'send';
 export const RARE_NAME = 'rare';
 
-/** A read. @param deep the id of a job in the middle of all */
+/** @param deep The id of the middle job. */
 type Look = (store: JobStore, deep: string) => Promise<unknown>;
 
 const PAGE = { limit: 50 };
 
-/** What the dashboard and workers ask for. */
+/** The queries that the dashboard and workers run. */
 export const LOOKS: Readonly<Record<string, Look>> = {
   'first page of all jobs': (store) => store.browse({}, PAGE),
-  '… in the middle': (store, cursor) => store.browse({}, { ...PAGE, cursor }),
+  'middle page of all jobs': (store, cursor) => store.browse({}, { ...PAGE, cursor }),
   'first page of a queue': (store) => store.browse({ queue: MANY }, PAGE),
-  '… in the middle of it': (store, cursor) => store.browse({ queue: MANY }, { ...PAGE, cursor }),
+  'middle page of a queue': (store, cursor) => store.browse({ queue: MANY }, { ...PAGE, cursor }),
   'first page of a state': (store) => store.browse({ state: 'ready' }, PAGE),
-  '… in the middle of that': (store, cursor) => store.browse({ state: 'ready' }, { ...PAGE, cursor }),
+  'middle page of a state': (store, cursor) => store.browse({ state: 'ready' }, { ...PAGE, cursor }),
   'first page of a state and queue': (store) => store.browse({ state: 'ready', queue: MANY }, PAGE),
-  '… in the middle of these': (store, cursor) => store.browse({ state: 'ready', queue: MANY }, { ...PAGE, cursor }),
+  'middle page of a state and queue': (store, cursor) =>
+    store.browse({ state: 'ready', queue: MANY }, { ...PAGE, cursor }),
   'first page of a state and a small queue': (store) => store.browse({ state: 'ready', queue: FEW }, PAGE),
   'first page of a state and a common name': (store) => store.browse({ state: 'ready', name: COMMON_NAME }, PAGE),
   'first page of a state and a rare name': (store) => store.browse({ state: 'ready', name: RARE_NAME }, PAGE),
@@ -30,7 +33,7 @@ export const LOOKS: Readonly<Record<string, Look>> = {
   'a claim of a rare name': (store) => claim(store, [RARE_NAME]),
 };
 
-/** Handed back, so that the next one finds the same. */
+/** Releases the jobs again, so that every round claims the same ones. */
 async function claim(store: JobStore, names: readonly string[] | undefined): Promise<void> {
   const jobs = await store.claim({
     queues: [MANY],
@@ -39,6 +42,6 @@ async function claim(store: JobStore, names: readonly string[] | undefined): Pro
     worker: 'bench',
     ...(names === undefined ? {} : { names }),
   });
-  if (jobs.length === 0) throw new Error('A claim found nothing.');
+  if (jobs.length === 0) throw new Error('The claim returned no jobs.');
   await store.release(jobs.map(({ id, token }) => ({ id, token })));
 }

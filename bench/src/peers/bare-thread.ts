@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import { crc32c } from '@holdfast/core/log';
 
-/** The jobs of one turn: their texts joined, and how long each is. All of them are ASCII. */
+/** The jobs of one event loop tick: their ASCII payloads concatenated, and the length of each. */
 export interface BareBatch {
   readonly text: string;
   readonly lengths: Uint32Array;
 }
 
 const FRAME_HEADER_BYTES = 64;
-/** Of the head of a record and what Holdfast's holds beside its payload, so that the disk gets as many bytes. */
+/** Holdfast's overhead per record, so that both write the same number of bytes. */
 const RECORD_HEAD_BYTES = 71;
 
 const file = openSync(join(workerData, 'bare'), 'w');
@@ -32,7 +32,7 @@ parentPort?.on('message', ({ text, lengths }: BareBatch) => {
 });
 parentPort?.postMessage(undefined);
 
-/** @returns where the next one begins */
+/** Returns the offset of the next record. */
 function writeRecord(at: number, payload: string): number {
   const payloadAt = at + RECORD_HEAD_BYTES;
   const end = payloadAt + payload.length;

@@ -4,9 +4,8 @@ import type { Peer } from '../peer.js';
 import type { BareBatch } from './bare-thread.js';
 
 /**
- * The least that a store in Node has to do: JSON.stringify and one promise a call here, the jobs of a turn as one message to a thread that
- * puts them into a frame with a CRC for each record and one for all, writes and syncs it, and says so. There is no job: no id,
- * no state, nothing to claim, no checks, no bounds.
+ * A lower bound on the work of any durable store in Node. It serializes each job and sends one message per tick to a
+ * thread, which computes CRCs, writes and syncs. It has no ids, state, claims, validation or limits.
  */
 export async function openBare(directory: string): Promise<Peer> {
   const thread = new Worker(new URL('./bare-thread.js', import.meta.url), { workerData: directory });
@@ -16,7 +15,7 @@ export async function openBare(directory: string): Promise<Peer> {
     enqueue: (order) => bare.add([order]),
     enqueueMany: (orders) => bare.add(orders),
     work() {
-      throw new Error('The bare limit has no jobs to hand out.');
+      throw new Error('The bare peer does not support workers.');
     },
     async close() {
       await thread.terminate();
@@ -29,7 +28,7 @@ class Bare {
   #texts: string[] = [];
   #lengths: number[] = [];
   #resolves: (() => void)[] = [];
-  /** Those of each batch under way, the oldest first. */
+  /** The resolvers of each batch in flight, oldest first. */
   readonly #sent: (() => void)[][] = [];
   readonly #keep = (resolve: () => void): void => {
     this.#resolves.push(resolve);

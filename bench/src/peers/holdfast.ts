@@ -3,15 +3,15 @@ import { openLogStore, Queue, startWorker } from '@holdfast/core';
 import type { Order } from '../order.js';
 import type { Peer } from '../peer.js';
 
-/** Most applications preset something, and what a preset costs each job counts. */
+/** Most applications set defaults, so their cost is included. */
 const DEFAULTS = { maxAttempts: 8, backoff: { kind: 'fixed', baseMs: 1000 } } as const;
 
-/** As an application uses it: `Queue` and `Worker` over the log store. */
+/** Uses `Queue` and `Worker` over the log store, as an application would. */
 export async function openHoldfast(directory: string): Promise<Peer> {
   const store = await openLogStore({ directory: join(directory, 'log') });
   const queue = new Queue<Record<string, Order>>('orders', { store, defaults: DEFAULTS });
   return {
-    // No promise beside that of the store: the others have none either.
+    // Not `async`: an extra promise would be a cost that the other peers do not have.
     enqueue: (order) => queue.enqueue('place', order),
     enqueueMany: (orders) => queue.enqueueMany(orders.map((payload) => ({ name: 'place', payload }))),
     work: (concurrency, handler) =>

@@ -21,10 +21,10 @@ type DatabaseClass = new (path: string) => Database;
 
 const require = createRequire(import.meta.url);
 
-/** Where better-sqlite3 is that was built for this Node, when the one that is installed here was not. */
+/** The environment variable that points to a better-sqlite3 build for the running Node version. */
 export const SQLITE_VARIABLE = 'HOLDFAST_BENCH_SQLITE';
 
-/** better-sqlite3 where it is built (see docs/internals/benchmarks.md), else what Node has built in; `undefined` where there is neither. */
+/** Returns better-sqlite3 if it is built, otherwise node:sqlite, otherwise `undefined`. */
 export function findDriver(): Driver | undefined {
   return betterSqlite() ?? builtIn();
 }

@@ -3,7 +3,7 @@ import type { Order } from '../order.js';
 import type { Peer, PeerWorker } from '../peer.js';
 import { type Database, findDriver } from './sqlite-driver.js';
 
-/** As durable as Holdfast: WAL, and each transaction is on stable storage when it returns. */
+/** As durable as Holdfast: every transaction is synced before it returns. */
 const SCHEMA = `
   PRAGMA journal_mode = WAL;
   PRAGMA synchronous = FULL;
@@ -20,7 +20,7 @@ const CLAIM = `
   RETURNING id, payload
 `;
 const ACK = 'DELETE FROM jobs WHERE id = ? AND token = ?';
-/** At once again, until there is no attempt left: then the state is 2. */
+/** Retries immediately. State 2 means that the job has used all its attempts. */
 const FAIL =
   'UPDATE jobs SET state = CASE WHEN attempts < ? THEN 0 ELSE 2 END, token = NULL WHERE id = ? AND token = ?';
 const COUNTS =
@@ -32,20 +32,18 @@ interface Row {
   readonly payload: string;
 }
 
-/** What shares a transaction, and with it an fsync: all that is asked in a turn of the event loop, or nothing. */
+/** Whether all calls in an event loop tick share a transaction, and therefore an fsync. */
 export type Commit = 'each turn' | 'each call';
 
 export interface SqlitePeer extends Peer {
   counts(): Promise<{ unfinished: number; failed: number }>;
 }
 
-/**
- * A good queue on SQLite: all that is asked in a turn of the event loop goes into one transaction, so that a thousand enqueues share
- * one fsync; jobs are claimed as many at a time as there is room for; statements are prepared once.
- */
+/** A well-tuned queue on SQLite, with group commit, batched claims and prepared statements. */
 export async function openSqlite(directory: string, commit: Commit = 'each turn'): Promise<SqlitePeer> {
   const driver = findDriver();
-  if (driver === undefined) throw new Error('There is no SQLite here.');
+  if (driver === undefined)
+    throw new Error('No SQLite driver is available. Build better-sqlite3, or use a Node version with node:sqlite.');
   const queue = new SqliteQueue(driver.open(join(directory, 'jobs.sqlite')), commit);
   return {
     counts: async () => queue.counts(),
@@ -63,7 +61,7 @@ class SqliteQueue {
   #steps: (() => void)[] = [];
   #answers: (() => void)[] = [];
   #tokens = 0;
-  /** Called after a transaction that brought jobs. */
+  /** Called after a transaction that made jobs ready. */
   onJobs: (() => void) | undefined;
 
   constructor(database: Database, commit: Commit) {
@@ -103,7 +101,6 @@ class SqliteQueue {
     return this.#inTransaction(() => this.#statements.ack.run(id, token));
   }
 
-  /** The job goes back to those that wait, or has used up its attempts. */
   async fail(id: number, token: number): Promise<void> {
     await this.#inTransaction(() => this.#statements.fail.run(ATTEMPTS_MAX, id, token));
     this.onJobs?.();
@@ -119,7 +116,7 @@ class SqliteQueue {
 
   #inTransaction(step: () => void): Promise<void> {
     if (this.#commitWhen === 'each call') return this.#commitAlone(step);
-    // Not nextTick: with a thousand in flight the event loop would get no turn at all.
+    // With nextTick, 1,000 calls in flight would starve the event loop.
     if (this.#steps.length === 0) setImmediate(() => this.#commit());
     this.#steps.push(step);
     return new Promise((resolve) => {

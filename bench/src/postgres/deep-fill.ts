@@ -2,8 +2,9 @@ const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_
   payload_text, payload_bytes, payload_size, headers, timeout_ms, dedupe_key`;
 
 /**
- * Jobs as the store itself would have put them there, $1 of them at a time, like the one job that was enqueued before.
- * `count` is what they count as, `placed` puts them into the table of their place.
+ * Builds a statement that inserts $1 copies of the first job, exactly as the store would have written them.
+ * @param count The ledger column to increment.
+ * @param placed The statement that inserts the jobs into the table for their state.
  */
 function stored(count: string, placed: string): string {
   return `
@@ -19,7 +20,7 @@ select min(queue_id), holdfast.now_ms() / 10000, count(*), count(*) from job`;
 
 const PLACE = 'number, queue_id, name, 100, holdfast.now_ms(), 0, holdfast.now_ms(), false';
 const PLACE_COLUMNS = 'number, queue_id, name, priority, rank_ms, attempts, run_at_ms, keyed';
-/** Later than any measurement ends. */
+/** Longer than any run. */
 const LATER_MS = 86_400_000;
 
 export const FILLS: readonly { readonly rows: number; readonly text: string }[] = [

@@ -86,7 +86,9 @@ async function fill(url: string, store: PostgresStore, scale: number): Promise<v
   console.log(`${jobs.toLocaleString('en-US')} jobs, ${rows[0]?.size}, filled in ${seconds} s`);
 }
 
-/** Nothing that ends while it is open can be cleared away: every claim passes the entries of all jobs that were claimed since. */
+/**
+ * An open transaction blocks vacuum, so each claim has to skip the index entries of all jobs claimed since it began.
+ */
 async function besideLongTransaction(url: string, store: PostgresStore): Promise<void> {
   const churn = Number(options.churn);
   const open = new pg.Client({ connectionString: url });
@@ -97,7 +99,7 @@ async function besideLongTransaction(url: string, store: PostgresStore): Promise
     const ms: number[] = [];
     await enqueue(store, CHURN_JOBS);
     for (let claim = 0; claim < CHURN_JOBS / CLAIM_JOBS; claim++) ms.push(await claimAndAck(store, CLAIM_JOBS));
-    print(`after ${((churn * part) / parts).toLocaleString('en-US')} jobs beside a transaction`, ms);
+    print(`after ${((churn * part) / parts).toLocaleString('en-US')} jobs, with a transaction open`, ms);
     for (let left = part < parts ? churn / parts : 0; left > 0; left -= CHURN_JOBS) {
       await enqueue(store, CHURN_JOBS);
       await claimAndAck(store, CHURN_JOBS);
@@ -144,13 +146,13 @@ async function enqueue(store: PostgresStore, jobs: number): Promise<void> {
   await store.enqueue(Array.from({ length: jobs }, () => ({ queue: QUEUE, name: 'noop', payload })));
 }
 
-/** @returns how long the claim took */
+/** Returns the duration of the claim in milliseconds. */
 async function claimAndAck(store: PostgresStore, limit: number): Promise<number> {
   const startedAtMs = performance.now();
   const jobs = await store.claim({ queues: [QUEUE], limit, leaseMs: 60_000, worker: 'bench' });
   const tookMs = performance.now() - startedAtMs;
   await store.ack(jobs.map(({ id, token }) => ({ id, token })));
-  if (jobs.length !== limit) throw new Error(`A claim of ${limit} jobs got ${jobs.length}.`);
+  if (jobs.length !== limit) throw new Error(`Claimed ${jobs.length} jobs, but expected ${limit}.`);
   return tookMs;
 }
 
@@ -159,7 +161,7 @@ function print(what: string, values: readonly number[]): void {
   console.log(`${what.padEnd(44)} median ${figures[0]}   p99 ${figures[1]}`);
 }
 
-/** Makes one beside the given one, and drops it whatever happens. */
+/** Creates a temporary database on the same server and always drops it. */
 async function withDatabase(name: string, use: (url: string) => Promise<void>): Promise<void> {
   const database = `hf_${name}_${process.pid}`;
   const client = new pg.Client({ connectionString: options.url });

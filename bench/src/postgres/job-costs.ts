@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import pg from 'pg';
 import { parseStat, serverMicroseconds } from '../comparison/servers/server-time.js';
 
-/** What a job took, beside time. `server` is left out where the server is on another machine. */
+/** The resources used per job. `server` is undefined if the server is on another machine. */
 export interface JobCosts {
-  /** Microseconds of processor time. */
+  /** CPU time in microseconds. */
   readonly application: number;
   readonly server: number | undefined;
   readonly walBytes: number;
@@ -16,7 +16,7 @@ interface Reading {
   readonly walBytes: number;
 }
 
-/** Reads what a server has spent so far. What it does for others meanwhile is counted too. */
+/** Measures the CPU time and write-ahead log that PostgreSQL uses, including any work for other clients. */
 export class CostMeter {
   readonly #client: pg.Client;
   #server: number | undefined;
@@ -59,7 +59,7 @@ export class CostMeter {
   }
 }
 
-/** The process that started a backend, if it is one of this machine. */
+/** Returns the postmaster's pid if the backend runs on this machine. */
 function parentOf(backend: number): number | undefined {
   try {
     const line = readFileSync(`/proc/${backend}/stat`, 'utf8');
@@ -69,7 +69,7 @@ function parentOf(backend: number): number | undefined {
   }
 }
 
-/** A backend that ends while it is looked at leaves the sum unknown: a queue that closes its connections is given a few looks. */
+/** Retries, because the reading fails if a backend exits during it. */
 function settledMicroseconds(pid: number): number | undefined {
   for (let look = 0; look < 10; look++) {
     const microseconds = serverMicroseconds(pid);

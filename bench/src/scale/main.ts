@@ -58,17 +58,17 @@ function print(
 ): void {
   const count = many.toLocaleString('en-US');
   const lines: [string, string][] = [
-    ['memory of the index, a job', `${table.bytesPerJob.toFixed(1)} bytes`],
-    ['the same, each job with an expiry', `${expiring.bytesPerJob.toFixed(1)} bytes`],
-    ['the same, a tenth as many jobs, each with a key', `${keyed.bytesPerJob.toFixed(1)} bytes`],
-    [`resident after ${count} enqueues of 100 bytes`, mib(filled.residentBytes)],
+    ['index memory per job', `${table.bytesPerJob.toFixed(1)} bytes`],
+    ['index memory per job, with an expiry', `${expiring.bytesPerJob.toFixed(1)} bytes`],
+    ['index memory per job, with a dedupe key (a tenth of the jobs)', `${keyed.bytesPerJob.toFixed(1)} bytes`],
+    [`resident memory after ${count} enqueues of 100 bytes`, mib(filled.residentBytes)],
     ['log on disk', mib(filled.logBytes)],
     ['open', `${(opened.openMs / 1000).toFixed(1)} s, ${(filled.logBytes / 1000 / opened.openMs).toFixed(0)} MB/s`],
-    ['resident at most while it opens', mib(opened.peakBytes)],
-    ['resident after it', mib(opened.residentBytes)],
-    ['claim + ack, a job', pair(opened.fewMicros, opened.manyMicros)],
-    ['insert of a scheduled job', pair(fewTable.scheduleMicros, table.scheduleMicros)],
-    ['a scheduled job becomes ready', pair(fewTable.fireMicros, table.fireMicros)],
+    ['peak resident memory during open', mib(opened.peakBytes)],
+    ['resident memory after open', mib(opened.residentBytes)],
+    ['claim + ack, per job', pair(opened.fewMicros, opened.manyMicros)],
+    ['inserting a scheduled job', pair(fewTable.scheduleMicros, table.scheduleMicros)],
+    ['promoting a due job', pair(fewTable.fireMicros, table.fireMicros)],
   ];
   process.stdout.write(`| figure | ${count} jobs, where two: beside ${FEW.toLocaleString('en-US')} |\n| --- | --- |\n`);
   for (const [name, value] of lines) process.stdout.write(`| ${name} | ${value} |\n`);
@@ -92,5 +92,5 @@ function mib(bytes: number): string {
 }
 
 function pair(few: number, many: number): string {
-  return `${many.toFixed(2)} µs, beside ${few.toFixed(2)} µs: ${(many / few).toFixed(2)} times`;
+  return `${many.toFixed(2)} µs (${(many / few).toFixed(2)} × the time with ${FEW.toLocaleString('en-US')} jobs)`;
 }

@@ -1,7 +1,7 @@
 import { openLogStore } from '@holdfast/core';
 import { median } from '../statistics.js';
 
-/** What a store of very many jobs shows from outside; a process of its own for each. Prints one line of JSON. */
+/** Fills or opens a large store, and prints its figures as one line of JSON. */
 export interface FillFigures {
   readonly residentBytes: number;
   readonly logBytes: number;
@@ -11,7 +11,7 @@ export interface OpenFigures {
   readonly openMs: number;
   readonly peakBytes: number;
   readonly residentBytes: number;
-  /** Claim and ack of one job. */
+  /** Time to claim and ack one job, in the small and in the large store. */
   readonly fewMicros: number;
   readonly manyMicros: number;
 }
@@ -56,7 +56,7 @@ async function open(manyIn: string, fewIn: string): Promise<OpenFigures> {
   return { openMs, peakBytes, residentBytes, fewMicros: median(fewMicros), manyMicros: median(manyMicros) };
 }
 
-/** @returns microseconds a job */
+/** Returns microseconds per job. */
 async function claimAndAck(store: Awaited<ReturnType<typeof openLogStore>>): Promise<number> {
   const startMs = performance.now();
   const jobs = await store.claim({ queues: ['orders'], limit: CLAIMED, leaseMs: 60_000, worker: 'scale' });

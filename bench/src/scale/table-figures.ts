@@ -1,11 +1,11 @@
 import { type EnqueueFields, JobTable } from '@holdfast/core/records';
 import { processorTime } from '../processor-time.js';
 
-/** What very many jobs cost in the index alone, without a log. Prints one line of JSON. */
+/** Measures the in-memory job table without a log, and prints one line of JSON. */
 export interface TableFigures {
-  /** Resident, of ready jobs: columns, ids and heaps. */
+  /** Resident memory per ready job: columns, id index and heaps. */
   readonly bytesPerJob: number;
-  /** Processor time, in which waiting for a busy machine does not count. */
+  /** CPU time, which is less sensitive to machine load than elapsed time. */
   readonly scheduleMicros: number;
   readonly fireMicros: number;
 }
@@ -13,7 +13,7 @@ export interface TableFigures {
 const NOW_MS = 1_700_000_000_000;
 const KEPT = { count: 1000, ageMs: null, bytes: null };
 const DUE_BATCH = 1000;
-/** Few jobs are measured several times over. */
+/** Small tables are measured repeatedly until this many jobs have been processed. */
 const JOBS_MEASURED_MIN = 200_000;
 
 const [, , jobsText, mode] = process.argv;
@@ -24,7 +24,7 @@ let fireMs = 0;
 let measured = 0;
 for (; measured < JOBS_MEASURED_MIN && mode === undefined; measured += jobs) {
   const startMs = processorMs();
-  // Times in no order at all.
+  // Run times are scattered over a day.
   const table = filled((id) => NOW_MS + 1 + ((id * 7_919) % 86_400_000), 0);
   const filledMs = processorMs();
   scheduleMs += filledMs - startMs;

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, it } from 'vitest';
 import { BeanstalkConnection } from './beanstalk-connection.js';
 
-it('puts answers together from pieces of any size, in order', async () => {
+it('parses replies in order when they arrive one byte at a time', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const connected = once(server, 'connection') as Promise<[Socket]>;

@@ -4,7 +4,7 @@ const LINE_END = Buffer.from('\r\n');
 
 export interface BeanstalkAnswer {
   readonly words: readonly string[];
-  /** What follows answers that say how long it is. */
+  /** Present for replies that declare a body length. */
   readonly body: Buffer | undefined;
 }
 
@@ -13,7 +13,7 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** One connection: commands may follow each other without waiting, because the server answers them in order. */
+/** A beanstalkd connection. Commands can be pipelined because the server replies in order. */
 export class BeanstalkConnection {
   readonly #socket: Socket;
   readonly #waiting: Waiting[] = [];
@@ -22,7 +22,7 @@ export class BeanstalkConnection {
   private constructor(socket: Socket) {
     this.#socket = socket;
     socket.on('data', (bytes) => this.#take(bytes));
-    socket.on('close', () => this.#fail(new Error('The connection to beanstalkd has ended.')));
+    socket.on('close', () => this.#fail(new Error('The connection to beanstalkd was lost.')));
     socket.on('error', (error) => this.#fail(error));
   }
 
@@ -45,7 +45,7 @@ export class BeanstalkConnection {
     });
   }
 
-  /** Commands of one turn go out as one packet. */
+  /** Sends the commands in one write. */
   sendAll(commands: readonly string[]): Promise<BeanstalkAnswer>[] {
     this.#socket.cork();
     const answers = commands.map((command) => this.send(command));
@@ -53,7 +53,7 @@ export class BeanstalkConnection {
     return answers;
   }
 
-  /** Jobs that it has reserved go back to those that wait. */
+  /** The server releases any jobs that this connection has reserved. */
   close(): void {
     this.#socket.destroy();
   }
@@ -65,7 +65,7 @@ export class BeanstalkConnection {
     this.#received = this.#received.subarray(at);
   }
 
-  /** Hands out the answer that begins here. @returns where the next one begins; `undefined` while it is not whole */
+  /** Resolves the reply that starts at `at` and returns its end offset, or `undefined` if it is incomplete. */
   #answerEnd(at: number): number | undefined {
     const lineEnd = this.#received.indexOf(LINE_END, at);
     if (lineEnd === -1) return undefined;

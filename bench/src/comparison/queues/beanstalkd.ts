@@ -24,18 +24,18 @@ export const beanstalkd: Entrant = {
       source: 'https://github.com/beanstalkd/beanstalkd/blob/master/doc/beanstalkd.1',
     },
     {
-      setting: 'puts follow each other on one connection without waiting',
-      why: 'the server answers in order; there is no command for many jobs',
+      setting: 'puts are pipelined on one connection',
+      why: 'the protocol has no bulk command',
       source: PROTOCOL,
     },
     {
-      setting: 'a connection for each job that runs, delete and the next reserve in one packet',
-      why: 'a connection that reserves waits; many connections are what the server is made for',
+      setting: 'one connection per running job; delete and the next reserve are sent together',
+      why: 'reserve blocks its connection, and the server is designed for many connections',
       source: PROTOCOL,
     },
     {
-      setting: 'attempts are counted by stats-job, after the last one a job is buried',
-      why: 'it has no limit itself',
+      setting: 'attempts are counted with stats-job, and a job is buried after its last attempt',
+      why: 'the server has no attempt limit',
       source: PROTOCOL,
     },
   ],
@@ -68,7 +68,7 @@ class BeanstalkWorker implements PeerWorker {
   readonly #handler: (order: Order) => Promise<void>;
   readonly #connections: Promise<BeanstalkConnection>[];
   readonly #loops: Promise<void>[];
-  /** Those that run no job: they wait for one, and may be closed. */
+  /** Connections that are waiting for a job and can be closed safely. */
   readonly #idle = new Set<BeanstalkConnection>();
   #closing = false;
 
@@ -99,7 +99,7 @@ class BeanstalkWorker implements PeerWorker {
     connection.close();
   }
 
-  /** @returns `undefined` when the worker was closed meanwhile */
+  /** Returns `undefined` if the worker closes while waiting. */
   async #job(
     connection: BeanstalkConnection,
     reserved: Promise<BeanstalkAnswer>,
@@ -116,7 +116,7 @@ class BeanstalkWorker implements PeerWorker {
     }
   }
 
-  /** @returns the command that ends the attempt */
+  /** Runs the handler and returns the command that settles the job. */
   async #run(connection: BeanstalkConnection, { words, body }: BeanstalkAnswer): Promise<string> {
     const id = words[1]!;
     try {
@@ -135,10 +135,10 @@ function putCommand(order: Order): string {
 }
 
 function expectWord({ words }: BeanstalkAnswer, wanted: string): void {
-  if (words[0] !== wanted) throw new Error(`beanstalkd answered ${words.join(' ')} where ${wanted} was wanted.`);
+  if (words[0] !== wanted) throw new Error(`beanstalkd replied "${words.join(' ')}", but ${wanted} was expected.`);
 }
 
-/** Its figures are lines of YAML: a name, a colon, a number. */
+/** Parses the YAML `name: number` lines of a stats command. */
 async function statistics(connection: BeanstalkConnection, command: string): Promise<Map<string, number>> {
   const { body } = await connection.send(command);
   const lines = body?.toString().split('\n') ?? [];

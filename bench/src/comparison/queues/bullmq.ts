@@ -9,12 +9,12 @@ import { PostgresDatabase } from './postgres-database.js';
 
 const CONNECTIONS = 10;
 
-/** Redis keeps failed jobs for ever unless told otherwise: they are counted. Retries without a backoff come at once. */
+/** Failed jobs are kept so that they can be counted. Without a backoff, retries are immediate. */
 const JOB_OPTIONS = { attempts: ATTEMPTS_MAX, removeOnComplete: true };
 
 const SETTINGS: readonly Setting[] = [
   {
-    setting: 'one Worker with the concurrency that is asked for',
+    setting: 'one Worker with the requested concurrency',
     why: 'handlers that wait for I/O share a process',
     source: 'https://docs.bullmq.io/guide/workers/concurrency',
   },
@@ -34,7 +34,7 @@ const REDIS_SETTINGS: readonly Setting[] = [
   ...SETTINGS,
   {
     setting: 'maxmemory-policy noeviction',
-    why: 'the only policy with which BullMQ is right',
+    why: 'BullMQ requires it',
     source: 'https://docs.bullmq.io/guide/going-to-production',
   },
 ];
@@ -42,8 +42,8 @@ const REDIS_SETTINGS: readonly Setting[] = [
 const POSTGRES_SETTINGS: readonly Setting[] = [
   ...SETTINGS,
   {
-    setting: `pool of ${CONNECTIONS} a Queue and a Worker`,
-    why: 'enough connections for what is asked at a time',
+    setting: `a pool of ${CONNECTIONS} per Queue and Worker`,
+    why: 'enough connections for the concurrent calls',
     source: 'https://docs.bullmq.io/guide/postgresql',
   },
 ];
@@ -52,7 +52,7 @@ export const bullmqWithoutAof = onRedis('no', {
   name: 'bullmq-no-aof',
   title: 'BullMQ, Redis without AOF',
   afterPowerCut: 'nothing: the jobs are in memory only',
-  aof: 'appendonly no: what Redis does unless it is configured',
+  aof: 'appendonly no: the Redis default',
 });
 export const bullmqEverySecond = onRedis('everysec', {
   name: 'bullmq-everysec',
@@ -64,7 +64,7 @@ export const bullmqAlways = onRedis('always', {
   name: 'bullmq-always',
   title: 'BullMQ, Redis AOF always',
   afterPowerCut: 'every job',
-  aof: 'appendfsync always: the only setting that promises what Holdfast promises',
+  aof: 'appendfsync always: the only setting as durable as Holdfast',
 });
 
 interface Named {

@@ -5,7 +5,7 @@ import { isNodeAtLeast } from './node-version.js';
 import { packageVersion } from './package-version.js';
 import { PostgresDatabase } from './postgres-database.js';
 
-/** As its own page on performance sets it up. */
+/** The settings from graphile-worker's performance page. */
 const CONCURRENT_JOBS_MAX = 24;
 const BATCHING = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
 const PERFORMANCE_PAGE = 'https://worker.graphile.org/docs/performance';
@@ -27,8 +27,8 @@ export const graphileWorker: Entrant = {
       source: PERFORMANCE_PAGE,
     },
     {
-      setting: `at most ${CONCURRENT_JOBS_MAX} concurrent jobs, one connection more`,
-      why: 'with which its own figures were measured',
+      setting: `at most ${CONCURRENT_JOBS_MAX} concurrent jobs, and one more connection than that`,
+      why: 'the settings of its own published figures',
       source: PERFORMANCE_PAGE,
     },
     {
@@ -46,7 +46,7 @@ export const graphileWorker: Entrant = {
   async open({ server }) {
     const connectionString = server!.url!;
     const packageName = isNodeAtLeast(22, 18) ? 'graphile-worker-0.18' : 'graphile-worker';
-    // By a name that the compiler does not follow: both versions declare the same global types. Their face is the same.
+    // The specifier is a variable because both versions declare the same global types. Their APIs are the same.
     const { Logger, makeWorkerUtils, run } = (await import(packageName)) as typeof import('graphile-worker');
     const logger = new Logger(() => () => {});
     const settings = { connectionString, logger, maxPoolSize: CONCURRENT_JOBS_MAX + 1 };

@@ -17,7 +17,9 @@ export const holdfastLog: Entrant = {
   name: 'holdfast-log',
   title: 'Holdfast, log store',
   afterPowerCut: 'every job',
-  settings: [{ setting: 'defaults', why: 'as an application opens it', source: 'docs/guides/nestjs.md' }],
+  settings: [
+    { setting: 'defaults', why: 'what an application gets without configuration', source: 'docs/guides/nestjs.md' },
+  ],
   drainJobs: 200_000,
   async open({ directory }) {
     const log = join(directory, 'log');
@@ -39,7 +41,7 @@ export const holdfastPostgres: Entrant = {
   settings: [
     {
       setting: `connectionsMax ${CONNECTIONS}`,
-      why: 'as many as every other queue on PostgreSQL gets',
+      why: 'the same as the other PostgreSQL queues',
       source: 'docs/operations/postgres.md',
     },
   ],
@@ -60,7 +62,7 @@ export const holdfastPostgres: Entrant = {
   },
 };
 
-/** `Queue` and `Worker`, as an application uses them. */
+/** Adapts a store through `Queue` and `Worker`, as an application would use it. */
 function overStore(store: Store): Omit<ComparedQueue, 'version' | 'diskBytes' | 'close'> {
   const defaults = { maxAttempts: ATTEMPTS_MAX, backoff: { kind: 'fixed', baseMs: 0, jitter: 'none' } } as const;
   const queue = new Queue<Record<string, Order>>(QUEUE, { store, defaults });

@@ -1,6 +1,6 @@
 import process from 'node:process';
 
-/** Some peers need a newer Node than Holdfast does; older ones get the last version that ran on them. */
+/** Used to select the newest version of a peer that supports the running Node version. */
 export function isNodeAtLeast(major: number, minor: number, version = process.versions.node): boolean {
   const [ownMajor = 0, ownMinor = 0] = version.split('.').map(Number);
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);

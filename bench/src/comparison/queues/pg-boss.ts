@@ -15,7 +15,7 @@ const COUNTS = `
 `;
 const ACTIVE = `select count(*) as unfinished, 0 as failed from pgboss.job where state = 'active'`;
 const ACTIVE_LOOK_MS = 20;
-/** A retry sends no notification: with the default of 30 s it would wait for so long. This is what a worker without them does. */
+/** Retries send no notification, so they would wait up to 30 s by default. This is pg-boss's plain polling interval. */
 const RETRY_LOOK_SECONDS = 2;
 const RETRIES = { retryLimit: ATTEMPTS_MAX - 1, retryDelay: 0 };
 
@@ -26,24 +26,24 @@ export const pgBoss: Entrant = {
   afterPowerCut: 'every job',
   settings: [
     {
-      setting: 'batchSize: the concurrency that is asked for; the handlers of a batch run together',
-      why: 'a worker takes one job every two seconds unless it is told otherwise',
+      setting: 'batchSize equals the requested concurrency; the handlers of a batch run concurrently',
+      why: 'by default a worker fetches one job every two seconds',
       source: 'https://pgboss.io/api/workers',
     },
     {
       setting: 'version 12: useListenNotify and notify, burstWhenBatchFull, perJobResults, localConcurrency 2',
-      why: 'a worker is woken by a job, fetches on while batches come full and settles each job; two of them, so that one fetches meanwhile',
+      why: 'workers wake on notifications, keep fetching while batches are full, and settle jobs individually',
       source: 'https://pgboss.io/api/workers',
     },
     {
       setting:
         'version 10 (Node 20): pollingIntervalSeconds 0.5, notifyWorker after a full batch, fail for single jobs',
-      why: 'the shortest interval there is, skipped while there is more to fetch',
+      why: 'the shortest allowed interval, skipped while there is a backlog',
       source: 'https://github.com/timgit/pg-boss/blob/10.4.2/docs/readme.md',
     },
     {
       setting: 'version 12: notifyPollingIntervalSeconds 2',
-      why: 'a job that is tried again wakes nobody, and would wait for up to 30 s; 2 s is its interval without notifications',
+      why: 'retries send no notification and would wait up to 30 s; 2 s is the default without notifications',
       source: 'https://pgboss.io/api/workers',
     },
     { setting: 'insert for many jobs', why: 'one statement for all of them', source: 'https://pgboss.io/api/jobs' },
@@ -125,7 +125,7 @@ async function openVersion10(url: string): Promise<ComparedQueue> {
         async close() {
           await started;
           await boss.offWork(QUEUE);
-          // That does not wait for the batch that is at work.
+          // offWork does not wait for the running batch.
           while ((await shared.database.counts(ACTIVE)).unfinished > 0) await pause(ACTIVE_LOOK_MS);
         },
       };

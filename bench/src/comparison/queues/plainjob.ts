@@ -39,10 +39,10 @@ export const plainjobDurable: Entrant = {
     ONE_BY_ONE,
     {
       setting: 'synchronous = FULL, set after it has set NORMAL',
-      why: 'for the same promise as the others',
+      why: 'to match the durability of the other queues',
       source: 'https://sqlite.org/pragma.html#pragma_synchronous',
     },
-    { setting: `polls every ${SHORT_POLL_MS} ms`, why: 'what its latency costs when nothing is to do', source: PAGE },
+    { setting: `polls every ${SHORT_POLL_MS} ms`, why: 'trades idle CPU for latency', source: PAGE },
   ],
   drainJobs: 6000,
   attemptsMax: 1,

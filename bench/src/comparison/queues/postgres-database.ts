@@ -1,6 +1,6 @@
 import pg from 'pg';
 
-/** The database of a run, asked beside the queue that works in it. */
+/** A separate connection for inspecting a run's database. */
 export class PostgresDatabase {
   readonly #client: pg.Client;
 
@@ -19,20 +19,19 @@ export class PostgresDatabase {
     return `PostgreSQL ${String(rows[0].server_version).split(' ')[0]}`;
   }
 
-  /** @param sql a row of `unfinished` and `failed` */
+  /** @param sql A query that returns one row with the columns `unfinished` and `failed`. */
   async counts(sql: string): Promise<{ unfinished: number; failed: number }> {
     const { rows } = await this.#client.query(sql);
     return { unfinished: Number(rows[0].unfinished), failed: Number(rows[0].failed) };
   }
 
-  /** Without the log of the server, which all its databases share. */
+  /** Excludes the write-ahead log, which all databases of the server share. */
   async diskBytes(): Promise<number> {
     await this.#client.query('checkpoint');
     const { rows } = await this.#client.query('select pg_database_size(current_database()) as bytes');
     return Number(rows[0].bytes);
   }
 
-  /** Runs what is handed a client of `pg`, as migrations do. */
   async with<Answer>(act: (client: pg.Client) => Promise<Answer>): Promise<Answer> {
     return act(this.#client);
   }

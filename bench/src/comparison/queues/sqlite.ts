@@ -9,14 +9,14 @@ const DURABLE = {
   source: 'https://sqlite.org/pragma.html#pragma_synchronous',
 };
 const PREPARED = {
-  setting: 'prepared statements, claims of as many jobs as there is room for',
+  setting: 'prepared statements; each claim fills all free worker slots',
   why: 'what a good queue written by hand would do',
   source: 'bench/src/peers/sqlite.ts',
 };
 
 export const sqlitePlain: Entrant = {
   name: 'sqlite-plain',
-  title: 'SQLite, a transaction a call',
+  title: 'SQLite, one transaction per call',
   sqlite: true,
   afterPowerCut: 'every job',
   settings: [DURABLE, PREPARED],
@@ -26,14 +26,14 @@ export const sqlitePlain: Entrant = {
 
 export const sqliteGrouped: Entrant = {
   name: 'sqlite-grouped',
-  title: 'SQLite, a transaction a turn',
+  title: 'SQLite, one transaction per tick',
   sqlite: true,
   afterPowerCut: 'every job',
   settings: [
     DURABLE,
     PREPARED,
     {
-      setting: 'all that is asked in a turn of the event loop is one transaction',
+      setting: 'all calls in one event loop tick share a transaction',
       why: 'a thousand enqueues share one fsync, as they do in Holdfast',
       source: 'https://sqlite.org/faq.html#q19',
     },

@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Where a program is: what the variable names, else the first in PATH or in one of the other folders. */
+/** Finds a program through the environment variable, then in PATH, then in `folders`. */
 export function findCommand(name: string, variable: string, folders: readonly string[] = []): string | undefined {
   const named = process.env[variable];
   if (named !== undefined) return named;

@@ -8,14 +8,13 @@ import { freePort, startServer } from './server-process.js';
 
 const DEBIAN_FOLDER = '/usr/lib/postgresql';
 
-/** A server with its settings at their defaults, or one that was there. */
 export interface PostgresServer {
-  /** An empty database for one run. */
+  /** Creates an empty database for one run. */
   createDatabase(): Promise<ServerAddress & { drop(): Promise<void> }>;
   end(): Promise<void>;
 }
 
-/** Debian keeps the servers' programs out of PATH. */
+/** Debian does not put the server programs in PATH. */
 export function postgresCommand(): string | undefined {
   const versions = existsSync(DEBIAN_FOLDER) ? readdirSync(DEBIAN_FOLDER) : [];
   const newestFirst = versions.sort((a, b) => Number(b) - Number(a));
@@ -26,7 +25,7 @@ export function postgresCommand(): string | undefined {
   );
 }
 
-/** In an empty directory. PostgreSQL refuses to be run by root: then its own user runs it. */
+/** Starts a server with default settings. PostgreSQL cannot run as root, so root runs it as the user `postgres`. */
 export async function startPostgres(directory: string): Promise<PostgresServer> {
   const initdb = postgresCommand()!;
   const user = process.getuid?.() === 0 ? idsOf('postgres') : undefined;
@@ -60,7 +59,7 @@ export async function startPostgres(directory: string): Promise<PostgresServer> 
   return serverAt(url, server.pid, server.end);
 }
 
-/** One that somebody else runs: what it does for others is not told from what it does for us, so its CPU is not counted. */
+/** Uses an existing server. Its CPU time is not counted, because it may have other clients. */
 export function foreignPostgres(url: string): PostgresServer {
   return serverAt(new URL(url), undefined, async () => {});
 }
@@ -90,7 +89,7 @@ async function run(url: string, sql: string): Promise<void> {
   }
 }
 
-/** It listens before it lets anybody in. */
+/** PostgreSQL accepts TCP connections before it is ready for queries. */
 async function untilReady(url: string): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {

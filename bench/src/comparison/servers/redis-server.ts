@@ -6,7 +6,7 @@ export function redisCommand(): string | undefined {
   return findCommand('redis-server', 'REDIS_SERVER');
 }
 
-/** Without snapshots, so that what it promises is the append-only file alone. */
+/** Snapshots are disabled, so that durability depends only on the append-only file. */
 export async function startRedis(directory: string, appendFsync: RedisDurability): Promise<RunningServer> {
   const port = await freePort();
   const appendOnly =

@@ -20,7 +20,7 @@ export interface ServerStart {
   readonly args: readonly string[];
   readonly port: number;
   readonly directory: string;
-  /** Who runs it, where it refuses to be run by root. */
+  /** The user to run as, for servers that cannot run as root. */
   readonly user?: { readonly uid: number; readonly gid: number };
   readonly endSignal?: NodeJS.Signals;
 }
@@ -30,13 +30,16 @@ process.on('exit', () => {
   for (const child of running) child.kill('SIGKILL');
 });
 
-/** However this process ends, unless it is killed itself. */
+/** Kills the child when this process exits. */
 export function endsWithThisProcess(child: ChildProcess): void {
   running.add(child);
   child.once('exit', () => running.delete(child));
 }
 
-/** A server of our own, ready when this resolves. @throws Error with what it wrote when it does not come up */
+/**
+ * Starts a server and waits until it accepts connections.
+ * @throws Error with the server's output if it does not start
+ */
 export async function startServer({
   command,
   args,
@@ -58,7 +61,7 @@ export async function startServer({
   while (!(await isListening(port))) {
     if (server.exitCode !== null || server.pid === undefined || performance.now() > deadline) {
       server.kill('SIGKILL');
-      throw new Error(`${command} did not come up. It wrote:\n${written}`);
+      throw new Error(`${command} did not start. Its output was:\n${written}`);
     }
     await pause(LOOK_MS);
   }
@@ -80,13 +83,12 @@ function isListening(port: number): Promise<boolean> {
   });
 }
 
-/** One that nobody listened on a moment ago. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   server.close();
   await once(server, 'close');
-  if (address === null || typeof address === 'string') throw new Error('The system gave no port.');
+  if (address === null || typeof address === 'string') throw new Error('The operating system did not assign a port.');
   return address.port;
 }

@@ -1,12 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The kernel counts in hundredths of a second, whatever its clock does. */
+/** /proc reports CPU time in hundredths of a second, regardless of the kernel's timer frequency. */
 const TICK_MICROSECONDS = 10_000;
 
-/**
- * Microseconds of processor time so far of a server: all threads of its process and of the processes that it started, and what those of them
- * took that have ended. `undefined` where the system does not tell.
- */
+/** Returns the CPU time of a process and its children, including those that have exited. `undefined` without /proc. */
 export function serverMicroseconds(pid: number): number | undefined {
   try {
     const family = [pid, ...childrenOf(pid)];
@@ -17,7 +14,7 @@ export function serverMicroseconds(pid: number): number | undefined {
   }
 }
 
-/** Memory of a process that is in RAM. `undefined` where the system does not tell. */
+/** Returns `undefined` without /proc. */
 export function residentBytes(pid: number): number | undefined {
   try {
     const [, kibibytes] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
@@ -27,7 +24,7 @@ export function residentBytes(pid: number): number | undefined {
   }
 }
 
-/** Of a line of /proc/<pid>/stat. The name of the program may hold spaces and brackets: what counts begins behind the last one. */
+/** Parses /proc/<pid>/stat. The program name can contain spaces and parentheses, so fields start after the last `)`. */
 export function parseStat(line: string): { readonly parent: number; readonly endedChildrenTicks: number } {
   const fields = line.slice(line.lastIndexOf(')') + 2).split(' ');
   return { parent: Number(fields[1]), endedChildrenTicks: Number(fields[13]) + Number(fields[14]) };
@@ -43,7 +40,7 @@ function childrenOf(pid: number): number[] {
     try {
       return statOf(candidate).parent === pid;
     } catch {
-      return false; // It ended while this looked.
+      return false; // The process has exited.
     }
   });
 }

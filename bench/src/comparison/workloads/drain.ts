@@ -3,12 +3,12 @@ import { Tally } from '../tally.js';
 import { expectCounts, meterProcessor, perJob, type Workload } from '../workload.js';
 
 const CONCURRENCY = 100;
-/** Before and after what is measured, so that no peer's start, and no peer's last and emptier fetches, are in it. */
+/** The fraction of jobs left unmeasured at each end, to exclude startup and the last, partial batches. */
 const MARGIN = 0.2;
 
 export const drain: Workload = {
   name: 'drain',
-  title: 'handlers that do nothing, concurrency 100',
+  title: 'no-op handlers, concurrency 100',
   compared: ['jobsPerSecond'],
   async run({ queue, entrant, server, scale }) {
     const jobs = Math.max(500, Math.round(entrant.drainJobs * scale));

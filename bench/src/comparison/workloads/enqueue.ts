@@ -51,10 +51,10 @@ export const enqueueInBulk: Workload = {
     }),
 };
 
-/** Enqueues until the time is over; resolves when every call was answered. */
+/** Enqueues until the time is up, and resolves when every call has returned. */
 type Produce = (queue: ComparedQueue, isOver: () => boolean, next: () => number) => Promise<void>;
 
-/** By time, not by number: peers differ a hundredfold. Every job that was answered has to be there afterwards. */
+/** Runs for a fixed time, because the queues differ a hundredfold in speed. Then checks that every job was stored. */
 async function measure({ queue, server, scale }: WorkloadRun, produce: Produce) {
   let jobs = 0;
   const forSeconds = async (seconds: number) => {
@@ -65,7 +65,7 @@ async function measure({ queue, server, scale }: WorkloadRun, produce: Produce) 
       () => jobs++,
     );
   };
-  // Code that is not compiled yet is not what is compared, however short the run.
+  // Even a short run needs enough warm-up for the JIT compiler.
   await forSeconds(WARM_UP_SECONDS * Math.max(scale, WARM_UP_SCALE_MIN));
   const warmedUp = jobs;
   const processor = meterProcessor(server);

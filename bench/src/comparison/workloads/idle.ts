@@ -5,11 +5,13 @@ import { expectCounts, meterProcessor, type Workload } from '../workload.js';
 
 const JOBS = 1000;
 const CONCURRENCY = 10;
-/** V8 tidies the memory of each thread seven to sixteen seconds after its work, once: that is the work's cost, not idleness. */
+/**
+ * V8 runs one garbage collection per thread 7 to 16 seconds after activity stops. Waiting keeps it out of the result.
+ */
 const SETTLE_MS = 20_000;
 const IDLE_MS = 10_000;
 
-/** A worker that has worked and has nothing to do: what it and its server go on using. */
+/** CPU use of a worker and its server after all jobs have been processed. */
 export const idle: Workload = {
   name: 'idle',
   title: 'an idle worker and its server',

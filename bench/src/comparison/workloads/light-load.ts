@@ -6,13 +6,13 @@ import { expectCounts, type Workload } from '../workload.js';
 
 const PER_SECOND = 200;
 const SECONDS = 5;
-/** As fast as the queue takes them, so that compilers know the way of a job; then some more at the pace that is measured. */
+/** The warm-up first runs at full speed, for the JIT compiler, and then at the measured rate. */
 const WARM_UP_JOBS = 2000;
 const PACED_WARM_UP_JOBS = 100;
 const WARM_UP_IN_FLIGHT = 100;
 const CONCURRENCY = 10;
 
-/** Jobs come at their times whether or not the one before was answered, as requests of users do. */
+/** An open-loop load: like user requests, jobs arrive on schedule whether or not earlier calls have returned. */
 export const lightLoad: Workload = {
   name: 'latency',
   title: 'enqueue → handler, 200 jobs/s',

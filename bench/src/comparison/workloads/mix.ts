@@ -7,10 +7,10 @@ import { expectCounts, meterProcessor, perJob, type Workload } from '../workload
 
 const CONCURRENCY = 100;
 const WAIT_MS = 2;
-/** Of what the peer drains with handlers that do nothing. */
+/** The number of jobs, as a fraction of the drain workload's. */
 const SHARE = 0.25;
 
-/** Of a hundred orders sixty do nothing, thirty wait two milliseconds, eight fail once, two fail for good. */
+/** Of every 100 jobs, 60 do nothing, 30 wait for 2 ms, 8 fail once and 2 always fail. */
 export const mix: Workload = {
   name: 'mix',
   title: 'a mix of handlers, a tenth of them failing, concurrency 100',
@@ -59,7 +59,7 @@ async function handle(order: Order, attempt: number): Promise<void> {
   if (kind >= 98 || attempt === 1) throw new Error(`attempt ${attempt} of ${order.orderId} fails`);
 }
 
-/** How often an order is handled until it has ended. */
+/** Returns the number of attempts that an order should get. */
 export function attemptsWanted(number: number, attemptsMax: number): number {
   const kind = number % 100;
   if (kind < 90) return 1;

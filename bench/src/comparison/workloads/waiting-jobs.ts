@@ -8,8 +8,8 @@ const WARM_UP_JOBS = 2000;
 const JOBS = 100_000;
 
 /**
- * What a job takes that waits: in the memory of the application, garbage collected, and of a server that keeps its jobs in memory. What
- * PostgreSQL has in memory is a cache of its own size whatever waits, so there the disk says it.
+ * Memory and disk use per waiting job. Memory covers the application and an in-memory server. It is not reported for
+ * PostgreSQL, whose cache has a fixed size.
  */
 export const waitingJobs: Workload = {
   name: 'waiting',
