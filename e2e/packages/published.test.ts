@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { firstLoadBytes } from '../../bench/src/dashboard/first-load.js';
+import { firstLoadBytes } from '../../bench/src/suites/dashboard/first-load.js';
 import { temporaryDirectory } from '../demo/temporary-directory.js';
 import { run } from './command.js';
 import { dependenciesOf, KINDS } from './matrix.js';

@@ -1,0 +1,42 @@
+import type { Entrant, ServerNeed } from './entrant.js';
+import type { Missing } from './results.js';
+import { beanstalkdCommand } from './servers/beanstalk-server.js';
+import { postgresCommand } from './servers/postgres-server.js';
+import { redisCommand } from './servers/redis-server.js';
+import { sqliteFor } from './sqlite-build.js';
+
+export interface Presence {
+  readonly present: readonly Entrant[];
+  readonly missing: readonly Missing[];
+  /** The path of a better-sqlite3 build that the Node version under test can load. */
+  readonly sqlite?: string;
+}
+
+/** Splits the queues into those that can run on this machine and those that cannot, with a reason for each. */
+export function findPresent(entrants: readonly Entrant[], node: string, postgresUrl: string | undefined): Presence {
+  const sqlite = entrants.some((entrant) => entrant.sqlite) ? sqliteFor(node) : undefined;
+  const reasonOf = ({ server, sqlite: needsSqlite }: Entrant): string | undefined => {
+    if (needsSqlite) return sqlite?.reason;
+    return server === undefined ? undefined : serverReason(server, postgresUrl);
+  };
+  const reasons = entrants.map((entrant) => ({ entrant, reason: reasonOf(entrant) }));
+  return {
+    present: reasons.filter(({ reason }) => reason === undefined).map(({ entrant }) => entrant),
+    missing: reasons.flatMap(({ entrant: { title }, reason }) => (reason === undefined ? [] : [{ title, reason }])),
+    ...(sqlite?.place === undefined ? {} : { sqlite: sqlite.place }),
+  };
+}
+
+function serverReason({ kind }: ServerNeed, postgresUrl: string | undefined): string | undefined {
+  switch (kind) {
+    case 'redis':
+      if (redisCommand() !== undefined) return undefined;
+      return 'redis-server was not found. Install it, or set REDIS_SERVER to its path.';
+    case 'beanstalkd':
+      if (beanstalkdCommand() !== undefined) return undefined;
+      return 'beanstalkd was not found. Install it, or set BEANSTALKD to its path.';
+    case 'postgres':
+      if (postgresUrl !== undefined || postgresCommand() !== undefined) return undefined;
+      return 'PostgreSQL was not found. Install it, set POSTGRES_INITDB to the path of initdb, or pass --postgres <url>.';
+  }
+}

@@ -1,0 +1,37 @@
+import type { Peer } from '../../load/peer.js';
+
+/** Attempts per job, for queues that support retries. Retries use the shortest delay that the queue allows. */
+export const ATTEMPTS_MAX = 3;
+export const QUEUE = 'orders';
+export const JOB_NAME = 'place';
+
+/** The adapter that workloads use. `counts` lets them reject a result from a queue that lost or duplicated a job. */
+export interface ComparedQueue extends Peer {
+  /** The versions of the queue's packages and server. */
+  readonly version: string;
+  counts(): Promise<JobCounts>;
+  /** Disk usage, after the server has flushed its buffers. */
+  diskBytes(): Promise<number>;
+}
+
+export interface JobCounts {
+  readonly unfinished: number;
+  /** Jobs that used all their attempts. */
+  readonly failed: number;
+}
+
+/** Empty storage that belongs to one run. */
+export interface Place {
+  readonly directory: string;
+  readonly server?: ServerAddress;
+}
+
+export interface ServerAddress {
+  /** Absent for an external server. */
+  readonly pid?: number;
+  readonly port: number;
+  /** The URL of this run's database, if the server has databases. */
+  readonly url?: string;
+  /** The server's data directory. */
+  readonly directory?: string;
+}
