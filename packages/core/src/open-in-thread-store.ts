@@ -31,7 +31,7 @@ export interface InThreadStoreOptions {
 export function openInThreadStore(options: InThreadStoreOptions): Promise<LogStore> {
   const { directory, fileSystem, clock, random } = options;
   return LogStoreClient.open({
-    startEngine: (formerStoreTag) =>
+    startEngine: (previousStoreTag) =>
       startEngineInThread(clock, (hooks) =>
         LogEngine.open({
           log: {
@@ -43,7 +43,7 @@ export function openInThreadStore(options: InThreadStoreOptions): Promise<LogSto
           clock,
           random,
           retention: checkedRetention(options.retention),
-          formerStoreTag,
+          previousStoreTag,
           ...hooks,
         }),
       ),

@@ -88,8 +88,8 @@ export async function openLogStore(options: LogStoreOptions): Promise<LogStore> 
   }
   checkInteger('openTimeoutMs', openTimeoutMs, 1, OPEN_TIMEOUT_MS_MAX);
   return LogStoreClient.open({
-    startEngine: (formerStoreTag) =>
-      startEngineThread({ directory, segmentBytes, reserveBytes, strictTail, retention, formerStoreTag }),
+    startEngine: (previousStoreTag) =>
+      startEngineThread({ directory, segmentBytes, reserveBytes, strictTail, retention, previousStoreTag }),
     clock: systemClock,
     afterOverdueWork,
     location: directory,

@@ -44,7 +44,7 @@ export async function openLogView({ because, everyMs = EVERY_MS, ...given }: Log
   return LogViewStore.open({
     read: () =>
       LogStoreClient.open({
-        startEngine: (formerStoreTag) => startViewThread({ directory, retention, formerStoreTag }),
+        startEngine: (previousStoreTag) => startViewThread({ directory, retention, previousStoreTag }),
         clock: systemClock,
         afterOverdueWork,
         location: directory,

@@ -74,11 +74,11 @@ import { LIMITS } from '../limits.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
 import { readLeases } from '../protocol/lease-columns.js';
 import type { CallNames } from '../protocol/messages.js';
-import type { ClaimedBatch, EngineGreeting, EngineNotice, JobCalls } from '../protocol/store-messages.js';
+import type { ClaimedBatch, EngineGreeting, EngineNotice, StoreCalls } from '../protocol/store-messages.js';
 import { listenForAbort } from './abort-listener.js';
 import { EnqueueBacklog } from './batching/enqueue-backlog.js';
 import { EnqueueBatching } from './batching/enqueue-batching.js';
-import { RepeatableEnqueues } from './batching/idempotent-enqueues.js';
+import { IdempotentEnqueues } from './batching/idempotent-enqueues.js';
 import { MergedCalls } from './batching/merged-calls.js';
 import {
   AckBatching,
@@ -96,12 +96,12 @@ import { type AskForQueues, allQueues, namedQueues } from './queries/list-queues
 import { Searches } from './queries/searches.js';
 import { StoreEvents } from './store-events.js';
 import type { EngineProcess } from './supervisor/engine-process.js';
-import { EngineKeeper } from './supervisor/engine-supervisor.js';
+import { EngineSupervisor } from './supervisor/engine-supervisor.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
 export interface LogStoreClientOptions {
-  /** @param formerStoreTag of the store that this client had open before: the engine opens that one or none. */
-  startEngine(formerStoreTag: string | undefined): EngineProcess;
+  /** @param previousStoreTag of the store that this client had open before: the engine opens that one or none. */
+  startEngine(previousStoreTag: string | undefined): EngineProcess;
   readonly clock: Clock;
   readonly afterOverdueWork: AfterOverdueWork;
   /** The directory, for messages. */
@@ -118,15 +118,15 @@ const LATE_PART = 6;
 /** The application's side of a log store: checks what it is given, merges the calls of a turn, answers promises. */
 export class LogStoreClient implements LogStore {
   readonly capabilities = { ...LOG_CAPABILITIES };
-  readonly #calls: PortClient<JobCalls>;
-  readonly #keeper: EngineKeeper<JobCalls>;
-  readonly #enqueues: MergedCalls<JobCalls, 'enqueue', NewJob, Enqueued>;
-  readonly #repeatable: RepeatableEnqueues;
-  readonly #acks: MergedCalls<JobCalls, 'ack', AckItem, SettleResult>;
-  readonly #fails: MergedCalls<JobCalls, 'fail', FailItem, SettleResult>;
-  readonly #releases: MergedCalls<JobCalls, 'release', ReleaseItem, SettleResult>;
-  readonly #extends: MergedCalls<JobCalls, 'extend', ExtendItem, SettleResult>;
-  readonly #notes: MergedCalls<JobCalls, 'note', NoteItem, SettleResult>;
+  readonly #calls: PortClient<StoreCalls>;
+  readonly #keeper: EngineSupervisor<StoreCalls>;
+  readonly #enqueues: MergedCalls<StoreCalls, 'enqueue', NewJob, Enqueued>;
+  readonly #repeatable: IdempotentEnqueues;
+  readonly #acks: MergedCalls<StoreCalls, 'ack', AckItem, SettleResult>;
+  readonly #fails: MergedCalls<StoreCalls, 'fail', FailItem, SettleResult>;
+  readonly #releases: MergedCalls<StoreCalls, 'release', ReleaseItem, SettleResult>;
+  readonly #extends: MergedCalls<StoreCalls, 'extend', ExtendItem, SettleResult>;
+  readonly #notes: MergedCalls<StoreCalls, 'note', NoteItem, SettleResult>;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
   readonly #searches: Searches;
   readonly #clock: Clock;
@@ -152,9 +152,9 @@ export class LogStoreClient implements LogStore {
     this.#releases = new MergedCalls(this.#calls, 'release', new ReleaseBatching(storeTag));
     const backlog = new EnqueueBacklog();
     this.#enqueues = new MergedCalls(this.#calls, 'enqueue', new EnqueueBatching(storeTag), backlog);
-    this.#repeatable = new RepeatableEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
+    this.#repeatable = new IdempotentEnqueues(this.#calls, this.#enqueues, backlog, storeTag);
     this.#searches = new Searches((name, args) => this.#ask(name, args), options.clock);
-    this.#keeper = new EngineKeeper<JobCalls>({
+    this.#keeper = new EngineSupervisor<StoreCalls>({
       ...options,
       startEngine: () => options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag),
       calls: this.#calls,
@@ -354,8 +354,8 @@ export class LogStoreClient implements LogStore {
     return undefined;
   }
 
-  #merge<Name extends CallNames<JobCalls>, Item, Result>(
-    calls: MergedCalls<JobCalls, Name, Item, Result>,
+  #merge<Name extends CallNames<StoreCalls>, Item, Result>(
+    calls: MergedCalls<StoreCalls, Name, Item, Result>,
     items: readonly Item[],
   ): Promise<Result[]> {
     const refusal = this.#keeper.refusal();
@@ -381,16 +381,16 @@ export class LogStoreClient implements LogStore {
   }
 
   /** A question changes nothing, so one that was lost was certainly not applied. */
-  #ask<Name extends CallNames<JobCalls>>(
+  #ask<Name extends CallNames<StoreCalls>>(
     method: Name,
-    args: JobCalls[Name]['args'],
+    args: StoreCalls[Name]['args'],
     outcomeWhenLost: CallOutcome = 'rejected',
-  ): Promise<JobCalls[Name]['answer']> {
+  ): Promise<StoreCalls[Name]['answer']> {
     if (method !== 'close') this.#refuseIfGone();
     return new Promise((resolve, reject) => {
       this.#calls.send(method, args, {
         outcomeWhenLost,
-        settled: (error, answer: JobCalls[Name]['answer']) => (error === undefined ? resolve(answer) : reject(error)),
+        settled: (error, answer: StoreCalls[Name]['answer']) => (error === undefined ? resolve(answer) : reject(error)),
       });
     });
   }

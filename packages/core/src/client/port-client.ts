@@ -1,6 +1,6 @@
 import { type CallOutcome, type HoldfastError, StoreFailedError } from '@holdfast/contract';
 import { fromErrorData } from '../protocol/error-data.js';
-import type { AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/messages.js';
+import type { Call, CallNames, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
 
@@ -103,7 +103,7 @@ export class PortClient<Calls extends CallTable> {
     this.#ready = false;
     port.listen((message) => {
       this.#takeFairly(port, () => {
-        if (this.#port === port) this.#take(message as AnswersMessage, port, events);
+        if (this.#port === port) this.#take(message as HostMessage, port, events);
       });
     });
   }
@@ -112,7 +112,7 @@ export class PortClient<Calls extends CallTable> {
   drain(port: Port, events: PortClientEvents): void {
     for (const take of this.#putOff.splice(0)) take();
     for (let message = port.receive(); message !== undefined; message = port.receive()) {
-      if (this.#port === port) this.#take(message as AnswersMessage, port, events);
+      if (this.#port === port) this.#take(message as HostMessage, port, events);
     }
   }
 
@@ -256,7 +256,7 @@ export class PortClient<Calls extends CallTable> {
     });
   }
 
-  #take(message: AnswersMessage, port: Port, events: PortClientEvents): void {
+  #take(message: HostMessage, port: Port, events: PortClientEvents): void {
     switch (message.kind) {
       case 'answers':
         this.#takeAnswers(message.answers);
@@ -287,7 +287,7 @@ export class PortClient<Calls extends CallTable> {
     }
   }
 
-  #takeAnswers(answers: Extract<AnswersMessage, { kind: 'answers' }>['answers']): void {
+  #takeAnswers(answers: Extract<HostMessage, { kind: 'answers' }>['answers']): void {
     for (const answer of answers) {
       const pending = this.#sent.take(answer.call);
       if (answer.error === undefined) pending?.settled(undefined, answer.answer);

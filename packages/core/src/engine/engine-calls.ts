@@ -102,7 +102,7 @@ export interface ClaimedJob {
 }
 
 /** A claim that may be waiting. `cancel` ends the wait with an empty answer; it does nothing once the claim was answered. */
-export interface PendingClaim {
+export interface Cancellable {
   cancel(): void;
 }
 

@@ -19,7 +19,7 @@ export interface EngineOptions {
   /** 32 bits that nobody outside knows, for the hashes of dedupe keys. Nothing that is stored or answered depends on them. */
   readonly keySeed?: number;
   /** Of the store that was open here before and is opened again: no other is taken for it, and none is made. */
-  readonly formerStoreTag?: string | undefined;
+  readonly previousStoreTag?: string | undefined;
   /** Jobs that one step of compaction writes again at most: for tests, and 0 (no compaction) for measuring. */
   readonly compactionStepJobs?: number;
   /** The disk has become full, or has room again: `full` of the engine says which. Perhaps in the middle of a call. */

@@ -6,7 +6,7 @@ import { Acts } from './actions/actions.js';
 import { Pauses } from './actions/pauses.js';
 import { type CommitOptions, Commits } from './commit/commits.js';
 import { Compaction, STEP_JOBS } from './compaction/compaction.js';
-import { LastRoom } from './disk-space/disk-budget.js';
+import { DiskBudget } from './disk-space/disk-budget.js';
 import type { EngineLeaseRef } from './engine-calls.js';
 import type { EngineOptions } from './engine-options.js';
 import { Enqueues } from './enqueue/enqueues.js';
@@ -48,7 +48,7 @@ export function makeEngineParts(
   const ends = new EndWaits({ table, commits, storeTag: tag });
   const shapes = new Shapes(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
-  const room = new LastRoom(table, log);
+  const room = new DiskBudget(table, log);
   const settling = new Settling({ table, commits, room, events, ends, metrics, workers, clock, random });
   const reads = new Reads({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });

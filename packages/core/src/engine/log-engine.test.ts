@@ -1,11 +1,11 @@
 import { StoreClosedError, StoreOpenError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn } from '../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture } from '../../test/model/engine-harness.js';
 import { SegmentedLog } from '../log/segmented-log.js';
 
 describe('time', () => {
   it('notices within a minute that the wall clock was set forward', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ delayMs: 3_600_000 });
     // Until nothing but the job's time is waited for.
     rig.advance(300);
@@ -15,7 +15,7 @@ describe('time', () => {
   });
 
   it('sets no timer when there is nothing to wait for', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     expect(rig.clock.timers).toBe(0);
     rig.enqueue({});
     rig.ack(...rig.claim());
@@ -32,7 +32,7 @@ describe('time', () => {
   });
 
   it('proves the last commit with one idle frame', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const before = Number(rig.engine.storage().durableSeq);
     rig.advance(99);
@@ -44,13 +44,13 @@ describe('time', () => {
 
 describe('a failure in the midst of a call', () => {
   it('is answered to that call as well, once, as unknown', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const large = Array.from({ length: 9 }, () => ({ payload: 'p'.repeat(1_000_000) }));
     const before = rig.startEnqueue(...large);
     // It finds no room behind the first one, so that is written at once.
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
-    const calls = [before, rig.startEnqueue(...large), newAnswer<unknown>()] as const;
-    rig.engine.pause({ queue: 'mail', by: { actor: 'olga' } }, noteIn(calls[2]));
+    const calls = [before, rig.startEnqueue(...large), newCapture<unknown>()] as const;
+    rig.engine.pause({ queue: 'mail', by: { actor: 'olga' } }, captureIn(calls[2]));
     rig.settle();
     expect(calls.map(({ called, error }) => [called, error?.outcome])).toEqual([
       [1, 'unknown'],
@@ -63,7 +63,7 @@ describe('a failure in the midst of a call', () => {
 
 describe('identity', () => {
   it('never gives out an id or a token again, also when all was acked and forgotten', () => {
-    const rig = new EngineRig({ completedKept: 0 });
+    const rig = new EngineHarness({ completedKept: 0 });
     let lastId = 0;
     let lastToken = 0;
     for (const how of ['closed', 'killed', 'crashed', 'closed'] as const) {
@@ -83,7 +83,7 @@ describe('identity', () => {
 
 describe('an id floor in the log', () => {
   it('holds also where no record of those ids is left', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.close();
     const { clock, random, files: fileSystem } = rig;
@@ -97,7 +97,7 @@ describe('an id floor in the log', () => {
 
 describe('the end', () => {
   it('closes in order: pending work is answered, later calls are refused', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const enqueued = rig.startEnqueue({});
     const { answer: waiting } = rig.startClaim({ waitMs: 1000 });
     let closed = 0;
@@ -118,7 +118,7 @@ describe('the end', () => {
   });
 
   it('answers what is pending as unknown when the disk fails, and refuses what comes later', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.files.plan = { atStep: rig.files.steps + 1, fault: 'EIO' };
     const enqueued = rig.startEnqueue({});
@@ -129,8 +129,8 @@ describe('the end', () => {
     expect(enqueued.error).toMatchObject({ code: 'STORE_FAILED', outcome: 'unknown' });
     expect(waiting.error).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
     expect(rig.fatal).toHaveLength(1);
-    const late = newAnswer<unknown>();
-    rig.engine.ack([], noteIn(late));
+    const late = newCapture<unknown>();
+    rig.engine.ack([], captureIn(late));
     rig.engine.endTurn();
     expect(late.error).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
     expect(() => rig.engine.leases(1)).toThrow();
@@ -144,7 +144,7 @@ describe('the end', () => {
   });
 
   it('goes on when one payload cannot be read: that job is dead and says why', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({ payload: '"first"' }, { payload: '"second"' });
     rig.reopen('closed');
     rig.damage('"first"');
@@ -155,7 +155,7 @@ describe('the end', () => {
   });
 
   it('tries a job again whose payload the system did not give, and takes no attempt of those behind it', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {});
     rig.reopen('closed');
     rig.files.readFailures = 1;
@@ -181,7 +181,7 @@ describe('the end', () => {
 describe('an open that ends former leases', () => {
   it('says that it cannot open, whichever of its steps the disk refuses', () => {
     for (let step = 0, isOver = false; !isOver; step++) {
-      const rig = new EngineRig();
+      const rig = new EngineHarness();
       rig.enqueue({});
       rig.claim();
       let failure: unknown;

@@ -32,8 +32,9 @@ import { SegmentedLog } from '../log/segmented-log.js';
 import { JobTable } from '../state/jobs/job-table.js';
 import { cloneJob } from './actions/clones.js';
 import type { Call } from './commit/commits.js';
-import { bytesToWorkOff, fullDetail } from './disk-space/store-full.js';
+import { bytesToDrain, fullDetail } from './disk-space/store-full.js';
 import type {
+  Cancellable,
   ClaimedJob,
   CloneResult,
   Done,
@@ -52,7 +53,6 @@ import type {
   EngineRequest,
   EnqueueResult,
   JobAct,
-  PendingClaim,
   PlanPart,
   SettleDone,
 } from './engine-calls.js';
@@ -61,14 +61,14 @@ import type { EngineOptions } from './engine-options.js';
 import { type EngineParts, makeEngineParts } from './engine-parts.js';
 import { EngineTimer } from './engine-timer.js';
 import { deadGroupList } from './queries/dead-group-list.js';
-import { endReplay } from './recovery/finish-replay.js';
-import { endFormerLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
+import { finishReplay } from './recovery/finish-replay.js';
+import { failInterruptedLeases, recoveryReport, storageReport } from './recovery/recovery-report.js';
 import { Replay } from './recovery/replay.js';
 import { nextWallMs } from './wall-clock-deadlines.js';
 
 export type { EngineOptions };
 
-const IGNORED: PendingClaim = { cancel: () => {} };
+const IGNORED: Cancellable = { cancel: () => {} };
 
 /**
  * The log store itself, in one thread, in callbacks and numbers. What a call decides is applied and appended at once; its answer waits
@@ -85,13 +85,14 @@ export class LogEngine {
     const log = SegmentedLog.open(
       {
         ...options.log,
-        neededBytes: () => bytesToWorkOff(table, options.log.segmentBytes),
+        neededBytes: () => bytesToDrain(table, options.log.segmentBytes),
         onFullChange: () => options.onFullChange?.(),
         fileSystem,
         random,
         now: () => clock.now(),
         monotonicMs: () => clock.monotonicMs(),
-        isFormer: options.formerStoreTag === undefined ? undefined : (id) => storeTag(id) === options.formerStoreTag,
+        isFormer:
+          options.previousStoreTag === undefined ? undefined : (id) => storeTag(id) === options.previousStoreTag,
       },
       new Replay(table),
     );
@@ -128,13 +129,13 @@ export class LogEngine {
     this.#table = table;
     this.#log = log;
     this.storeTag = storeTag(log.storeId);
-    endReplay(table, log.idFloor, clock.now());
+    finishReplay(table, log.idFloor, clock.now());
     this.#parts = makeEngineParts(options, table, log, (error, durableSeq, tookMs) =>
       this.#synced(error, durableSeq, tookMs),
     );
     const { settling, commits, metrics } = this.#parts;
     this.#timer = new EngineTimer(clock, metrics, () => this.#timerFired());
-    this.#recovery = recoveryReport(log, clock.now(), endFormerLeases(table, settling, commits));
+    this.#recovery = recoveryReport(log, clock.now(), failInterruptedLeases(table, settling, commits));
     this.#setTimer();
   }
 
@@ -147,8 +148,8 @@ export class LogEngine {
   }
 
   /** Leases ready jobs, or waits for some. Answered after the ATTEMPT record is written. */
-  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): PendingClaim {
-    let pending: PendingClaim | undefined;
+  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
+    let pending: Cancellable | undefined;
     this.#run(done, (reply) => {
       pending = this.#parts.claims.claim(request, reply);
     });
@@ -193,8 +194,8 @@ export class LogEngine {
   }
 
   /** Events after a cursor, or waits for some. Answered empty when the wait is over. */
-  events(request: EngineEvents, done: Done<EventsPage>): PendingClaim {
-    let pending: PendingClaim | undefined;
+  events(request: EngineEvents, done: Done<EventsPage>): Cancellable {
+    let pending: Cancellable | undefined;
     this.#run(done, (reply) => {
       pending = this.#parts.events.pull(request, reply);
     });
@@ -202,10 +203,10 @@ export class LogEngine {
   }
 
   /** Responds when the job has ended, or with nothing when cancelled. @throws LogCorruptError, as `job` does */
-  waitForEnd(wait: EngineEndWait, done: Done<JobEnd>): PendingClaim {
+  waitForEnd(wait: EngineEndWait, done: Done<JobEnd>): Cancellable {
     this.#assertReadable();
     const job = this.#parts.reads.outcome(wait.id);
-    let pending: PendingClaim | undefined;
+    let pending: Cancellable | undefined;
     this.#run(done, (reply) => {
       pending = this.#parts.ends.wait(wait, job, reply);
     });

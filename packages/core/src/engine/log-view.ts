@@ -21,14 +21,14 @@ import {
 import { storeTag } from '../identity.js';
 import { FrozenLog, type FrozenLogOptions } from '../log/frozen-log.js';
 import { JobTable } from '../state/jobs/job-table.js';
-import type { Done, EnginePlan, PendingClaim, PlanPart } from './engine-calls.js';
+import type { Cancellable, Done, EnginePlan, PlanPart } from './engine-calls.js';
 import type { LogEngine } from './log-engine.js';
 import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
 import { deadGroupList } from './queries/dead-group-list.js';
 import { Reads } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
-import { endReplay } from './recovery/finish-replay.js';
+import { finishReplay } from './recovery/finish-replay.js';
 import { withLive } from './recovery/recovery-report.js';
 import { Replay } from './recovery/replay.js';
 import { letTimePass } from './wall-clock-deadlines.js';
@@ -39,10 +39,10 @@ export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   /** As of an engine. */
   readonly keySeed?: number;
   /** Of the store that was shown before: another one is refused. */
-  readonly formerStoreTag?: string | undefined;
+  readonly previousStoreTag?: string | undefined;
 }
 
-const NOTHING_WAITS: PendingClaim = { cancel: () => {} };
+const NOTHING_WAITS: Cancellable = { cancel: () => {} };
 
 /**
  * The jobs of a log that was read, for showing: the answers of an engine without one. It appends nothing, has no timers, and refuses
@@ -51,13 +51,13 @@ const NOTHING_WAITS: PendingClaim = { cancel: () => {} };
 export class LogView implements Pick<LogEngine, keyof LogEngine> {
   /** Replays the log. Synchronous. @throws LogCorruptError, LogVersionError, StoreOpenError */
   static open(options: LogViewOptions): LogView {
-    const { clock, directory, fileSystem, formerStoreTag, retention } = options;
+    const { clock, directory, fileSystem, previousStoreTag, retention } = options;
     const table = new JobTable(retention, options.keySeed);
     const log = FrozenLog.read({ directory, fileSystem, monotonicMs: () => clock.monotonicMs() }, new Replay(table));
-    if (formerStoreTag !== undefined && storeTag(log.storeId) !== formerStoreTag) {
+    if (previousStoreTag !== undefined && storeTag(log.storeId) !== previousStoreTag) {
       throw new StoreOpenError(directory, 'it holds another store than it did before. Start anew to see that one.');
     }
-    endReplay(table, log.idFloor, clock.now());
+    finishReplay(table, log.idFloor, clock.now());
     return new LogView(options, table, log);
   }
 
@@ -152,7 +152,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     this.#refuse(done);
   }
 
-  claim(_request: unknown, done: Done<never>): PendingClaim {
+  claim(_request: unknown, done: Done<never>): Cancellable {
     this.#refuse(done);
     return NOTHING_WAITS;
   }
@@ -193,12 +193,12 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     this.#refuse(done);
   }
 
-  events(_request: unknown, done: Done<never>): PendingClaim {
+  events(_request: unknown, done: Done<never>): Cancellable {
     this.#refuse(done);
     return NOTHING_WAITS;
   }
 
-  waitForEnd(_wait: unknown, done: Done<never>): PendingClaim {
+  waitForEnd(_wait: unknown, done: Done<never>): Cancellable {
     this.#refuse(done);
     return NOTHING_WAITS;
   }

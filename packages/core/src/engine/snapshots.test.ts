@@ -1,6 +1,6 @@
 import { SnapshotFailedError, type SnapshotReport } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { type Answer, answered, EngineRig, newAnswer, noteIn } from '../../test/model/engine-harness.js';
+import { type Answer, answered, captureIn, EngineHarness, newCapture } from '../../test/model/engine-harness.js';
 import { keeping } from '../../test/model/retain-last.js';
 import { SimFileSystem } from '../../test/sim/sim-file-system.js';
 import { inColumns } from './enqueue/engine-jobs.js';
@@ -9,13 +9,13 @@ import { LogEngine } from './log-engine.js';
 const TARGET = '/backup';
 const PIECE_BYTES = 1024 * 1024;
 
-function start(rig: EngineRig, target = TARGET): Answer<SnapshotReport> {
-  const answer = newAnswer<SnapshotReport>();
-  rig.engine.snapshot(target, noteIn(answer));
+function start(rig: EngineHarness, target = TARGET): Answer<SnapshotReport> {
+  const answer = newCapture<SnapshotReport>();
+  rig.engine.snapshot(target, captureIn(answer));
   return answer;
 }
 
-function snapshot(rig: EngineRig, target = TARGET): Answer<SnapshotReport> {
+function snapshot(rig: EngineHarness, target = TARGET): Answer<SnapshotReport> {
   const answer = start(rig, target);
   for (let turn = 0; turn < 100 && answer.called === 0; turn++) {
     rig.settle();
@@ -25,7 +25,7 @@ function snapshot(rig: EngineRig, target = TARGET): Answer<SnapshotReport> {
 }
 
 /** The store that the backup opens as; it knows the jobs of `ids`. */
-function open(rig: EngineRig): LogEngine {
+function open(rig: EngineHarness): LogEngine {
   return LogEngine.open({
     log: { directory: TARGET, segmentBytes: 1024 * 1024 },
     fileSystem: new SimFileSystem(rig.disk, rig.random),
@@ -39,13 +39,13 @@ function open(rig: EngineRig): LogEngine {
   });
 }
 
-function known(engine: LogEngine, rig: EngineRig, ids: readonly number[]): number[] {
+function known(engine: LogEngine, rig: EngineHarness, ids: readonly number[]): number[] {
   return ids.filter((id) => engine.job(rig.text(id)) !== undefined);
 }
 
 describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
-  function rigOf(): EngineRig {
-    const rig = new EngineRig({ segmentBytes: 2000 });
+  function rigOf(): EngineHarness {
+    const rig = new EngineHarness({ segmentBytes: 2000 });
     rig.files.canLink = canLink;
     return rig;
   }
@@ -64,13 +64,13 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(copy.job(rig.text(ids[0]!))?.state).toBe('completed');
     expect(copy.job(rig.text(later!))).toBeUndefined();
     // Neither ids nor tokens of the store are given out by the copy.
-    const enqueued = newAnswer<{ firstId: number }>();
+    const enqueued = newCapture<{ firstId: number }>();
     const shape = { queue: 'mail', name: 'send', priority: 0, maxAttempts: 5 };
     const backoff = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
-    copy.enqueue(inColumns([{ shape: { ...shape, backoff }, payload: '' }]), noteIn(enqueued));
+    copy.enqueue(inColumns([{ shape: { ...shape, backoff }, payload: '' }]), captureIn(enqueued));
     const request = { queues: ['mail'], limit: 1, leaseMs: 1000, waitMs: 0, worker: 'w' };
-    const claimed = newAnswer<readonly { token: number }[]>();
-    copy.claim(request, noteIn(claimed));
+    const claimed = newCapture<readonly { token: number }[]>();
+    copy.claim(request, captureIn(claimed));
     copy.endTurn();
     expect(answered(claimed)[0]!.token).toBeGreaterThan(held!.token + 999 * 2 ** 32);
     rig.settle();
@@ -101,7 +101,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     let whole = 0;
     let steps = 0;
     for (let step = 0; steps === 0; step++) {
-      const rig = new EngineRig({ segmentBytes: 2000, seed: step + 1 });
+      const rig = new EngineHarness({ segmentBytes: 2000, seed: step + 1 });
       const ids = rig.enqueue(...Array.from({ length: 20 }, () => ({})));
       rig.advance(200);
       rig.files.canLink = canLink;
@@ -149,8 +149,8 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     rig.files.canLink = links;
     rig.enqueue({});
     const first = rig.files.steps;
-    const start = newAnswer<SnapshotReport>();
-    rig.engine.snapshot(TARGET, noteIn(start));
+    const start = newCapture<SnapshotReport>();
+    rig.engine.snapshot(TARGET, captureIn(start));
     for (let turn = 0; rig.disk.directories.get(TARGET) === undefined; turn++) {
       expect(turn).toBeLessThan(100);
       rig.settle();
@@ -162,14 +162,14 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
 
 describe('a snapshot', () => {
   it('is refused where something is, and in the store itself', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     answered(snapshot(rig));
     expect(snapshot(rig).error).toMatchObject({ code: 'SNAPSHOT_FAILED', target: TARGET });
     expect(snapshot(rig, '/store/backup').error?.message).toContain('lies in the directory of the store');
   });
 
   it('that is a copy makes it durable a piece at a time, so that nobody waits for the disk to take a whole segment', () => {
-    const rig = new EngineRig({ segmentBytes: 8 * PIECE_BYTES });
+    const rig = new EngineHarness({ segmentBytes: 8 * PIECE_BYTES });
     rig.files.canLink = false;
     for (let call = 0; call < 5; call++) rig.enqueue({ payload: 'p'.repeat(PIECE_BYTES) });
     let unsynced = 0;
@@ -187,7 +187,7 @@ describe('a snapshot', () => {
   });
 
   it('is given up when the store closes', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const answer = start(rig);
     rig.close();

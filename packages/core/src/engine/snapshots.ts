@@ -2,13 +2,13 @@ import { type Clock, type HoldfastError, SnapshotFailedError, type SnapshotRepor
 import type { LogBackup } from '../log/log-backup.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { Call, Commits } from './commit/commits.js';
-import type { LastRoom } from './disk-space/disk-budget.js';
+import type { DiskBudget } from './disk-space/disk-budget.js';
 import type { Done } from './engine-calls.js';
 
 export interface SnapshotParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
   readonly clock: Clock;
 }
 

@@ -6,9 +6,9 @@ import { LIMITS } from '../limits.js';
 import { toErrorData } from '../protocol/error-data.js';
 import { writeLeases } from '../protocol/lease-columns.js';
 import type { Port } from '../protocol/port.js';
-import type { EngineGreeting, EngineNotice, JobCalls } from '../protocol/store-messages.js';
+import type { EngineGreeting, EngineNotice, StoreCalls } from '../protocol/store-messages.js';
 import { PortServer, type Reply } from './port-server.js';
-import { type HostedEngine, jobCallHandlers } from './store-call-handlers.js';
+import { type HostedEngine, storeCallHandlers } from './store-call-handlers.js';
 
 /** What an engine tells whoever hosts it. */
 export type EngineHooks = Pick<EngineOptions, 'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled'>;
@@ -28,7 +28,7 @@ export interface EngineHostOptions {
  */
 export class EngineHost {
   readonly #options: EngineHostOptions;
-  #server: PortServer<JobCalls> | undefined;
+  #server: PortServer<StoreCalls> | undefined;
   #engine: HostedEngine | undefined;
   #ended = false;
   #ping = 0;
@@ -60,13 +60,13 @@ export class EngineHost {
     }
   }
 
-  #serve(engine: HostedEngine): PortServer<JobCalls> {
-    const handlers = jobCallHandlers(engine, {
+  #serve(engine: HostedEngine): PortServer<StoreCalls> {
+    const handlers = storeCallHandlers(engine, {
       monotonicMs: () => this.#options.clock.monotonicMs(),
       applicationStallMsMax: () => Math.max(this.#stallMsMax, this.#stallMs()),
       close: (reply) => this.#close(engine, reply),
     });
-    return new PortServer<JobCalls>(this.#options.port, handlers, {
+    return new PortServer<StoreCalls>(this.#options.port, handlers, {
       turnEnds: () => {
         if (!this.#ended) engine.endTurn();
       },

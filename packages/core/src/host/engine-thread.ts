@@ -16,7 +16,7 @@ export interface EngineThreadData {
   readonly reserveBytes: number;
   readonly strictTail: boolean;
   readonly retention: Retention;
-  readonly formerStoreTag: string | undefined;
+  readonly previousStoreTag: string | undefined;
 }
 
 /** The entry of the engine's own thread: here the engine meets the real disk, the real clock and real chance. */
@@ -39,7 +39,7 @@ new EngineHost({
       random: systemRandom,
       keySeed: newKeySeed(),
       retention: data.retention,
-      formerStoreTag: data.formerStoreTag,
+      previousStoreTag: data.previousStoreTag,
       ...hooks,
     }),
   onEnd: () => process.exit(),

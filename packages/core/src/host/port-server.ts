@@ -1,6 +1,6 @@
 import { HoldfastError } from '@holdfast/contract';
 import { toErrorData } from '../protocol/error-data.js';
-import type { Answer, AnswersMessage, Call, CallNames, CallsMessage, CallTable } from '../protocol/messages.js';
+import type { Answer, Call, CallNames, CallsMessage, CallTable, HostMessage } from '../protocol/messages.js';
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
 
@@ -62,7 +62,7 @@ export class PortServer<Calls extends CallTable> {
   }
 
   /** Sends a message that is no answer, after all answers given so far. */
-  post(message: AnswersMessage): void {
+  post(message: HostMessage): void {
     this.#sendAnswers();
     this.#port.post(message);
   }
@@ -126,7 +126,7 @@ export class PortServer<Calls extends CallTable> {
   #sendAnswers(): void {
     this.#sendDue = false;
     if (this.#answers.length === 0) return;
-    const message: AnswersMessage = { kind: 'answers', answers: this.#answers };
+    const message: HostMessage = { kind: 'answers', answers: this.#answers };
     const transfer = this.#transfer;
     this.#answers = [];
     this.#transfer = [];

@@ -14,13 +14,13 @@ import {
   writeSettled,
 } from '../protocol/settle-batch.js';
 import { ShapeInterner } from '../protocol/shape-column.js';
-import type { JobCalls } from '../protocol/store-messages.js';
+import type { StoreCalls } from '../protocol/store-messages.js';
 import type { CallHandlers, Reply } from './port-server.js';
 
 /** The part of an engine that is reached through a port. */
 export type HostedEngine = Pick<LogEngine, keyof LogEngine>;
 
-type JobCallHandlers = CallHandlers<JobCalls>;
+type JobCallHandlers = CallHandlers<StoreCalls>;
 
 /** What the host adds to the engine's own answers. */
 export interface HostFacts {
@@ -29,8 +29,8 @@ export interface HostFacts {
   close(reply: Reply<undefined>): void;
 }
 
-/** Each call of JobCalls, given to the engine. */
-export function jobCallHandlers(engine: HostedEngine, facts: HostFacts): JobCallHandlers {
+/** Each call of StoreCalls, given to the engine. */
+export function storeCallHandlers(engine: HostedEngine, facts: HostFacts): JobCallHandlers {
   return { ...enqueueAndClaim(engine, facts), ...settle(engine), ...lookAndMend(engine, facts) };
 }
 

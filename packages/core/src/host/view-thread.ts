@@ -13,7 +13,7 @@ export interface ViewThreadData {
   readonly port: MessagePort;
   readonly directory: string;
   readonly retention: Retention;
-  readonly formerStoreTag: string | undefined;
+  readonly previousStoreTag: string | undefined;
 }
 
 /** The entry of a thread that reads a log, as it is when the thread starts, and answers questions about it. */

@@ -33,7 +33,7 @@ export interface CallsMessage<Calls extends CallTable> {
 }
 
 /** To the side that calls. */
-export type AnswersMessage =
+export type HostMessage =
   | { readonly kind: 'answers'; readonly answers: readonly Answer[] }
   /** Sent back as `pong` once everything is done that this thread was late for. */
   | { readonly kind: 'ping'; readonly ping: number }

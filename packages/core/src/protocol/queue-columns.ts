@@ -4,7 +4,7 @@ import type { QueueSummary } from '@holdfast/contract';
  * Queues as they go through a port. Their throughput is hundreds of numbers each, and as arrays they cost more to copy between threads than all that
  * the engine does to find them: so they go in columns, and a series that many have, because nothing happened in them, goes once.
  */
-export interface QueuesPart {
+export interface QueueColumns {
   readonly queues: readonly Omit<QueueSummary, 'throughput'>[];
   readonly fromMs: Float64Array;
   /** The same for all queues of a store, as is the length of a series. */
@@ -15,7 +15,7 @@ export interface QueuesPart {
   readonly counts: Uint32Array;
 }
 
-export function packQueues(queues: readonly QueueSummary[]): QueuesPart {
+export function packQueues(queues: readonly QueueSummary[]): QueueColumns {
   const places = new Map<readonly number[], number>();
   const series = new Uint32Array(3 * queues.length);
   const fromMs = new Float64Array(queues.length);
@@ -33,7 +33,7 @@ export function packQueues(queues: readonly QueueSummary[]): QueuesPart {
   return { queues: queues.map(withoutThroughput), fromMs, stepMs, steps, series, counts };
 }
 
-export function unpackQueues({ queues, fromMs, stepMs, steps, series, counts }: QueuesPart): QueueSummary[] {
+export function unpackQueues({ queues, fromMs, stepMs, steps, series, counts }: QueueColumns): QueueSummary[] {
   const known = new Map<number, readonly number[]>();
   const at = (index: number): readonly number[] => {
     const place = series[index]!;

@@ -41,14 +41,14 @@ import type {
   PlanPart,
   ShapeColumn,
 } from '../engine/engine-calls.js';
-import type { QueuesPart } from './queue-columns.js';
+import type { QueueColumns } from './queue-columns.js';
 
 /**
  * Everything that is asked of an engine of jobs through a port. Calls that come by the thousand are merged: one call
  * here stands for all calls of its kind that the application made in one turn, and its answer has an entry for each item, in order.
  * Ids and tokens are numbers, as in the engine; 0 stands for a text that is no id or token of this store.
  */
-export type JobCalls = {
+export type StoreCalls = {
   enqueue: { args: EnqueueBatch; answer: EnqueuedBatch };
   claim: { args: EngineClaim; answer: ClaimedBatch | undefined };
   ack: { args: AckBatch; answer: SettledBatch };
@@ -64,9 +64,9 @@ export type JobCalls = {
   pause: { args: EnginePause; answer: QueuePause };
   resume: { args: Omit<EnginePause, 'forMs'>; answer: boolean };
   /** By name, those behind `after` (none is before ''), at most `limit`: a store may have more than one message should carry. */
-  queues: { args: { readonly after: string; readonly limit: number }; answer: QueuesPart };
+  queues: { args: { readonly after: string; readonly limit: number }; answer: QueueColumns };
   /** Those of these names that there are, in the order of the names. */
-  namedQueues: { args: { readonly names: readonly string[] }; answer: QueuesPart };
+  namedQueues: { args: { readonly names: readonly string[] }; answer: QueueColumns };
   job: { args: { readonly id: JobId }; answer: JobDetail | undefined };
   browse: { args: { readonly filter: JobFilter; readonly page: PageRequest }; answer: Page<JobRow> };
   plan: { args: EnginePlan; answer: PlanPart };

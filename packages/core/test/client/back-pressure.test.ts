@@ -1,6 +1,6 @@
 import { settled } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { ClientRig } from './client-harness.js';
+import { ClientHarness } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const MEBIBYTE = [{ ...JOB, payload: 'p'.repeat(1024 * 1024) }];
@@ -14,7 +14,7 @@ it.each([
   'refuses enqueues while too many $bound wait, and nothing else',
   { timeout: 120_000 },
   async ({ jobs, calls, hasIds }) => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const taken = Array.from({ length: calls }, (_, call) =>
       store.enqueue(jobs, hasIds ? { requestId: `request ${call}` } : undefined),
@@ -36,7 +36,7 @@ it.each([
 );
 
 it('no longer counts enqueues that were lost with their engine', { timeout: 120_000 }, async () => {
-  const rig = new ClientRig();
+  const rig = new ClientHarness();
   const store = await rig.open();
   rig.engine.holding = true;
   const lost = Promise.allSettled(Array.from({ length: 256 }, () => store.enqueue(MEBIBYTE)));

@@ -8,7 +8,7 @@ import { openPortPair } from '../../src/protocol/port-pair.js';
 import { FakeEngine } from './fake-engine.js';
 
 /** A client with fake engines behind an in-process port, on virtual time. */
-export class ClientRig {
+export class ClientHarness {
   readonly clock = new LeapingClock();
   /** One for each start; the last one is running. */
   readonly engines: FakeEngine[] = [];
@@ -17,7 +17,7 @@ export class ClientRig {
   /** What the client runs once its thread has caught up: called by the test. */
   readonly whenCaughtUp: (() => void)[] = [];
   /** What each start was told about the store that was open before. */
-  readonly formerStoreTags: (string | undefined)[] = [];
+  readonly previousStoreTags: (string | undefined)[] = [];
   /** Coming starts never say a word. */
   mute = false;
   /** Engines that are started from now on are not gone before this, whoever ends them. */
@@ -33,8 +33,8 @@ export class ClientRig {
       location: '/data/queue',
       openTimeoutMs: 60_000,
       afterOverdueWork: (call) => this.whenCaughtUp.push(call),
-      startEngine: (formerStoreTag) => {
-        this.formerStoreTags.push(formerStoreTag);
+      startEngine: (previousStoreTag) => {
+        this.previousStoreTags.push(previousStoreTag);
         const engineProcess = this.mute
           ? muteEngine()
           : startEngineInThread(this.clock, (hooks) => this.#openEngine(hooks));

@@ -7,13 +7,13 @@ import {
 } from '@holdfast/contract';
 import { settled } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
-import { ClientRig } from './client-harness.js';
+import { ClientHarness } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
 /** An engine that has said that it failed, and whose thread stays until `vanish`. */
 async function failAndLinger() {
-  const rig = new ClientRig();
+  const rig = new ClientHarness();
   let vanish = () => {};
   rig.lingerUntil = new Promise((resolve) => {
     vanish = resolve;
@@ -30,14 +30,14 @@ describe('an engine that cannot be opened', () => {
     new LogCorruptError('0000000001.segment', 512, 'its CRC is wrong'),
     new StoreOpenError('/data/queue', 'it is a file'),
   ])('rejects the open with the same $name', async (error) => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     rig.openErrors.push(error);
     await expect(rig.open()).rejects.toMatchObject({ ...error, message: error.message });
     expect(rig.clock.timers).toBe(0);
   });
 
   it('is given up after the time allowed, naming the option', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     rig.mute = true;
     const opening = expect(rig.open()).rejects.toThrow(/openTimeoutMs/);
     await rig.clock.advance(60_000);
@@ -57,7 +57,7 @@ function endOf<Value>(promise: Promise<Value>): { value?: Value; error?: unknown
 }
 describe('an engine whose disk is full', () => {
   it('makes the store full, and open again, without a reopen', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const healths: StoreHealth[] = [];
     store.onHealthChange((health) => healths.push(health));
@@ -74,7 +74,7 @@ describe('an engine whose disk is full', () => {
   });
 
   it('is asked all the same, and closed in order', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     rig.fullWhenOpened = '7 bytes are left.';
     const store = await rig.open();
     await settled();
@@ -85,7 +85,7 @@ describe('an engine whose disk is full', () => {
   });
 
   it('may have room when it is opened again', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     rig.fullWhenOpened = '7 bytes are left.';
     const store = await rig.open();
     rig.fullWhenOpened = undefined;
@@ -100,7 +100,7 @@ describe('an engine whose disk is full', () => {
 
 describe('an engine that is lost', () => {
   it('leaves no call without an answer when it is lost, nor when the store is closed meanwhile', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.holding = true;
     const sent = endOf(store.enqueue([JOB]));
@@ -116,17 +116,17 @@ describe('an engine that is lost', () => {
   });
 
   it('is opened again with the store that it had before', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     await rig.open();
-    expect(rig.formerStoreTags).toEqual([undefined]);
+    expect(rig.previousStoreTags).toEqual([undefined]);
     rig.killEngine();
     await settled();
     await rig.clock.advance(100);
-    expect(rig.formerStoreTags).toEqual([undefined, rig.engine.storeTag]);
+    expect(rig.previousStoreTags).toEqual([undefined, rig.engine.storeTag]);
   });
 
   it('settles what was under way as unknown, what changes nothing as rejected, and comes back', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const healths: StoreHealth[] = [];
     store.onHealthChange((health) => healths.push(health));
@@ -150,7 +150,7 @@ describe('an engine that is lost', () => {
   });
 
   it('is lost for its pending calls as soon as it says that it failed', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.onEnqueue = () => rig.hooks.onFatal(new StoreFailedError('unknown', 'fdatasync failed with EIO.'));
     await expect(store.enqueue([JOB])).rejects.toThrow('fdatasync failed with EIO.');
@@ -184,7 +184,7 @@ describe('an engine that is lost', () => {
   });
 
   it('breaks off when a handler meets an error of its own, because its state cannot be trusted', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.onEnqueue = () => {
       throw new TypeError('x is not a function');
@@ -196,7 +196,7 @@ describe('an engine that is lost', () => {
   });
 
   it('survives a question that fails: only its asker is told', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     await expect(store.storage()).rejects.toThrow('this fake keeps nothing');
     expect(await store.queues()).toEqual([]);
@@ -204,7 +204,7 @@ describe('an engine that is lost', () => {
   });
 
   it('is opened again with growing pauses; calls wait ten seconds and are then rejected', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.openErrors.push(...Array.from({ length: 9 }, () => new StoreOpenError('/data/queue', 'no such device')));
     rig.killEngine();
@@ -228,7 +228,7 @@ describe('an engine that is lost', () => {
   });
 
   it('stays failed when its log is damaged', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.openErrors.push(new LogCorruptError('0000000001.segment', 512, 'its CRC is wrong'));
     rig.killEngine();
@@ -245,7 +245,7 @@ describe('an engine that is lost', () => {
   });
 
   it('does not keep a claim that was aborted meanwhile', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.killEngine();
     await settled();
@@ -266,7 +266,7 @@ describe('an engine that is lost', () => {
   });
 
   it('while it closes is told to whoever closes it, and leaves no timer', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.close = () => rig.killEngine();
     await expect(store.close()).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'unknown' });
@@ -275,7 +275,7 @@ describe('an engine that is lost', () => {
   });
 
   it('just before it is asked to close is told to whoever closes it', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onFatal(new StoreFailedError('unknown', 'fdatasync failed with EIO.'));
     const closing = endOf(store.close());
@@ -286,7 +286,7 @@ describe('an engine that is lost', () => {
   });
 
   it('is not opened again when whoever hears of the loss closes the store', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     store.onHealthChange(() => void store.close());
     rig.killEngine();
@@ -296,7 +296,7 @@ describe('an engine that is lost', () => {
   });
 
   it('can be closed while it is being opened again', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.killEngine();
     await settled();

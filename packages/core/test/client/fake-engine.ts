@@ -12,6 +12,7 @@ import type {
   StoreMetrics,
 } from '@holdfast/contract';
 import type {
+  Cancellable,
   ClaimedJob,
   CloneResult,
   Done,
@@ -28,7 +29,6 @@ import type {
   EngineRequest,
   EnqueueResult,
   JobAct,
-  PendingClaim,
   PlanPart,
   SettleDone,
 } from '../../src/engine/engine-calls.js';
@@ -72,7 +72,7 @@ export class FakeEngine implements HostedEngine {
     if (!this.holding) this.#due.push(() => done(undefined, { firstId, scheduled }));
   }
 
-  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): PendingClaim {
+  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
     this.told.push(`claim ${request.limit}`);
     this.claims.push(done);
     return {
@@ -184,11 +184,11 @@ export class FakeEngine implements HostedEngine {
     throw new Error('not asked here');
   }
 
-  events(): PendingClaim {
+  events(): Cancellable {
     throw new Error('not asked here');
   }
 
-  waitForEnd(): PendingClaim {
+  waitForEnd(): Cancellable {
     throw new Error('not asked here');
   }
 

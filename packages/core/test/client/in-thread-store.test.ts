@@ -11,7 +11,7 @@ const VERY_MANY = 2500;
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 1000, worker: 'w' };
 
 /** A store over a simulated disk and virtual time, in this thread. */
-class InThreadRig {
+class InThreadHarness {
   readonly disk = new SimDisk();
   readonly clock = new VirtualClock();
   fileSystem = new SimFileSystem(this.disk, new SeededRandom(1));
@@ -54,7 +54,7 @@ class InThreadRig {
 
 describe('the whole store in one thread', () => {
   it('answers other calls between the parts of a very long list of queues', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const store = await rig.open();
     const names = Array.from({ length: VERY_MANY }, (_, number) => `queue-${number}`);
     await rig.until(store.enqueue(names.map((queue) => ({ queue, name: 'send', payload: 'x' }))));
@@ -75,7 +75,7 @@ describe('the whole store in one thread', () => {
   });
 
   it('takes a job from enqueue over claim to ack, and waits for the disk only to enqueue', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const store = await rig.open();
     const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     const claimed = await store.claim(CLAIM);
@@ -86,7 +86,7 @@ describe('the whole store in one thread', () => {
   });
 
   it('does not answer an enqueue before its sync has ended', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const store = await rig.open();
     let answered = false;
     const enqueued = store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]).then(() => {
@@ -98,7 +98,7 @@ describe('the whole store in one thread', () => {
   });
 
   it('does what is due also while calls keep its thread from coming to its timers', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const store = await rig.open();
     await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     await store.claim(CLAIM);
@@ -108,7 +108,7 @@ describe('the whole store in one thread', () => {
   });
 
   it('ends a lease once the application has shown that it is alive', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const store = await rig.open();
     const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
     const [leased] = await store.claim(CLAIM);
@@ -123,7 +123,7 @@ describe('the whole store in one thread', () => {
   });
 
   it('has all answered jobs again after its process was killed, and counts what was started', async () => {
-    const rig = new InThreadRig();
+    const rig = new InThreadHarness();
     const first = await rig.open();
     const jobs = await rig.until(
       first.enqueue(['a', 'b'].map((payload) => ({ queue: 'mail', name: 'send', payload, maxAttempts: 1 }))),

@@ -3,7 +3,7 @@ import { settled } from '@holdfast/testing';
 import { describe, expect, it } from 'vitest';
 import type { ClaimedJob } from '../../src/engine/engine-calls.js';
 import { formatToken, makeToken } from '../../src/identity.js';
-import { ClientRig } from './client-harness.js';
+import { ClientHarness } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 1000, waitMs: 5000, worker: 'w' };
@@ -28,13 +28,13 @@ function claimedJob(number: number): ClaimedJob {
 
 describe('calls of one turn', () => {
   it('may be more than a function takes arguments', async () => {
-    const store = await new ClientRig().open();
+    const store = await new ClientHarness().open();
     const answers = await Promise.all(Array.from({ length: 150_000 }, () => store.job('abcde-1')));
     expect(answers).toHaveLength(150_000);
   });
 
   it('are one call to the engine for each kind, settling first, and each gets its own answer', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const answers = await Promise.all([
       store.queues(),
@@ -59,7 +59,7 @@ describe('calls of one turn', () => {
   });
 
   it('leave an enqueue with a request id a call of its own, in its place among the others', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const answers = await Promise.all([
       store.enqueue([JOB]),
@@ -72,7 +72,7 @@ describe('calls of one turn', () => {
   });
 
   it('are answered for the jobs that they had, whatever their caller does with its list meanwhile', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const lists = [
       [JOB, JOB],
@@ -85,7 +85,7 @@ describe('calls of one turn', () => {
   });
 
   it('are merged also when they are made by promises that follow from each other', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const layered = async (layers: number): Promise<unknown> => {
       if (layers > 0) return layered(layers - 1);
@@ -96,14 +96,14 @@ describe('calls of one turn', () => {
   });
 
   it('need no engine when there is nothing in them', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     expect(await Promise.all([store.enqueue([]), store.ack([]), store.release([])])).toEqual([[], [], []]);
     expect(rig.engine.told).toEqual([]);
   });
 
   it('leave the others alone when one of them is refused', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const [good, bad, also] = await Promise.allSettled([
       store.enqueue([{ ...JOB, payload: 'a' }]),
@@ -120,7 +120,7 @@ describe('calls of one turn', () => {
 
 describe('claim', () => {
   it('answers the leased jobs', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
     await settled();
@@ -140,7 +140,7 @@ describe('claim', () => {
   });
 
   it('ends when its signal aborts', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const abort = new AbortController();
     const claim = store.claim({ ...CLAIM, signal: abort.signal });
@@ -151,14 +151,14 @@ describe('claim', () => {
   });
 
   it('is not even asked for when its signal has aborted before', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     expect(await store.claim({ ...CLAIM, signal: AbortSignal.abort() })).toEqual([]);
     expect(rig.engine.told).toEqual([]);
   });
 
   it('hands back what was leased to it before the abort arrived', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const abort = new AbortController();
     const claim = store.claim({ ...CLAIM, signal: abort.signal });
@@ -172,7 +172,7 @@ describe('claim', () => {
 
 describe('a sign of life', () => {
   it('is given after the calls that were made before it, and only then leases end', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onLeasesDue();
     rig.hooks.onLeasesDue();
@@ -186,7 +186,7 @@ describe('a sign of life', () => {
   });
 
   it('is measured: how long the application let the engine wait', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onLeasesDue();
     await rig.clock.advance(3000);
@@ -197,7 +197,7 @@ describe('a sign of life', () => {
   });
 
   it('comes after leases that this thread got late were extended', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
     await settled();
@@ -213,7 +213,7 @@ describe('a sign of life', () => {
 
 describe('close', () => {
   it('lets what was asked before it finish, hands leases back, and is done only once', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
     await settled();
@@ -227,7 +227,7 @@ describe('close', () => {
   });
 
   it('refuses what comes after it', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const closing = store.close();
     await expect(store.enqueue([JOB])).rejects.toBeInstanceOf(StoreClosedError);
@@ -239,7 +239,7 @@ describe('close', () => {
   });
 
   it('ends in bounded time when the engine does not', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.close = () => {};
     const closing = expect(store.close()).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'unknown' });
@@ -252,7 +252,7 @@ describe('close', () => {
 
 describe('acts of operators', () => {
   it('are checked, told to the engine, and answered in texts', async () => {
-    const rig = new ClientRig();
+    const rig = new ClientHarness();
     const store = await rig.open();
     const by = { actor: 'olga' };
     const ids = { ids: ['abcde-1'] };

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { ClientRig } from './client-harness.js';
+import { ClientHarness } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const SEARCH = { state: 'dead', errorText: 'refused' } as const;
 const PAGE = { limit: 10 };
 
 it('asks for one slice at a time, however many search, and keeps no other call waiting for them', async () => {
-  const rig = new ClientRig();
+  const rig = new ClientHarness();
   const store = await rig.open();
   const searches = Array.from({ length: 20 }, () => [store.browse(SEARCH, PAGE), store.plan!({ all: SEARCH })]);
   await Promise.all([store.browse({ state: 'dead' }, PAGE), store.plan!({ ids: ['abcde-1'] }), store.enqueue([JOB])]);
@@ -16,7 +16,7 @@ it('asks for one slice at a time, however many search, and keeps no other call w
 });
 
 it('answers each search that waits for its turn when the store closes', async () => {
-  const rig = new ClientRig();
+  const rig = new ClientHarness();
   const store = await rig.open();
   const searches = Promise.allSettled([1, 2, 3].map(() => store.browse(SEARCH, PAGE)));
   await store.close();

@@ -3,7 +3,7 @@ import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { SEGMENT_HEADER_BYTES } from '../../src/log/index.js';
 import { allJobs, compact, stage } from '../model/compaction/staged-store.js';
-import { EngineRig } from '../model/engine-harness.js';
+import { EngineHarness } from '../model/engine-harness.js';
 import {
   afterCut,
   afterFlip,
@@ -34,7 +34,7 @@ function sampleOf(end: 'killed' | 'closed' | 'removing'): LogSample {
 }
 
 /** The process ends when the segments that it has emptied are retired, and before the first file of them is removed. */
-function endAtRemoval(rig: EngineRig): void {
+function endAtRemoval(rig: EngineHarness): void {
   rig.files.watch = (kind) => {
     if (kind === 'remove') rig.files.plan = { atStep: rig.files.steps, fault: 'end' };
   };
@@ -125,7 +125,7 @@ function jobsOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): st
   const disk = diskOf(sample, changed);
   const before = disk.contents();
   try {
-    const rig = new EngineRig({ disk, segmentBytes: 2000, completedKept: 3, compactionStepJobs: 0 });
+    const rig = new EngineHarness({ disk, segmentBytes: 2000, completedKept: 3, compactionStepJobs: 0 });
     return createHash('sha1')
       .update(JSON.stringify(allJobs(rig)))
       .digest('hex');

@@ -6,7 +6,7 @@ import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { crc32c, examineLog, type FileSystem, NodeFileSystem } from '../../src/log/index.js';
 import { RECORD } from '../../src/state/records/record-kinds.js';
 import { allJobs } from '../model/compaction/staged-store.js';
-import { eachOf, newAnswer, noteIn, SHAPE } from '../model/engine-harness.js';
+import { captureIn, eachOf, newCapture, SHAPE } from '../model/engine-harness.js';
 import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-life.js';
 
 interface LogPlace {
@@ -75,9 +75,9 @@ it('shows what it showed then, also after another open, a power cut and compacti
 
 it('remembers calls and keys of then', () => {
   const rig = openFiles(files(), VIEW.wallMs);
-  const again = newAnswer<Parameters<typeof eachOf>[0]>();
+  const again = newCapture<Parameters<typeof eachOf>[0]>();
   const before = rig.engine.queues().length;
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '"asked for once"' }]), noteIn(again), GOLDEN_REQUEST);
+  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '"asked for once"' }]), captureIn(again), GOLDEN_REQUEST);
   rig.settle();
   expect(again.error).toBeUndefined();
   const [job] = eachOf(again.value!);

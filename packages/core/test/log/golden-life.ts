@@ -1,6 +1,6 @@
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { allJobs, compact, stage, YEAR_MS } from '../model/compaction/staged-store.js';
-import { answered, EngineRig, newAnswer, noteIn, SHAPE } from '../model/engine-harness.js';
+import { answered, captureIn, EngineHarness, newCapture, SHAPE } from '../model/engine-harness.js';
 import { SimInode } from '../sim/sim-inode.js';
 
 const HOUR_MS = 3_600_000;
@@ -22,7 +22,7 @@ export const GOLDEN_RETENTION = {
 export const GOLDEN_REQUEST = { id: 'order-4711', fingerprint: '0123456789abcdef0123456789abcdef' } as const;
 
 /** A life in which every kind of record is written, with as many of its forms as there are. It ends in the midst of its work. */
-export function liveGolden(): EngineRig {
+export function liveGolden(): EngineHarness {
   const rig = stage({ retention: GOLDEN_RETENTION });
   remember(rig, GOLDEN_REQUEST);
   keepWindow(rig);
@@ -47,20 +47,20 @@ export interface GoldenView {
   readonly jobs: readonly object[];
 }
 
-export function viewAfterOpen(rig: EngineRig): GoldenView {
+export function viewAfterOpen(rig: EngineHarness): GoldenView {
   const wallMs = rig.clock.now();
   rig.reopen('killed');
   return { wallMs, jobs: JSON.parse(JSON.stringify(allJobs(rig))) as object[] };
 }
 
 /** Bytes by name. */
-export function filesOf(rig: EngineRig): Map<string, Uint8Array> {
+export function filesOf(rig: EngineHarness): Map<string, Uint8Array> {
   const files = [...rig.disk.directory('/store').current].filter(([name]) => name.endsWith('.segment'));
   return new Map(files.map(([name, { current }]) => [name, Uint8Array.from(current)]));
 }
 
 /** A job that was completed and forgotten still takes its key. */
-function keepWindow(rig: EngineRig): void {
+function keepWindow(rig: EngineHarness): void {
   const windows = { ...SHAPE, queue: 'windows' };
   rig.enqueue({ shape: windows, dedupe: { key: 'report-1', onConflict: 'keep', forMs: YEAR_MS } });
   rig.ack(...rig.claim({ queues: ['windows'] }));
@@ -68,7 +68,7 @@ function keepWindow(rig: EngineRig): void {
   rig.ack(...rig.claim({ queues: ['windows'] }));
 }
 
-function endAttempts(rig: EngineRig): void {
+function endAttempts(rig: EngineHarness): void {
   rig.enqueue(
     { payload: '"retried"', extras: { headers: { traceparent: '00-1-2-01', language: 'de' }, timeoutMs: 5000 } },
     { payload: new Uint8Array([0, 255, 128]) },
@@ -88,7 +88,7 @@ function endAttempts(rig: EngineRig): void {
 }
 
 /** Jobs expire, and ended ones are forgotten for their age. */
-function passAges(rig: EngineRig): void {
+function passAges(rig: EngineHarness): void {
   const brief = { ...SHAPE, queue: 'brief' };
   rig.enqueue({ shape: brief }, { shape: brief }, { shape: { ...SHAPE, queue: 'late' }, expiresInMs: HOUR_MS });
   const [dies, done] = rig.claim({ queues: ['brief'] });
@@ -98,7 +98,7 @@ function passAges(rig: EngineRig): void {
   rig.settle();
 }
 
-function act(rig: EngineRig): void {
+function act(rig: EngineHarness): void {
   const by = { actor: 'olga', reason: 'as the customer asked' };
   const [dead, waits, ready, gone, shown, leaves] = rig.enqueue(
     { shape: { ...SHAPE, queue: 'acts' } },
@@ -117,7 +117,7 @@ function act(rig: EngineRig): void {
   rig.pause('acts', 2 * YEAR_MS, by);
 }
 
-function dedupe(rig: EngineRig): void {
+function dedupe(rig: EngineHarness): void {
   const work = (onConflict: 'keep' | 'replace' | 'runOnceMore', payload: string) => ({
     shape: { ...SHAPE, queue: 'keys' },
     payload,
@@ -130,17 +130,17 @@ function dedupe(rig: EngineRig): void {
   rig.tryEnqueue(work('runOnceMore', '"once more"'));
 }
 
-function remember(rig: EngineRig, request: { readonly id: string; readonly fingerprint: string }): void {
-  const answer = newAnswer();
+function remember(rig: EngineHarness, request: { readonly id: string; readonly fingerprint: string }): void {
+  const answer = newCapture();
   const jobs = [{ shape: SHAPE, payload: '"asked for once"', delayMs: YEAR_MS }];
-  rig.engine.enqueue(inColumns(jobs), noteIn(answer), request);
+  rig.engine.enqueue(inColumns(jobs), captureIn(answer), request);
   rig.settle();
   answered(answer);
 }
 
 /** The files of another version, opened by this one. */
-export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number): EngineRig {
-  const rig = new EngineRig({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
+export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number): EngineHarness {
+  const rig = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
   const directory = rig.disk.directory('/store');
   for (const name of filesOf(rig).keys()) directory.change({ kind: 'remove', name });
   for (const [name, bytes] of files) {

@@ -4,7 +4,7 @@ import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameHeader } from '../../s
 import { finishRecord, RECORD_HEADER_BYTES } from '../../src/log/format/record-codec.js';
 import { locationOffset, locationSegment, segmentName } from '../../src/log/format/segment-name.js';
 import { crc32c, examineLog } from '../../src/log/index.js';
-import type { EngineRig } from '../model/engine-harness.js';
+import type { EngineHarness } from '../model/engine-harness.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { filesOf, liveGolden, openFiles } from './golden-life.js';
 
@@ -39,7 +39,7 @@ it(`refuses or serves a log whose records were changed and summed again (seed ${
   expect(Math.min(answers.refused, answers.served)).toBeGreaterThan(0);
 });
 
-function placesByKind(rig: EngineRig): Map<number, Place[]> {
+function placesByKind(rig: EngineHarness): Map<number, Place[]> {
   const places = new Map<number, Place[]>();
   const frames: FrameHeader[] = [];
   examineLog(rig.files, '/store', {
@@ -68,7 +68,7 @@ function forged(file: Uint8Array, { frame, offset, recordBytes }: Place, random:
   return bytes;
 }
 
-function readAndCompact(rig: EngineRig): void {
+function readAndCompact(rig: EngineHarness): void {
   const page = unlessDamaged(() => rig.engine.browse({}, { limit: 200 }));
   for (const { id } of page?.rows ?? []) unlessDamaged(() => rig.engine.job(id));
   for (let turn = 0; turn < 30; turn++) rig.advance(3);

@@ -4,7 +4,15 @@ import type { ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { parseId } from '../../src/identity.js';
 import type { FaultPlan } from '../sim/sim-file-system.js';
-import { type Answer, EngineRig, eachOf, newAnswer, noteIn, type RigOptions, SHAPE } from './engine-harness.js';
+import {
+  type Answer,
+  captureIn,
+  EngineHarness,
+  eachOf,
+  type HarnessOptions,
+  newCapture,
+  SHAPE,
+} from './engine-harness.js';
 import { expectEqual } from './expect-equal.js';
 
 const MAX_ATTEMPTS = 3;
@@ -30,8 +38,8 @@ interface KnownJob {
  * A store whose process or machine ends at any step, or whose disk fails, again and again, on one disk. All that was answered is kept
  * here and compared after each open; nothing is ever forgotten or released, so every stored job must be there.
  */
-export class CrashLife {
-  readonly rig: EngineRig;
+export class CrashRun {
+  readonly rig: EngineHarness;
   opens = 0;
   faults = 0;
   lostAcks = 0;
@@ -59,8 +67,8 @@ export class CrashLife {
 
   movedJobs = 0;
 
-  constructor(seed: number, sizes: RigOptions = { segmentBytes: 64 * 1024 }) {
-    this.rig = new EngineRig({ seed, completedKept: 1e6, ...sizes });
+  constructor(seed: number, sizes: HarnessOptions = { segmentBytes: 64 * 1024 }) {
+    this.rig = new EngineHarness({ seed, completedKept: 1e6, ...sizes });
   }
 
   /** One process, until it ends in some way; then the next one opens. */
@@ -181,9 +189,9 @@ export class CrashLife {
       };
     }
     const job = random.pick(this.#held);
-    const answer = newAnswer<readonly SettleResult[]>();
+    const answer = newCapture<readonly SettleResult[]>();
     if (which === 3) {
-      rig.engine.ack([job], noteIn(answer));
+      rig.engine.ack([job], captureIn(answer));
       return () => {
         const known = this.#known.get(job.id);
         if (known?.ack === 'none' && answer.value?.[0] === 'ok') known.ack = 'answered';
@@ -191,7 +199,7 @@ export class CrashLife {
     }
     const error = { class: 'E', message: 'failed' };
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-    rig.engine.fail([{ ...job, error, then: 'backoff' }], noteIn(answer));
+    rig.engine.fail([{ ...job, error, then: 'backoff' }], captureIn(answer));
     return () => {};
   }
 
@@ -259,10 +267,10 @@ export class CrashLife {
   /** A request that was made before must not store its payloads again, whether it was answered or not: `#meet` finds it out. */
   #send(payloads: readonly string[], requestId?: string): () => void {
     const shape = { ...SHAPE, maxAttempts: MAX_ATTEMPTS };
-    const answer = newAnswer<EnqueueResult>();
+    const answer = newCapture<EnqueueResult>();
     const request = requestId === undefined ? undefined : { id: requestId, fingerprint: FINGERPRINT };
     const jobs = payloads.map((payload) => ({ shape, payload }));
-    this.rig.engine.enqueue(inColumns(jobs), noteIn(answer), request);
+    this.rig.engine.enqueue(inColumns(jobs), captureIn(answer), request);
     this.#enqueues.push({ payloads, answer, isRequest: requestId !== undefined });
     return () => {};
   }

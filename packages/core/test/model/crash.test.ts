@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseSeed } from '../sim/seeded-random.js';
-import { CrashLife } from './crash-run.js';
+import { CrashRun } from './crash-run.js';
 
 const seed = chooseSeed();
 const LIVES = Number(process.env.HOLDFAST_RUNS ?? 25);
@@ -34,7 +34,7 @@ for (const [what, sizes] of Object.entries(SIZES)) {
       refusedOpens: 0,
     };
     for (let life = 0; life < LIVES; life++) {
-      const crash = new CrashLife(seed + life, sizes);
+      const crash = new CrashRun(seed + life, sizes);
       try {
         for (let process = 0; process < PROCESSES; process++) crash.live(15);
         crash.drain();

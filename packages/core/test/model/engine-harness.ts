@@ -12,6 +12,7 @@ import type {
 import { checkedRetention } from '@holdfast/contract/rules';
 import { VirtualClock } from '@holdfast/testing';
 import type {
+  Cancellable,
   ClaimedJob,
   CloneResult,
   EngineAck,
@@ -25,7 +26,6 @@ import type {
   EnqueueResult,
   JobAct,
   JobShape,
-  PendingClaim,
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { type EngineOptions, LogEngine } from '../../src/engine/log-engine.js';
@@ -56,7 +56,7 @@ export interface Answer<Value> {
   value: Value | undefined;
 }
 
-export interface RigOptions {
+export interface HarnessOptions {
   readonly seed?: number;
   /** With a store on it already, perhaps. */
   readonly disk?: SimDisk;
@@ -73,20 +73,20 @@ export interface RigOptions {
 }
 
 /** An engine on a simulated disk and a virtual clock, with short calls for tests. */
-export class EngineRig {
+export class EngineHarness {
   readonly clock = new VirtualClock();
   readonly disk: SimDisk;
   readonly random: SeededRandom;
   readonly fatal: HoldfastError[] = [];
   /** Of the next open. */
-  options: RigOptions;
+  options: HarnessOptions;
   leasesDue = 0;
   fullChanges = 0;
   alive: boolean;
   files: SimFileSystem;
   engine: LogEngine;
 
-  constructor(options: RigOptions = {}) {
+  constructor(options: HarnessOptions = {}) {
     this.options = options;
     this.alive = options.alive ?? true;
     this.disk = options.disk ?? new SimDisk();
@@ -142,9 +142,9 @@ export class EngineRig {
   }
 
   startEnqueue(...jobs: Partial<EngineJob>[]): Answer<EnqueueResult> {
-    const answer = newAnswer<EnqueueResult>();
+    const answer = newCapture<EnqueueResult>();
     const whole = jobs.map((job) => ({ shape: SHAPE, payload: '{}', ...job }));
-    this.engine.enqueue(inColumns(whole), noteIn(answer));
+    this.engine.enqueue(inColumns(whole), captureIn(answer));
     return answer;
   }
 
@@ -156,15 +156,15 @@ export class EngineRig {
 
   startClaim(request: Partial<EngineClaim> = {}): {
     readonly answer: Answer<readonly ClaimedJob[]>;
-    readonly pending: PendingClaim;
+    readonly pending: Cancellable;
   } {
-    const answer = newAnswer<readonly ClaimedJob[]>();
+    const answer = newCapture<readonly ClaimedJob[]>();
     const whole = { queues: ['mail'], limit: 100, leaseMs: 30_000, waitMs: 0, worker: 'worker-1', ...request };
-    return { answer, pending: this.engine.claim(whole, noteIn(answer)) };
+    return { answer, pending: this.engine.claim(whole, captureIn(answer)) };
   }
 
   ack(...items: EngineAck[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.ack(items, noteIn(answer)));
+    return this.#now((answer) => this.engine.ack(items, captureIn(answer)));
   }
 
   fail(
@@ -175,24 +175,24 @@ export class EngineRig {
     const list = 'id' in refs ? [refs] : refs;
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
     const items = list.map(({ id, token }) => ({ id, token, error, then: ending }));
-    return this.#now((answer) => this.engine.fail(items, noteIn(answer)));
+    return this.#now((answer) => this.engine.fail(items, captureIn(answer)));
   }
 
   release(...items: EngineRelease[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.release(items, noteIn(answer)));
+    return this.#now((answer) => this.engine.release(items, captureIn(answer)));
   }
 
   extend(...items: EngineExtend[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.extend(items, noteIn(answer)));
+    return this.#now((answer) => this.engine.extend(items, captureIn(answer)));
   }
 
   note(...items: EngineNote[]): readonly SettleResult[] {
-    return this.#now((answer) => this.engine.note(items, noteIn(answer)));
+    return this.#now((answer) => this.engine.note(items, captureIn(answer)));
   }
 
   act(act: JobAct | SimpleAct, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
     const whole: JobAct = typeof act === 'string' ? { kind: act } : act;
-    return this.#now((answer) => this.engine.act(whole, selection, by, noteIn(answer)));
+    return this.#now((answer) => this.engine.act(whole, selection, by, captureIn(answer)));
   }
 
   ids(...ids: number[]): Selection {
@@ -200,15 +200,16 @@ export class EngineRig {
   }
 
   clone(id: number, payload?: Payload, by: ActionOrigin = { actor: 'olga' }): number | undefined {
-    return this.#now<CloneResult>((answer) => this.engine.clone({ id: this.text(id), payload, by }, noteIn(answer))).id;
+    return this.#now<CloneResult>((answer) => this.engine.clone({ id: this.text(id), payload, by }, captureIn(answer)))
+      .id;
   }
 
   pause(queue: string, forMs?: number, by: ActionOrigin = { actor: 'olga' }): QueuePause {
-    return this.#now((answer) => this.engine.pause({ queue, forMs, by }, noteIn(answer)));
+    return this.#now((answer) => this.engine.pause({ queue, forMs, by }, captureIn(answer)));
   }
 
   resume(queue: string, by: ActionOrigin = { actor: 'olga' }): boolean {
-    return this.#now((answer) => this.engine.resume({ queue, by }, noteIn(answer)));
+    return this.#now((answer) => this.engine.resume({ queue, by }, captureIn(answer)));
   }
 
   /** Changes one byte of the first file that holds the text. */
@@ -236,7 +237,7 @@ export class EngineRig {
 
   /** A call whose answer is looked at when its turn has ended. */
   #now<Value>(call: (answer: Answer<Value>) => void): Value {
-    const answer = newAnswer<Value>();
+    const answer = newCapture<Value>();
     call(answer);
     this.settle();
     // Acts on many jobs go on in the next turns.
@@ -282,11 +283,11 @@ export function eachOf({ firstId, scheduled, each }: EnqueueResult): { id: numbe
   });
 }
 
-export function newAnswer<Value>(): Answer<Value> {
+export function newCapture<Value>(): Answer<Value> {
   return { called: 0, error: undefined, value: undefined };
 }
 
-export function noteIn<Value>(answer: Answer<Value>) {
+export function captureIn<Value>(answer: Answer<Value>) {
   return (error: HoldfastError | undefined, value: Value | undefined): void => {
     answer.called++;
     answer.error = error;

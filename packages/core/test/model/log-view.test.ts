@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LogView } from '../../src/engine/log-view.js';
 import { LogSnapshot } from '../../src/log/reading/log-snapshot.js';
-import type { EngineRig } from './engine-harness.js';
-import { EngineLife } from './model-run.js';
+import type { EngineHarness } from './engine-harness.js';
+import { ModelRun } from './model-run.js';
 import { operation } from './operations.js';
 
 const given = process.env.HOLDFAST_SEED;
@@ -17,11 +17,11 @@ const operations = fc.array(
   { minLength: 10, maxLength: 40, size: 'max' },
 );
 
-function viewOf({ files, clock, options, engine }: EngineRig, formerStoreTag?: string): LogView {
+function viewOf({ files, clock, options, engine }: EngineHarness, previousStoreTag?: string): LogView {
   const directory = engine.storage().location;
   const fileSystem = LogSnapshot.take(files, directory);
   return LogView.open({
-    ...{ directory, fileSystem, clock, formerStoreTag },
+    ...{ directory, fileSystem, clock, previousStoreTag },
     retention: checkedRetention(options.retention),
   });
 }
@@ -68,7 +68,7 @@ it.each([64 * 1024, 1000])(
     let jobs = 0;
     fc.assert(
       fc.property(operations, (steps) => {
-        const life = new EngineLife(seed, { segmentBytes, compactionStepJobs: 1 });
+        const life = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
         for (const one of steps) {
           life.step(one);
           const shown = shownBy(viewOf(life.rig));
@@ -83,7 +83,7 @@ it.each([64 * 1024, 1000])(
 );
 
 it('lets jobs become due and pauses end by its clock, without a new reading', () => {
-  const { rig } = new EngineLife(1);
+  const { rig } = new ModelRun(1);
   rig.enqueue({ delayMs: 1000 });
   rig.engine.pause({ queue: 'mail', forMs: 2000, by: { actor: 'grace' } }, () => {});
   rig.settle();
@@ -96,7 +96,7 @@ it('lets jobs become due and pauses end by its clock, without a new reading', ()
 });
 
 it('refuses another store in the place of the one that it showed', () => {
-  const { rig } = new EngineLife(1);
+  const { rig } = new ModelRun(1);
   const view = viewOf(rig);
   expect(viewOf(rig, view.storeTag).storeTag).toBe(view.storeTag);
   expect(() => viewOf(rig, 'zzzzz')).toThrow('another store');

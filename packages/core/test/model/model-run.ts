@@ -3,9 +3,9 @@ import { checkedRetention } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { parseToken } from '../../src/identity.js';
 import { LIMITS } from '../../src/limits.js';
-import { EngineRig, type RigOptions, SHAPE } from './engine-harness.js';
+import { EngineHarness, type HarnessOptions, SHAPE } from './engine-harness.js';
 import { expectEqual } from './expect-equal.js';
-import { BACKOFF_MS, type NaiveAct, NaiveEngine, type NaiveJob, type NaiveTime, targetOf } from './naive-engine.js';
+import { BACKOFF_MS, type NaiveAction, NaiveEngine, type NaiveJob, type NaiveTime, targetOf } from './naive-engine.js';
 import type { Operation } from './operations.js';
 
 const ENDED = { count: 3, ageMs: 4000 };
@@ -18,8 +18,8 @@ const RETENTION: RetentionOptions = {
 const NO_PAUSE = { sinceMs: undefined, untilMs: undefined };
 
 /** An engine and its model, led through the same life. Throws where they differ. */
-export class EngineLife {
-  readonly rig: EngineRig;
+export class ModelRun {
+  readonly rig: EngineHarness;
   readonly model = new NaiveEngine(checkedRetention(RETENTION));
   /** Every lease that was ever handed out. */
   readonly #handles: { readonly id: number; readonly token: number }[] = [];
@@ -28,8 +28,8 @@ export class EngineLife {
 
   movedJobs = 0;
 
-  constructor(seed: number, sizes: RigOptions = { segmentBytes: 64 * 1024 }) {
-    this.rig = new EngineRig({ seed, retention: RETENTION, ...sizes });
+  constructor(seed: number, sizes: HarnessOptions = { segmentBytes: 64 * 1024 }) {
+    this.rig = new EngineHarness({ seed, retention: RETENTION, ...sizes });
   }
 
   step(operation: Operation): void {
@@ -279,7 +279,7 @@ function shownNotes({ progress, lines = [], droppedLines = 0 }: Attempt) {
   return { progress, lines: lines.map(({ text }) => text), droppedLines };
 }
 
-function jobAct(kind: NaiveAct, priority: number): Parameters<EngineRig['act']>[0] {
+function jobAct(kind: NaiveAction, priority: number): Parameters<EngineHarness['act']>[0] {
   if (kind === 'reprioritise') return { kind, priority };
   return kind === 'transfer' ? { kind, queue: targetOf(priority) } : kind;
 }

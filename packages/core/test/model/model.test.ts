@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { EngineLife } from './model-run.js';
+import { ModelRun } from './model-run.js';
 import { operation } from './operations.js';
 
 /** HOLDFAST_SEED replays a run; a failure prints its seed and the shortest life that shows it. */
@@ -12,7 +12,7 @@ it(`lives as the naive model does (seed ${seed}, ${RUNS} lives)`, { timeout: 300
   let steps = 0;
   fc.assert(
     fc.property(fc.array(operation, { minLength: 5, maxLength: 60, size: 'max' }), (operations) => {
-      const life = new EngineLife(seed);
+      const life = new ModelRun(seed);
       for (const one of operations) {
         life.step(one);
         steps++;
@@ -32,7 +32,7 @@ it(`lives the same while segments are tiny and compaction never rests (seed ${se
       fc.array(operation, { minLength: 20, maxLength: 80, size: 'max' }),
       fc.constantFrom(300, 1000, 4000),
       (operations, segmentBytes) => {
-        const life = new EngineLife(seed, { segmentBytes, compactionStepJobs: 1 });
+        const life = new ModelRun(seed, { segmentBytes, compactionStepJobs: 1 });
         for (const one of operations) life.step(one);
         sum.moved += life.movedJobs;
         sum.freed += life.rig.engine.storage().compaction!.freedBytes;

@@ -1,6 +1,6 @@
 import { type ActionOutcome, type JobState, LIFECYCLE, type Retention, type SettleResult } from '@holdfast/contract';
 import { boundsOf, type CheckedDedupe, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
-import { NaiveNotes, type NaiveTold } from './naive-notes.js';
+import { type NaiveNote, NaiveNotes } from './naive-notes.js';
 
 /** A job as the model sees it: an object with everything in it. */
 export interface NaiveJob {
@@ -47,7 +47,7 @@ export interface NaiveSpec {
   readonly dedupe?: CheckedDedupe | undefined;
 }
 
-export interface NaiveAnswer {
+export interface NaiveEnqueued {
   readonly id: number;
   readonly state: JobState;
   readonly outcome: 'created' | 'duplicate' | 'replaced';
@@ -60,7 +60,7 @@ export interface NaivePause {
   holds: boolean;
 }
 
-export type NaiveAct = 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
+export type NaiveAction = 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
 
 /** Where a transfer goes: drawn with the priority, so that an operation needs no more fields. */
 export function targetOf(priority: number): string {
@@ -87,7 +87,7 @@ export class NaiveEngine {
     this.#retention = retention;
   }
 
-  enqueue(specs: readonly NaiveSpec[], { wallMs }: NaiveTime): NaiveAnswer[] {
+  enqueue(specs: readonly NaiveSpec[], { wallMs }: NaiveTime): NaiveEnqueued[] {
     return specs.map((spec) => {
       const { queue, dedupe } = spec;
       const holders = this.jobs.filter((job) => job.takesKey && job.queue === queue && job.key === dedupe?.key);
@@ -201,7 +201,7 @@ export class NaiveEngine {
     return answer;
   }
 
-  note(id: number, token: number, told: NaiveTold): SettleResult {
+  note(id: number, token: number, told: NaiveNote): SettleResult {
     const job = this.#find(id);
     const answer = this.#check(job, token);
     if (answer === 'ok') job?.notes.add(told);
@@ -220,7 +220,7 @@ export class NaiveEngine {
     return dead.length;
   }
 
-  act(kind: NaiveAct, priority: number, jobs: readonly NaiveJob[], { wallMs }: NaiveTime): ActionOutcome {
+  act(kind: NaiveAction, priority: number, jobs: readonly NaiveJob[], { wallMs }: NaiveTime): ActionOutcome {
     const skipped: Partial<Record<JobState, number>> = {};
     let done = 0;
     for (const job of jobs) {

@@ -1,7 +1,7 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
 /** What a note says. */
-export interface NaiveTold {
+export interface NaiveNote {
   readonly progress: string | undefined;
   readonly lines: readonly string[];
   readonly droppedLines: number;
@@ -15,7 +15,7 @@ export class NaiveNotes {
     this.#attempts.push({ progress: undefined, lines: [], dropped: 0 });
   }
 
-  add({ progress, lines, droppedLines }: NaiveTold): void {
+  add({ progress, lines, droppedLines }: NaiveNote): void {
     const attempt = this.#attempts.at(-1)!;
     attempt.progress = progress ?? attempt.progress;
     attempt.lines.push(...lines);

@@ -1,7 +1,7 @@
 import { JOB_STATES, type JobState } from '@holdfast/contract';
 import fc from 'fast-check';
 import type { NaiveSpec } from './naive-engine.js';
-import type { NaiveTold } from './naive-notes.js';
+import type { NaiveNote } from './naive-notes.js';
 
 /** One step of a random life. Numbers named `pick` choose among what there is then. */
 export type Operation =
@@ -17,7 +17,7 @@ export type Operation =
   | { readonly act: 'fail'; readonly pick: number; readonly ending: 'backoff' | 'dead' | 'cancel' | number }
   | { readonly act: 'release'; readonly pick: number; readonly delayMs: number }
   | { readonly act: 'extend'; readonly pick: number; readonly leaseMs: number }
-  | { readonly act: 'note'; readonly pick: number; readonly told: NaiveTold }
+  | { readonly act: 'note'; readonly pick: number; readonly told: NaiveNote }
   | { readonly act: 'redrive'; readonly picks: readonly number[] | 'all' }
   | {
       readonly act: 'act';

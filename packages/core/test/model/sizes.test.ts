@@ -20,7 +20,7 @@ interface Given {
 }
 
 /** A store that is given contents of all sizes, and has to give back every byte. */
-class SizedLife {
+class SizedRun {
   readonly #random = new SeededRandom(seed);
   readonly #sizes = new EdgeSizes(this.#random);
   readonly #given = new Map<string, Given>();
@@ -133,7 +133,7 @@ function expectSame(what: string, found: unknown, given: unknown): void {
 
 it(`gives back every byte at sizes around all limits and buffers (HOLDFAST_SEED=${seed})`, async () => {
   const rig = new LogStoreRig({ segmentBytes: 512 * 1024 });
-  const life = new SizedLife(rig, await rig.open());
+  const life = new SizedRun(rig, await rig.open());
   let moved = 0;
   for (let round = 0; round < ROUNDS; round++) {
     await life.creep();

@@ -10,7 +10,7 @@ import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 
 const { inColumns } = await import(new URL('../../dist/engine/enqueue/engine-jobs.js', import.meta.url).href);
 const { LogEngine } = await import(new URL('../../dist/engine/log-engine.js', import.meta.url).href);
-const { jobCallHandlers } = await import(new URL('../../dist/host/store-call-handlers.js', import.meta.url).href);
+const { storeCallHandlers } = await import(new URL('../../dist/host/store-call-handlers.js', import.meta.url).href);
 const { NodeFileSystem } = await import(new URL('../../dist/log/index.js', import.meta.url).href);
 const { systemClock } = await import(new URL('../../dist/system-clock.js', import.meta.url).href);
 const JOBS = Number(process.argv[3] ?? 400_000);
@@ -34,7 +34,7 @@ const engine = LogEngine.open({
   },
   onLeasesDue: () => {},
 });
-const handlers = jobCallHandlers(engine, {
+const handlers = storeCallHandlers(engine, {
   monotonicMs: () => systemClock.monotonicMs(),
   applicationStallMsMax: () => 0,
   close: () => {},

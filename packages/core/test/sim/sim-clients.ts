@@ -1,6 +1,7 @@
 import type { ActionOutcome, QueuePause, SettleResult } from '@holdfast/contract';
 import type { CheckedNote } from '@holdfast/contract/rules';
 import type {
+  Cancellable,
   ClaimedJob,
   CloneResult,
   EngineClaim,
@@ -8,7 +9,6 @@ import type {
   EnqueueResult,
   JobAct,
   JobShape,
-  PendingClaim,
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { delivered } from './delivery-check.js';
@@ -42,7 +42,7 @@ export class SimClients {
   readonly keyed: KeyedClients;
   readonly #settings: WorldSettings;
   readonly #handles: Handle[] = [];
-  #waiting: PendingClaim[] = [];
+  #waiting: Cancellable[] = [];
   readonly #prefix: string;
   #payloads = 0;
 

@@ -54,7 +54,7 @@ export class StoreRun {
       segments: 0,
       bytesRead: 0,
       recordsReplayed: 0,
-      leasesEnded: this.#endFormerLeases(moment),
+      leasesEnded: this.#failInterruptedLeases(moment),
       epoch: book.epoch,
     };
     this.#catchUp();
@@ -162,7 +162,7 @@ export class StoreRun {
     return overdue.length;
   }
 
-  #endFormerLeases(moment: Moment): RecoveryReport['leasesEnded'] {
+  #failInterruptedLeases(moment: Moment): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
     for (const job of this.#book.leasedInOrder()) {
       this.#book.endAttempt(job, 'processEnded', processEndedError(job.lease.worker), 'backoff', moment);

@@ -1,6 +1,6 @@
 import type { Enqueued, NewJob } from '@holdfast/contract';
 import { requestFingerprint } from '@holdfast/contract/rules';
-import type { EnqueuedBatch, JobCalls } from '../../protocol/store-messages.js';
+import type { EnqueuedBatch, StoreCalls } from '../../protocol/store-messages.js';
 import type { CallSource, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 import { EnqueueBatching } from './enqueue-batching.js';
@@ -10,14 +10,14 @@ import { appendAll } from './merged-calls.js';
 const MESSAGE_CALLS_MAX = 64;
 
 /** Enqueues that may be repeated: each is a call of its own, because its answer is remembered as a whole. */
-export class RepeatableEnqueues {
-  readonly #calls: PortClient<JobCalls>;
+export class IdempotentEnqueues {
+  readonly #calls: PortClient<StoreCalls>;
   readonly #before: CallSource;
   readonly #backlog: EnqueueBacklog;
   readonly #batching: EnqueueBatching;
 
   /** @param before what was enqueued there earlier in the same turn crosses first */
-  constructor(calls: PortClient<JobCalls>, before: CallSource, backlog: EnqueueBacklog, storeTag: () => string) {
+  constructor(calls: PortClient<StoreCalls>, before: CallSource, backlog: EnqueueBacklog, storeTag: () => string) {
     this.#calls = calls;
     this.#before = before;
     this.#backlog = backlog;

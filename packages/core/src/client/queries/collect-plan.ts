@@ -7,7 +7,7 @@ type States = Partial<Record<JobState | 'missing', number>>;
 export const SAMPLES_MAX = 5;
 
 /** A plan from the slices in which the engine counts, all as of the first of them. */
-export async function wholePlan(
+export async function collectPlan(
   slice: (part: Omit<EnginePlan, 'planned'>) => Promise<PlanPart>,
   scanMax: number = Number.POSITIVE_INFINITY,
 ): Promise<SelectionPlan> {

@@ -1,14 +1,14 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { unpackQueues } from '../../protocol/queue-columns.js';
-import type { JobCalls } from '../../protocol/store-messages.js';
+import type { StoreCalls } from '../../protocol/store-messages.js';
 
 /** Queues that the engine shows at once: a few milliseconds, in which it does nothing else. */
 const QUEUES_PER_ASK = 1000;
 
 export type AskForQueues = <Name extends 'queues' | 'namedQueues'>(
   name: Name,
-  args: JobCalls[Name]['args'],
-) => Promise<JobCalls[Name]['answer']>;
+  args: StoreCalls[Name]['args'],
+) => Promise<StoreCalls[Name]['answer']>;
 
 /** All queues by name. */
 export async function allQueues(ask: AskForQueues): Promise<QueueSummary[]> {

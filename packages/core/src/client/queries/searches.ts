@@ -1,15 +1,15 @@
 import type { Clock, JobFilter, JobRow, Page, PageRequest, SelectionPlan } from '@holdfast/contract';
 import { isSearch } from '@holdfast/contract/rules';
 import type { EnginePlan } from '../../engine/engine-calls.js';
-import type { JobCalls } from '../../protocol/store-messages.js';
-import { SAMPLES_MAX, wholePlan } from './collect-plan.js';
+import type { StoreCalls } from '../../protocol/store-messages.js';
+import { collectPlan, SAMPLES_MAX } from './collect-plan.js';
 import { listPage } from './list-page.js';
 import { searchPage } from './search-page.js';
 
 type AskForSlice = <Name extends 'browse' | 'plan'>(
   name: Name,
-  args: JobCalls[Name]['args'],
-) => Promise<JobCalls[Name]['answer']>;
+  args: StoreCalls[Name]['args'],
+) => Promise<StoreCalls[Name]['answer']>;
 
 /** Pages and plans. Those that search take turns with their slices, so an enqueue waits for one slice however many operators are searching. */
 export class Searches {
@@ -31,7 +31,7 @@ export class Searches {
 
   async plan(planned: EnginePlan['planned'], scanMax: number | undefined): Promise<SelectionPlan> {
     const ask = 'all' in planned ? this.#askFor(planned.all) : this.#ask;
-    const plan = await wholePlan((part) => ask('plan', { planned, ...part }), scanMax);
+    const plan = await collectPlan((part) => ask('plan', { planned, ...part }), scanMax);
     const hasSamples = plan.samples.length >= Math.min(SAMPLES_MAX, plan.matched.value);
     if (hasSamples || 'ids' in planned) return plan;
     // The counters answered in one slice, which did not reach the jobs.

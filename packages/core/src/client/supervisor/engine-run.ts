@@ -71,8 +71,8 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
 
   fatal(error: HoldfastError): void {
     this.#lastError = error;
-    this.#lose(plainWords(error));
-    this.#options.calls.detach(plainWords(error));
+    this.#lose(errorDetail(error));
+    this.#options.calls.detach(errorDetail(error));
     void this.#vanish();
   }
 
@@ -99,7 +99,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   /** The end of a thread may be noticed before its last messages are. */
   #hearLastWords(how: string): string {
     this.#options.calls.drain(this.#process.port, this);
-    const why = this.#lastError === undefined ? how : plainWords(this.#lastError);
+    const why = this.#lastError === undefined ? how : errorDetail(this.#lastError);
     this.#lose(why);
     return why;
   }
@@ -114,6 +114,6 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
 }
 
 /** What happened, for a message that says itself what it means for a call. */
-export function plainWords(error: HoldfastError): string {
+export function errorDetail(error: HoldfastError): string {
   return error instanceof StoreFailedError ? error.detail : error.message;
 }

@@ -1,9 +1,9 @@
 import { HoldfastError, StoreClosedError, StoreFailedError, type TimerHandle } from '@holdfast/contract';
 import type { CallTable } from '../../protocol/messages.js';
-import { EngineRun, type EngineRunOptions, plainWords } from './engine-run.js';
+import { EngineRun, type EngineRunOptions, errorDetail } from './engine-run.js';
 import { HealthReport } from './health-report.js';
 
-export interface EngineKeeperOptions<Calls extends CallTable> extends Omit<EngineRunOptions<Calls>, 'onNotice'> {
+export interface EngineSupervisorOptions<Calls extends CallTable> extends Omit<EngineRunOptions<Calls>, 'onNotice'> {
   /** Called with the greeting of every engine that opened. */
   onOpened(greeting: unknown): void;
   /** @returns what an engine's notice says: why it takes no new jobs, or that it does; `undefined` where it says something else */
@@ -30,9 +30,9 @@ const LASTING = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION']);
  * Keeps an engine running: opens it, opens it again with growing pauses when it is lost, and closes it. All that it needs to know
  * to go on is in the log, so a lost engine costs only the calls that were under way.
  */
-export class EngineKeeper<Calls extends CallTable> {
+export class EngineSupervisor<Calls extends CallTable> {
   readonly health = new HealthReport();
-  readonly #options: EngineKeeperOptions<Calls>;
+  readonly #options: EngineSupervisorOptions<Calls>;
   #run: EngineRun<Calls> | undefined;
   #openedAtMs = 0;
   /** Why the engine takes no new jobs, if so. */
@@ -45,7 +45,7 @@ export class EngineKeeper<Calls extends CallTable> {
   #taking = false;
   #closing: Promise<void> | undefined;
 
-  constructor(options: EngineKeeperOptions<Calls>) {
+  constructor(options: EngineSupervisorOptions<Calls>) {
     this.#options = options;
   }
 
@@ -149,7 +149,7 @@ export class EngineKeeper<Calls extends CallTable> {
   #reopenFailed(error: unknown): void {
     this.#options.calls.detach('The engine could not be opened again.');
     const known = error instanceof HoldfastError ? error : undefined;
-    const why = known === undefined ? String(error) : plainWords(known);
+    const why = known === undefined ? String(error) : errorDetail(known);
     if (known !== undefined && LASTING.has(known.code)) {
       this.#fail(why);
       this.#stopTaking();

@@ -1,11 +1,11 @@
 import { type ActionOutcome, LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 import { ACT_SLICE_JOBS } from './actions.js';
 
 describe('redrive', () => {
   it('makes dead jobs ready with their attempts at 0, records who did it, and counts what it skipped', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [a, b] = rig.enqueue({}, {});
     const [job] = rig.claim({ limit: 1 });
     rig.fail(job!, 'dead');
@@ -28,7 +28,7 @@ describe('redrive', () => {
   });
 
   it('takes all dead jobs of a queue', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({}, {}, { shape: { ...SHAPE, queue: 'web' } });
     rig.fail(rig.claim({ queues: ['mail', 'web'] }), 'dead');
     expect(rig.act('redrive', { all: { state: 'dead', queue: 'mail' } })).toEqual({ matched: 2, done: 2, skipped: {} });
@@ -42,7 +42,7 @@ describe('redrive', () => {
 
 describe('cancel', () => {
   it('keeps scheduled, ready and leased jobs from running, and records who did it', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [ready, scheduled, leased] = rig.enqueue({}, { delayMs: 500 }, { shape: { ...SHAPE, queue: 'web' } });
     const [job] = rig.claim({ queues: ['web'] });
     const by = { actor: 'olga', reason: 'wrong customer' };
@@ -73,10 +73,10 @@ describe('cancel', () => {
   });
 
   it('is durable when it is answered', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, rig.ids(id!), { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, rig.ids(id!), { actor: 'olga' }, captureIn(answer));
     rig.engine.endTurn();
     expect(answer.called).toBe(0);
     rig.files.finishSyncs();
@@ -84,7 +84,7 @@ describe('cancel', () => {
   });
 
   it('ends the attempt that was under way, and no earlier one', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.fail(rig.claim(), { retryInMs: 10 });
     rig.act('cancel', rig.ids(id!));
@@ -92,7 +92,7 @@ describe('cancel', () => {
   });
 
   it('remembers the last cancelled jobs of a queue', () => {
-    const rig = new EngineRig({ completedKept: 2 });
+    const rig = new EngineHarness({ completedKept: 2 });
     const ids = rig.enqueue({}, {}, {}, {});
     rig.act('cancel', { all: { state: 'ready' } });
     const states = () => ids.map((id) => rig.state(id));
@@ -104,7 +104,7 @@ describe('cancel', () => {
 
 describe('remove', () => {
   it('forgets jobs of every state but leased, for good', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {}, {}, {}, { delayMs: 500 });
     const [completed, dead, leased] = rig.claim({ limit: 3 });
     rig.ack(completed!);
@@ -122,7 +122,7 @@ describe('remove', () => {
   });
 
   it('makes room among the cancelled and the completed ones that are remembered', () => {
-    const rig = new EngineRig({ completedKept: 2 });
+    const rig = new EngineHarness({ completedKept: 2 });
     const [a, b, c, d, e, f] = rig.enqueue({}, {}, {}, {}, {}, {});
     rig.act('cancel', rig.ids(a!, b!));
     rig.act('remove', rig.ids(a!));
@@ -140,7 +140,7 @@ describe('remove', () => {
 
 describe('runNow', () => {
   it('makes scheduled jobs ready at once, behind those that were there', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [later] = rig.enqueue({ delayMs: 60_000 });
     const [before] = rig.enqueue({});
     rig.advance(5);
@@ -154,7 +154,7 @@ describe('runNow', () => {
   });
 
   it('lets a retry keep its place', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [first, second] = rig.enqueue({}, {});
     rig.fail(rig.claim({ limit: 1 }), { retryInMs: 60_000 });
     rig.advance(5);
@@ -167,7 +167,7 @@ describe('runNow', () => {
   });
 
   it('wakes a waiting claim', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ delayMs: 60_000 });
     const { answer } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
@@ -181,7 +181,7 @@ describe('transfer', () => {
   const other = { ...SHAPE, queue: 'other' };
 
   it('takes jobs that wait to another queue, each from where it is, and keeps their place through crashes', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [a, b] = rig.enqueue({}, { delayMs: 10 });
     const [there] = rig.enqueue({ shape: other });
     const [c] = rig.enqueue({ shape: { ...SHAPE, queue: 'third' } });
@@ -199,7 +199,7 @@ describe('transfer', () => {
 
 describe('reprioritise', () => {
   it('moves ready and scheduled jobs among the others', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {}, { delayMs: 10 }, {});
     const [a, b, c, d, e] = ids;
     expect(rig.act({ kind: 'reprioritise', priority: 9 }, rig.ids(a!, c!))).toMatchObject({ done: 2 });
@@ -220,13 +220,13 @@ describe('reprioritise', () => {
 
 describe('a selection', () => {
   it('counts an id that is named twice once', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     expect(rig.act('cancel', rig.ids(id!, id!))).toEqual({ matched: 1, done: 1, skipped: {} });
   });
 
   it('of a state that refuses the act is counted and skipped', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({}, {}, { shape: { ...SHAPE, name: 'other' } });
     expect(rig.act('redrive', { all: { state: 'ready', name: 'send' } })).toEqual({
       matched: 2,
@@ -237,12 +237,12 @@ describe('a selection', () => {
   });
 
   it('of many jobs lets claims through, has one answer, and does not take jobs that come meanwhile', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const count = 6 * ACT_SLICE_JOBS;
     const many = Array.from({ length: count }, () => ({}));
     rig.enqueue(...many);
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
     rig.settle();
     expect(answer.called).toBe(0);
     const [claimed] = rig.claim({ limit: 1 });
@@ -255,12 +255,12 @@ describe('a selection', () => {
   });
 
   it('skips what left its state before its turn, under the state that it is in then', () => {
-    const rig = new EngineRig({ completedKept: 1e6 });
+    const rig = new EngineHarness({ completedKept: 1e6 });
     // The last one in the selection is the first one to be claimed.
     const many = Array.from({ length: 6 * ACT_SLICE_JOBS - 1 }, () => ({ shape: { ...SHAPE, priority: 1 } }));
     rig.enqueue(...many, {});
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
     rig.settle();
     const [claimed] = rig.claim({ limit: 1 });
     rig.ack(claimed!);
@@ -270,10 +270,10 @@ describe('a selection', () => {
   });
 
   it('is worked off before a close ends', () => {
-    const rig = new EngineRig({ completedKept: 1e6 });
+    const rig = new EngineHarness({ completedKept: 1e6 });
     rig.enqueue(...Array.from({ length: 3 * ACT_SLICE_JOBS }, () => ({})));
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
     let closed = 0;
     rig.engine.close(() => closed++);
     rig.settle();
@@ -282,10 +282,10 @@ describe('a selection', () => {
   });
 
   it('that a failing store could not finish is answered as unknown', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue(...Array.from({ length: 2 * ACT_SLICE_JOBS }, () => ({})));
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
     rig.settle();
     rig.advance(0);
@@ -295,7 +295,7 @@ describe('a selection', () => {
 
 describe('clone', () => {
   it('makes a linked job, durable, and leaves the other as it is', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const shape = { ...SHAPE, priority: 3, maxAttempts: 2 };
     const [original] = rig.enqueue({ shape, payload: '{"a":1}' });
     rig.fail(rig.claim(), 'dead');
@@ -322,7 +322,7 @@ describe('clone', () => {
   });
 
   it('answers undefined for a job that is not there, and an error of its own for an unreadable payload', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     expect(rig.clone(4711)).toBeUndefined();
     const [id] = rig.enqueue({ payload: '"unreadable"' });
     rig.reopen();
@@ -332,7 +332,7 @@ describe('clone', () => {
   });
 
   it('tells its caller alone that the disk did not give what is cloned, and the engine goes on', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ extras: { headers: { traceparent: '00-1-2-01' } } });
     rig.reopen();
     rig.files.readFailures = 1;

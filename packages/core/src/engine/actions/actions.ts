@@ -26,17 +26,17 @@ import {
 import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
-import { briefText, type LastRoom } from '../disk-space/disk-budget.js';
+import { briefText, type DiskBudget } from '../disk-space/disk-budget.js';
 import type { Done, EngineLeaseRef, JobAct } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { JobSearch } from '../queries/job-search.js';
-import { JobChoice } from './job-selection.js';
+import { JobSelection } from './job-selection.js';
 
 export interface ActionParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly search: JobSearch;
@@ -64,7 +64,7 @@ class ActCall implements DurableCall {
   /** In the order in which they are done; 0 is no job. Empty until they are chosen. */
   ids: readonly number[] | Float64Array;
   /** While its jobs are chosen. */
-  choice: JobChoice | undefined;
+  choice: JobSelection | undefined;
   /** The one that the jobs have to be in; `undefined` where they were named. */
   readonly state: number | undefined;
   /** Named jobs that have changed since are skipped. */
@@ -184,7 +184,7 @@ export class Acts {
     const filter = { state, queue: all.queue, name: all.name };
     const call = new ActCall(act, by, [], state, done);
     if (!refuses(state, EVENT[act.kind])) {
-      call.choice = new JobChoice(table, filter);
+      call.choice = new JobSelection(table, filter);
       return call;
     }
     const count = countJobs(table, filter);

@@ -1,13 +1,13 @@
 import type { ActionOutcome } from '@holdfast/contract';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 import { keeping } from '../../../test/model/retain-last.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';
 import { ACT_SLICE_LOOKS } from './actions.js';
-import { JobChoice } from './job-selection.js';
+import { JobSelection } from './job-selection.js';
 
 const JOBS = 700;
 const READY_MAIL = { state: STATE.ready, queue: 'mail', name: undefined };
@@ -55,7 +55,7 @@ describe('a choice of jobs', () => {
     fc.assert(
       fc.property(fc.array(meanwhile, { maxLength: 20 }), (pieces) => {
         const table = tableOf(JOBS);
-        const choice = new JobChoice(table, READY_MAIL);
+        const choice = new JobSelection(table, READY_MAIL);
         for (const { looks, changes } of pieces) {
           if (!choice.isDone) choice.look(looks);
           for (const [id, isGoing] of changes) change(table, id, isGoing);
@@ -71,12 +71,12 @@ describe('a choice of jobs', () => {
   });
 
   it('of very many jobs goes in pieces, and the act takes what was there when it was called', () => {
-    const rig = new EngineRig({ completedKept: 10 });
+    const rig = new EngineHarness({ completedKept: 10 });
     const count = 2 * ACT_SLICE_LOOKS + 200;
     const many = Array.from({ length: count / 4 }, () => ({}));
     for (let batch = 0; batch < 4; batch++) rig.enqueue(...many);
-    const answer = newAnswer<ActionOutcome>();
-    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, noteIn(answer));
+    const answer = newCapture<ActionOutcome>();
+    rig.engine.act({ kind: 'cancel' }, { all: { state: 'ready' } }, { actor: 'olga' }, captureIn(answer));
     rig.engine.endTurn();
     expect(rig.engine.queues()[0]!.counts).toMatchObject({ ready: count, cancelled: 0 });
     const [claimed] = rig.claim({ limit: 1 });
@@ -88,13 +88,13 @@ describe('a choice of jobs', () => {
   });
 
   it('of several acts is that of the moment when each was called', () => {
-    const rig = new EngineRig({ completedKept: 10 });
+    const rig = new EngineHarness({ completedKept: 10 });
     const count = ACT_SLICE_LOOKS + 2;
     for (let batch = 0; batch < 2; batch++) rig.enqueue(...Array.from({ length: count / 2 }, () => ({})));
-    const [removed, cancelled] = [newAnswer<ActionOutcome>(), newAnswer<ActionOutcome>()];
+    const [removed, cancelled] = [newCapture<ActionOutcome>(), newCapture<ActionOutcome>()];
     const all = { all: { state: 'ready' as const } };
-    rig.engine.act({ kind: 'remove' }, all, { actor: 'olga' }, noteIn(removed));
-    rig.engine.act({ kind: 'cancel' }, all, { actor: 'olga' }, noteIn(cancelled));
+    rig.engine.act({ kind: 'remove' }, all, { actor: 'olga' }, captureIn(removed));
+    rig.engine.act({ kind: 'cancel' }, all, { actor: 'olga' }, captureIn(cancelled));
     rig.settle();
     for (let turn = 0; turn < count && cancelled.called === 0; turn++) rig.advance(0);
     expect(removed.value).toEqual({ matched: count, done: count, skipped: {} });

@@ -6,7 +6,7 @@ import type { Lane } from '../../state/scheduling/lane.js';
  * Ids of all jobs that are in a state when the choice is made, whatever becomes of them before it has looked at them: a walk over the whole
  * table would hold up everybody else, so it goes in pieces, and meanwhile the table tells which jobs leave or enter the state.
  */
-export class JobChoice {
+export class JobSelection {
   readonly #table: JobTable;
   readonly #state: number;
   readonly #isWanted: (lane: Lane) => boolean;

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 
 const BY = { actor: 'olga', reason: 'the mail server is down' };
 
-function pausedOf(rig: EngineRig, queue: string) {
+function pausedOf(rig: EngineHarness, queue: string) {
   return rig.engine.queues().find(({ name }) => name === queue)?.paused;
 }
 
 describe('pause', () => {
   it('keeps the jobs of one queue from being claimed, by any name, and lets the others go on', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [mail] = rig.enqueue({});
     const [web] = rig.enqueue({ shape: { ...SHAPE, queue: 'web' } });
     const pause = rig.pause('mail', undefined, BY);
@@ -24,7 +24,7 @@ describe('pause', () => {
   });
 
   it('lets a leased job end, and holds its retry', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({}, {});
     const [first, second] = rig.claim();
     rig.pause('mail');
@@ -35,7 +35,7 @@ describe('pause', () => {
   });
 
   it('holds for claims that wait, which are served when it ends', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.pause('mail');
     const { answer } = rig.startClaim({ waitMs: 60_000 });
     const [id] = rig.enqueue({});
@@ -46,9 +46,9 @@ describe('pause', () => {
   });
 
   it('is durable when answered and survives a restart, also that of a queue without jobs', () => {
-    const rig = new EngineRig();
-    const answer = newAnswer();
-    rig.engine.pause({ queue: 'empty', by: BY }, noteIn(answer));
+    const rig = new EngineHarness();
+    const answer = newCapture();
+    rig.engine.pause({ queue: 'empty', by: BY }, captureIn(answer));
     rig.engine.endTurn();
     expect(answer.called).toBe(0);
     rig.files.finishSyncs();
@@ -64,7 +64,7 @@ describe('pause', () => {
   });
 
   it('ends by itself at its time, and serves who waits', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     expect(rig.pause('mail', 5000).untilMs).toBe(rig.clock.now() + 5000);
     const { answer } = rig.startClaim({ waitMs: 60_000 });
@@ -77,7 +77,7 @@ describe('pause', () => {
   });
 
   it('ends while the store is closed, and goes on after a restart before its end', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.pause('mail', 5000);
     rig.reopen('crashed');
@@ -88,7 +88,7 @@ describe('pause', () => {
   });
 
   it('ends when the wall clock is set beyond its end, within a minute', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.pause('mail', 3_600_000);
     const { answer } = rig.startClaim({ waitMs: 600_000 });
@@ -99,7 +99,7 @@ describe('pause', () => {
   });
 
   it('that is asked for again has another end and reason, and began when the first one did', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { sinceMs } = rig.pause('mail', 1000);
     rig.advance(500);
     expect(rig.pause('mail', undefined, BY)).toEqual({ sinceMs, ...BY });

@@ -10,14 +10,14 @@ import {
 } from '../../state/records/pause-records.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits, DurableCall } from '../commit/commits.js';
-import type { LastRoom } from '../disk-space/disk-budget.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Done, EnginePause } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 
 export interface PauseParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
   readonly events: Events;
   readonly clock: Clock;
 }

@@ -4,7 +4,7 @@ import { LIMITS } from '../../limits.js';
 import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { Metrics } from '../metrics/metrics.js';
-import { DiskPace } from './sync-latency.js';
+import { SyncLatency } from './sync-latency.js';
 
 /** A call that waits for its answer. */
 export interface Call {
@@ -59,7 +59,7 @@ export class Commits {
   readonly #log: SegmentedLog;
   readonly #clock: Clock;
   readonly #options: CommitOptions;
-  readonly #diskPace = new DiskPace();
+  readonly #diskPace = new SyncLatency();
   /** Answered once all that was decided so far is written. */
   #afterWrite: Call[] = [];
   /** Durable calls whose records are in the coming frame. */

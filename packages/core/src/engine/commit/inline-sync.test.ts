@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
 /** An engine whose disk has shown that it is fast: the clock stands still while it syncs. */
-function fastRig(): EngineRig {
-  const rig = new EngineRig();
+function fastRig(): EngineHarness {
+  const rig = new EngineHarness();
   for (let sync = 0; sync < 20; sync++) rig.enqueue({ shape: { ...SHAPE, queue: 'other' } });
   return rig;
 }
@@ -41,7 +41,7 @@ describe('a lone enqueue on a fast disk', () => {
   });
 
   it('is synced by the engine however long the way to the other thread takes', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     /** @returns whether the last of many was durable at the end of its turn */
     const enqueueMany = (): boolean => {
       let atOnce = true;
@@ -71,7 +71,7 @@ describe('a lone enqueue on a fast disk', () => {
 
 describe('a sync beside the engine', () => {
   it('is told at the end of a turn, though the engine is not free to be told in between', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const answer = rig.startEnqueue({});
     rig.engine.endTurn();
     expect(answer.called).toBe(0);

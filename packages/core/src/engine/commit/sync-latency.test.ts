@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { DiskPace } from './sync-latency.js';
+import { SyncLatency } from './sync-latency.js';
 
 function after(...tookMs: readonly number[]): boolean {
-  const pace = new DiskPace();
+  const pace = new SyncLatency();
   for (const ms of tookMs) pace.took(ms);
   return pace.isFast;
 }

@@ -5,7 +5,7 @@ const FAST_MS = 1;
 const KEPT_PART = 0.8;
 
 /** How long a sync may be expected to take: a slow one is remembered at once, and forgotten over a dozen fast ones. */
-export class DiskPace {
+export class SyncLatency {
   #expectedMs = ASSUMED_MS;
 
   took(ms: number): void {

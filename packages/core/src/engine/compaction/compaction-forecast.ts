@@ -24,7 +24,7 @@ const START_HASTE_MAX = 64;
  * Looks ahead: how much has to be moved before much becomes free, and how much others can write until then. The oldest segments can be
  * full of jobs that live long, with all that is over behind them.
  */
-export class CompactionOutlook {
+export class CompactionForecast {
   readonly #parts: OutlookParts;
   readonly #emptied: () => number;
   #haste = 0;

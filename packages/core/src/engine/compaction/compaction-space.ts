@@ -10,7 +10,7 @@ interface RoomParts {
 }
 
 /** How much compaction may write to a disk that is nearly full, and how fast. */
-export class CompactionRoom {
+export class CompactionSpace {
   readonly #parts: RoomParts;
   /** The commit that has the last copy. */
   #copiedSeq = 0;

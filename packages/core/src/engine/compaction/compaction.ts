@@ -5,12 +5,12 @@ import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { type MoveContents, moveBodyBytes } from '../../state/records/move-record.js';
 import type { Commits } from '../commit/commits.js';
-import { CompactionOutlook } from './compaction-forecast.js';
+import { CompactionForecast } from './compaction-forecast.js';
 import { CompactionPace, type StepBudget } from './compaction-pace.js';
-import { CompactionRoom } from './compaction-space.js';
-import { DrainWatch, WATCH_MS } from './drain-detector.js';
+import { CompactionSpace } from './compaction-space.js';
+import { DrainDetector, WATCH_MS } from './drain-detector.js';
 import { JobMover } from './job-mover.js';
-import { writeStandingFacts } from './metadata-records.js';
+import { rewriteMetadata } from './metadata-records.js';
 
 export interface CompactionParts {
   readonly table: JobTable;
@@ -57,9 +57,9 @@ export class Compaction {
   readonly #parts: CompactionParts;
   readonly #mover: JobMover;
   readonly #pace: CompactionPace;
-  readonly #outlook: CompactionOutlook;
-  readonly #room: CompactionRoom;
-  readonly #drain: DrainWatch;
+  readonly #outlook: CompactionForecast;
+  readonly #room: CompactionSpace;
+  readonly #drain: DrainDetector;
   #notBeforeMs = 0;
   /** The segment that is being emptied, and how far. */
   #moving = 0;
@@ -84,9 +84,9 @@ export class Compaction {
     this.#parts = parts;
     this.#mover = new JobMover(parts.table, parts.log, parts.commits);
     this.#pace = new CompactionPace(parts.clock, parts.stepJobs);
-    this.#outlook = new CompactionOutlook(parts, () => this.#emptied.length);
-    this.#room = new CompactionRoom(parts);
-    this.#drain = new DrainWatch(parts.table.homes, parts.log);
+    this.#outlook = new CompactionForecast(parts, () => this.#emptied.length);
+    this.#room = new CompactionSpace(parts);
+    this.#drain = new DrainDetector(parts.table.homes, parts.log);
   }
 
   /** Monotonic time of the next step; Infinity when there is nothing to do. */
@@ -266,7 +266,7 @@ export class Compaction {
 
   /** A piece of them. @returns false when there are more of them, and when one cannot be read: then its segment stays */
   #writeFacts(segmentNumber: number): boolean {
-    this.#facts ??= writeStandingFacts(this.#parts, segmentNumber);
+    this.#facts ??= rewriteMetadata(this.#parts, segmentNumber);
     try {
       if (this.#facts.next().done !== true) return false;
       this.#facts = undefined;

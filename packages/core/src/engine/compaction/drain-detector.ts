@@ -14,7 +14,7 @@ const PATIENCE = 2;
  *
  * It looks at the jobs of all segments: once compaction is ahead, workers take its copies, and the oldest segment shows nothing of them.
  */
-export class DrainWatch {
+export class DrainDetector {
   readonly #homes: SegmentBytes;
   readonly #log: Pick<SegmentedLog, 'appendedBytes'>;
   #segmentNumber = 0;

@@ -17,7 +17,7 @@ import { RECORD } from '../../state/records/record-kinds.js';
 import type { Commits } from '../commit/commits.js';
 import { type CollectedHistory, collectHistory } from '../history/collect-history.js';
 import { decodingAt } from '../recovery/corrupt-record.js';
-import { RecentRecords } from './record-cache.js';
+import { RecordCache } from './record-cache.js';
 
 /** Kinds of records that hold a job whole. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
@@ -28,13 +28,13 @@ export class JobMover {
   readonly #table: JobTable;
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
   readonly #commits: Pick<Commits, 'room' | 'reserve'>;
-  readonly #recent: RecentRecords;
+  readonly #recent: RecordCache;
 
   constructor(table: JobTable, log: Pick<SegmentedLog, 'readRecord'>, commits: Pick<Commits, 'room' | 'reserve'>) {
     this.#table = table;
     this.#log = log;
     this.#commits = commits;
-    this.#recent = new RecentRecords(log);
+    this.#recent = new RecordCache(log);
   }
 
   /**

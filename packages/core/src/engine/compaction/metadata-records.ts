@@ -40,7 +40,7 @@ const QUEUES_AT_ONCE = 50;
  * Does so in pieces; all else may go on between them, because what it says is said in later segments.
  * @throws LogCorruptError if a fact cannot be read
  */
-export function* writeStandingFacts(parts: FactParts, segmentNumber: number): Generator<void, void> {
+export function* rewriteMetadata(parts: FactParts, segmentNumber: number): Generator<void, void> {
   const { table, clock } = parts;
   for (const requests of table.requests.in(segmentNumber, clock.now(), LOOKED_AT_ONCE)) {
     if (requests.length > 0) {

@@ -6,7 +6,7 @@ import { speaksOfMany } from '../history/collect-history.js';
 const BYTES_MAX = 8 * 1024 * 1024;
 
 /** Remembers the records of many jobs that were read last: each is asked for with each of its jobs. */
-export class RecentRecords {
+export class RecordCache {
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
   readonly #records = new Map<number, LogRecord>();
   #bytes = 0;

@@ -24,7 +24,7 @@ const LEFT_PART = {
   removal: 1 / 6,
 } as const;
 
-export type RoomUse = keyof typeof LEFT_PART;
+export type WritePurpose = keyof typeof LEFT_PART;
 
 /** An ack as it is written. */
 export interface FittingAck extends EngineAck {
@@ -47,7 +47,7 @@ export function briefText(text: string): string {
  * Shares out the room that is not for new jobs (docs/internals/recovery.md, "A full disk"), so that no call can use it up: a store without any
  * cannot even be opened to remove its jobs.
  */
-export class LastRoom {
+export class DiskBudget {
   readonly #table: JobTable;
   readonly #log: SegmentedLog;
 
@@ -57,7 +57,7 @@ export class LastRoom {
   }
 
   /** What may be written for this now, beside the ends of the leases. Asks the system. */
-  bytesFor(use: RoomUse): number {
+  bytesFor(use: WritePurpose): number {
     // A change may be what gets a full store going again, so it may have half of what is kept for the ends of jobs.
     const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
     const { space, pendingBytes } = this.#log;
@@ -118,7 +118,7 @@ export class LastRoom {
   }
 
   #fitting<Item extends EngineLeaseRef>(
-    use: RoomUse,
+    use: WritePurpose,
     items: readonly Item[],
     bytesOf: (item: Item) => number,
     brief: (item: Item) => Item,

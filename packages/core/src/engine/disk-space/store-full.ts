@@ -13,7 +13,7 @@ const NO_STARTS =
  * The room that the jobs in a table need before they give any back, since only whole segments are freed, and the oldest first: that of their
  * ends, and of a copy of one segment.
  */
-export function bytesToWorkOff(table: JobTable, segmentBytes: number): number {
+export function bytesToDrain(table: JobTable, segmentBytes: number): number {
   return table.columns.live * JOB_END_BYTES + Math.min(table.kept.total, segmentBytes);
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import type { CheckedDedupe, EngineJob } from '../engine-calls.js';
 
 type Conflict = CheckedDedupe['onConflict'];
@@ -9,7 +9,7 @@ function keyed(key: string, onConflict: Conflict = 'keep', forMs = 0): Partial<E
 }
 
 /** Jobs of other keys come and go until the segments of now are retired. */
-function retireSegments(rig: EngineRig): void {
+function retireSegments(rig: EngineHarness): void {
   const before = rig.engine.storage().segments.at(-1)!.file;
   for (let round = 0; round < 200; round++) {
     rig.enqueue({ payload: 'x'.repeat(20_000), shape: { ...SHAPE, queue: 'other' } });
@@ -24,7 +24,7 @@ function retireSegments(rig: EngineRig): void {
 
 describe('a duplicate', () => {
   it('is answered when the job that it names is durable, and not before', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const first = rig.startEnqueue(keyed('a'));
     rig.engine.endTurn();
     const second = rig.startEnqueue(keyed('a'));
@@ -41,7 +41,7 @@ describe('a duplicate', () => {
   it('is no duplicate where the machine did not keep the first', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
-      const rig = new EngineRig({ seed });
+      const rig = new EngineHarness({ seed });
       rig.startEnqueue(keyed('a'));
       rig.engine.endTurn();
       rig.reopen('crashed');
@@ -53,7 +53,7 @@ describe('a duplicate', () => {
   });
 
   it('is none of a job that should have been cancelled for its age, though nobody has done it yet', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [old] = rig.enqueue({ ...keyed('a'), expiresInMs: 5000 });
     rig.clock.stall(5000);
     const [second] = rig.tryEnqueue(keyed('a'));
@@ -66,7 +66,7 @@ describe('a duplicate', () => {
 
 describe('a replaced job', () => {
   it('is shown with its new payload at once, and handed out when that is durable', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ ...keyed('a'), payload: 'old', delayMs: 5000 });
     const answer = rig.startEnqueue({ ...keyed('a', 'replace'), payload: 'new' });
     expect(rig.job(id!)).toMatchObject({ payload: 'new', state: 'ready', dedupeKey: 'a' });
@@ -79,7 +79,7 @@ describe('a replaced job', () => {
   });
 
   it('is handed out once after several replacements, and holds up no other job meanwhile', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id, other] = rig.enqueue(keyed('a'), {});
     for (const payload of ['second', 'third']) {
       rig.startEnqueue({ ...keyed('a', 'replace'), payload });
@@ -92,7 +92,7 @@ describe('a replaced job', () => {
   });
 
   it.each(['cancel', 'remove'] as const)('does not run after a %s that came before it was durable', (act) => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue(keyed('a'));
     rig.startEnqueue(keyed('a', 'replace'));
     rig.act(act, rig.ids(id!));
@@ -103,7 +103,7 @@ describe('a replaced job', () => {
   it('is the old one again where the machine did not keep the new one', () => {
     const payloads = new Set<unknown>();
     for (let seed = 0; seed < 20; seed++) {
-      const rig = new EngineRig({ seed });
+      const rig = new EngineHarness({ seed });
       const [id] = rig.enqueue({ ...keyed('a'), payload: 'old' });
       rig.startEnqueue({ ...keyed('a', 'replace'), payload: 'new' });
       rig.engine.endTurn();
@@ -115,7 +115,7 @@ describe('a replaced job', () => {
   });
 
   it('may not be durable itself yet', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const first = rig.startEnqueue({ ...keyed('a'), payload: 'old' });
     rig.engine.endTurn();
     rig.startEnqueue({ ...keyed('a', 'replace'), payload: 'new', delayMs: 5000 });
@@ -128,7 +128,7 @@ describe('a replaced job', () => {
   });
 
   it('takes the expiry of its replacement, and no other job loses its own', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [other] = rig.enqueue({ expiresInMs: 3000 });
     rig.startEnqueue(
       { ...keyed('a', 'replace'), expiresInMs: 1000 },
@@ -144,7 +144,7 @@ describe('a replaced job', () => {
   });
 
   it('is known when the record of its enqueue was retired, and that of its replacement, too', () => {
-    const rig = new EngineRig({ segmentBytes: 64 * 1024 });
+    const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
     const [id] = rig.enqueue({ ...keyed('a'), payload: 'old', delayMs: 1e9 });
     retireSegments(rig);
     rig.tryEnqueue({ ...keyed('a', 'replace'), payload: 'new', delayMs: 1e9 });
@@ -163,7 +163,7 @@ describe('a window', () => {
   });
 
   it('holds again when the clock is set back into it within a minute of its end', () => {
-    const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept: 0 });
+    const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
     const [id] = rig.enqueue(keyed('a', 'keep', 1000));
     rig.ack(...rig.claim());
     rig.advance(55_000);
@@ -174,13 +174,13 @@ describe('a window', () => {
 });
 
 describe('a job that was removed where more were kept than now', () => {
-  function reopenKeepingNone(rig: EngineRig): void {
+  function reopenKeepingNone(rig: EngineHarness): void {
     rig.options = { ...rig.options, completedKept: 0 };
     rig.reopen('closed');
   }
 
   it.each([0, 1, 2])('has no window, and leaves those of others, after %i compactions', (compactions) => {
-    const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept: 10 });
+    const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 10 });
     const [removed, other] = rig.enqueue(keyed('a', 'keep', 1e9), keyed('b', 'keep', 1e9));
     rig.ack(...rig.claim({ limit: 2 }));
     if (compactions > 1) retireSegments(rig);
@@ -195,7 +195,7 @@ describe('a job that was removed where more were kept than now', () => {
   });
 
   it('does not stand in the way of a shorter window that began after that', () => {
-    const rig = new EngineRig({ completedKept: 10 });
+    const rig = new EngineHarness({ completedKept: 10 });
     const [removed] = rig.enqueue(keyed('a', 'keep', 1e9));
     const leased = rig.claim();
     const [younger] = rig.tryEnqueue(keyed('a', 'runOnceMore', 1e6));
@@ -208,7 +208,7 @@ describe('a job that was removed where more were kept than now', () => {
 });
 
 it('a window stands beside a younger job with the key, and after it, when the records of both were retired', () => {
-  const rig = new EngineRig();
+  const rig = new EngineHarness();
   const [old] = rig.enqueue(keyed('a', 'keep', 10_000_000));
   const leased = rig.claim({ leaseMs: 1_000_000 });
   const [younger] = rig.tryEnqueue(keyed('a', 'runOnceMore'));
@@ -221,7 +221,7 @@ it('a window stands beside a younger job with the key, and after it, when the re
 });
 
 it('a window is not ended by an older one with its key that is written again behind it', () => {
-  const rig = new EngineRig({ segmentBytes: 64 * 1024 });
+  const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
   // Its place in memory becomes that of the younger job, so that compaction comes to that one first.
   const [first] = rig.enqueue({});
   rig.enqueue(keyed('a', 'keep', 1000));
@@ -244,7 +244,7 @@ it.each([
   [1000, 1e9, 1e6],
   [1000, 1e6, 1e9],
 ])('the later of two windows stands while segments are retired: %i kept, %i and %i ms', (completedKept, ...forMs) => {
-  const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept });
+  const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept });
   const [older, younger] = forMs.map((ms) => {
     rig.tryEnqueue(keyed('a', 'runOnceMore', ms));
     return rig.claim({ leaseMs: 1_000_000 })[0]!;
@@ -262,7 +262,7 @@ it.each([
 });
 
 it('a key stays taken when a completed job that had it before is forgotten', () => {
-  const rig = new EngineRig({ completedKept: 1 });
+  const rig = new EngineHarness({ completedKept: 1 });
   rig.enqueue(keyed('a', 'keep', 1000));
   rig.ack(...rig.claim());
   rig.advance(2000);
@@ -278,7 +278,7 @@ it('a key stays taken when a completed job that had it before is forgotten', () 
 });
 
 it('a job that was redriven takes no key, also when it was moved', () => {
-  const rig = new EngineRig({ segmentBytes: 64 * 1024 });
+  const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
   const [id] = rig.enqueue(keyed('a'));
   rig.fail(rig.claim(), 'dead');
   rig.act('redrive', rig.ids(id!));
@@ -289,7 +289,7 @@ it('a job that was redriven takes no key, also when it was moved', () => {
 });
 
 function holdsItsWindow(completedKept: number): void {
-  const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept });
+  const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept });
   const [id] = rig.enqueue(keyed('a', 'keep', 1e9));
   rig.ack(...rig.claim());
   const again = () => rig.tryEnqueue(keyed('a'));

@@ -2,14 +2,14 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { EngineRig } from '../../../test/model/engine-harness.js';
+import { EngineHarness } from '../../../test/model/engine-harness.js';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
 describe('enqueue', () => {
   it('answers when the records are durable, and not before', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const answer = rig.startEnqueue({ payload: '"a"' }, { payload: '"b"', delayMs: 5000 });
     expect(answer.called).toBe(0);
     rig.engine.endTurn();
@@ -19,7 +19,7 @@ describe('enqueue', () => {
   });
 
   it('lets nobody see or claim a job before it is durable', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.startEnqueue({});
     rig.engine.endTurn();
     const early = rig.startClaim();
@@ -32,7 +32,7 @@ describe('enqueue', () => {
   });
 
   it('loses a job whose write the machine did not keep, and keeps an answered one', () => {
-    const rig = new EngineRig({ seed: 3 });
+    const rig = new EngineHarness({ seed: 3 });
     const [kept] = rig.enqueue({});
     rig.startEnqueue({});
     rig.engine.endTurn();
@@ -43,7 +43,7 @@ describe('enqueue', () => {
   it('keeps all jobs of a call or none, wherever the machine ends', () => {
     const kept = new Set<number>();
     for (let seed = 0; seed < 60; seed++) {
-      const rig = new EngineRig({ seed });
+      const rig = new EngineHarness({ seed });
       rig.startEnqueue({}, {}, {});
       rig.engine.endTurn();
       rig.reopen('crashed');
@@ -53,7 +53,7 @@ describe('enqueue', () => {
   });
 
   it('makes enqueues wait in order when too much is before the disk', () => {
-    const rig = new EngineRig({ segmentBytes: 256 * 1024 * 1024 });
+    const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const payload = 'x'.repeat(1024 * 1024);
     const jobs = Array.from({ length: 12 }, () => ({ payload }));
     const answers = [0, 1, 2, 3, 4].map(() => rig.startEnqueue(...jobs));
@@ -65,7 +65,7 @@ describe('enqueue', () => {
   });
 
   it('keeps nothing of calls that were answered, also where others wait for the disk at any time', async () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     // While a job is leased, every sync is done beside the engine.
     rig.claim();
@@ -82,7 +82,7 @@ describe('enqueue', () => {
   });
 
   it('takes a time that has passed as now', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ runAtMs: 5 });
     expect(rig.job(id!)).toMatchObject({ state: 'ready', runAtMs: rig.clock.now() });
   });

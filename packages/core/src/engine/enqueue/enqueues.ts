@@ -15,7 +15,7 @@ import {
   requestsBodyBytes,
 } from '../../state/records/remembered-record.js';
 import type { Call, Commits } from '../commit/commits.js';
-import type { LastRoom } from '../disk-space/disk-budget.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { CheckedDedupe, Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
 import type { Events } from '../events/events.js';
 import type { Metrics } from '../metrics/metrics.js';
@@ -34,7 +34,7 @@ export interface EnqueueParts {
   readonly shapes: Shapes;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
 }
 
 const NOT_SAID = new Uint8Array(0);

@@ -1,20 +1,20 @@
 import { RequestMismatchError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { type Answer, EngineRig, newAnswer, noteIn, SHAPE } from '../../../test/model/engine-harness.js';
+import { type Answer, captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 import type { EnqueueResult } from '../engine-calls.js';
 import { inColumns } from './engine-jobs.js';
 
 const FINGERPRINT = 'ab'.repeat(16);
 
-function start(rig: EngineRig, id: string, payload = '{}', fingerprint = FINGERPRINT): Answer<EnqueueResult> {
-  const answer = newAnswer<EnqueueResult>();
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload }]), noteIn(answer), { id, fingerprint });
+function start(rig: EngineHarness, id: string, payload = '{}', fingerprint = FINGERPRINT): Answer<EnqueueResult> {
+  const answer = newCapture<EnqueueResult>();
+  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload }]), captureIn(answer), { id, fingerprint });
   return answer;
 }
 
 describe('a repeated request', () => {
   it('is answered when the first one is durable, and not before', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const first = start(rig, 'one');
     rig.engine.endTurn();
     const second = start(rig, 'one');
@@ -29,7 +29,7 @@ describe('a repeated request', () => {
   });
 
   it('is a new one where the machine did not keep the first', () => {
-    const rig = new EngineRig({ seed: 3 });
+    const rig = new EngineHarness({ seed: 3 });
     start(rig, 'one');
     rig.engine.endTurn();
     rig.reopen('crashed');
@@ -40,7 +40,7 @@ describe('a repeated request', () => {
   });
 
   it('is refused with other jobs, also while the first is on its way', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     start(rig, 'one');
     const other = start(rig, 'one', '{}', 'cd'.repeat(16));
     rig.settle();
@@ -50,7 +50,7 @@ describe('a repeated request', () => {
   });
 
   it('waits behind what waits for the disk', () => {
-    const rig = new EngineRig({ segmentBytes: 256 * 1024 * 1024 });
+    const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const payload = 'x'.repeat(1024 * 1024);
     for (let call = 0; call < 3; call++) rig.startEnqueue(...Array.from({ length: 12 }, () => ({ payload })));
     const first = start(rig, 'one');
@@ -62,7 +62,7 @@ describe('a repeated request', () => {
   });
 
   it('is known when every segment that knew it was retired', () => {
-    const rig = new EngineRig({ segmentBytes: 64 * 1024, completedKept: 0 });
+    const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
     const firsts = Array.from({ length: 1200 }, (_, index) => start(rig, `request ${index}`));
     rig.settle();
     rig.ack(...rig.claim({ limit: 1000 }));

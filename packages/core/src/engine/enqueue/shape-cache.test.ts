@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { keeping } from '../../../test/model/retain-last.js';
 import { JobColumns } from '../../state/jobs/job-columns.js';
 import { ShapeTable } from '../../state/jobs/shape-table.js';
@@ -30,7 +30,7 @@ describe('Shapes', () => {
   });
 
   it('runs more kinds of jobs in one call than shapes are remembered', () => {
-    const rig = new EngineRig({ completedKept: 0 });
+    const rig = new EngineHarness({ completedKept: 0 });
     const shapes = Array.from({ length: 3000 }, (_, number) => ({ ...SHAPE, name: `n${number}` }));
     for (let round = 0; round < 2; round++) {
       rig.enqueue(...shapes.map((shape) => ({ shape })));

@@ -1,10 +1,10 @@
 import { VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { ClockWatch } from './clock-jump-detector.js';
+import { ClockJumpDetector } from './clock-jump-detector.js';
 
 it('takes neither a stall nor small corrections for a jump', () => {
   const clock = new VirtualClock();
-  const watch = new ClockWatch(clock);
+  const watch = new ClockJumpDetector(clock);
   const looks = [watch.look()];
   clock.stall(3_600_000);
   looks.push(watch.look());
@@ -17,7 +17,7 @@ it('takes neither a stall nor small corrections for a jump', () => {
 
 it('takes no stop of its thread in the middle of a look for a jump', () => {
   const clock = new StoppedClock();
-  const watch = new ClockWatch(clock);
+  const watch = new ClockJumpDetector(clock);
   watch.look();
   clock.stopMs = 5000;
   const during = watch.look();

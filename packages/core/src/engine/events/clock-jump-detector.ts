@@ -4,7 +4,7 @@ import type { Clock } from '@holdfast/contract';
 const JUMP_MS_MIN = 1000;
 
 /** Notices that the wall clock has jumped: it then no longer keeps its distance to the monotonic one. */
-export class ClockWatch {
+export class ClockJumpDetector {
   readonly #clock: Clock;
   #distanceMs: number | undefined;
 

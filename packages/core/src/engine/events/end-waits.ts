@@ -3,7 +3,7 @@ import { completedEnd, endOfJob, type JobOutcome, MISSING } from '@holdfast/cont
 import { parseId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Call, Commits } from '../commit/commits.js';
-import type { Done, EngineAck, EngineEndWait, PendingClaim } from '../engine-calls.js';
+import type { Cancellable, Done, EngineAck, EngineEndWait } from '../engine-calls.js';
 
 export interface EndWaitParts {
   readonly table: JobTable;
@@ -42,7 +42,7 @@ export class EndWaits {
   }
 
   /** @param job The job as it is now. */
-  wait({ queue, id }: EngineEndWait, job: JobOutcome | undefined, done: Done<JobEnd>): PendingClaim | undefined {
+  wait({ queue, id }: EngineEndWait, job: JobOutcome | undefined, done: Done<JobEnd>): Cancellable | undefined {
     const { commits, storeTag } = this.#parts;
     const call = new EndWaitCall(queue, done);
     call.end = endOfJob(queue, job);

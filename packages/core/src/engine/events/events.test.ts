@@ -1,23 +1,23 @@
 import type { EventsPage } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { answered, EngineRig, newAnswer, noteIn } from '../../../test/model/engine-harness.js';
+import { answered, captureIn, EngineHarness, newCapture } from '../../../test/model/engine-harness.js';
 import type { EngineEvents } from '../engine-calls.js';
 
-function pull(rig: EngineRig, request: Partial<EngineEvents> = {}) {
-  const answer = newAnswer<EventsPage>();
-  const pending = rig.engine.events({ waitMs: 10_000, ...request }, noteIn(answer));
+function pull(rig: EngineHarness, request: Partial<EngineEvents> = {}) {
+  const answer = newCapture<EventsPage>();
+  const pending = rig.engine.events({ waitMs: 10_000, ...request }, captureIn(answer));
   rig.settle();
   return { answer, pending };
 }
 
 /** The place of now. */
-function cursor(rig: EngineRig): string {
+function cursor(rig: EngineHarness): string {
   return answered(pull(rig, { waitMs: 0 }).answer).cursor;
 }
 
 describe('events of an engine', () => {
   it('come many with one answer', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const after = cursor(rig);
     rig.enqueue({}, {}, {});
     rig.ack(...rig.claim());
@@ -32,7 +32,7 @@ describe('events of an engine', () => {
   });
 
   it('wait for the first one, and end without one in their time', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.advance(1000);
     expect(answer.called).toBe(0);
@@ -47,7 +47,7 @@ describe('events of an engine', () => {
   });
 
   it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('tell once that the wall clock was set by %i ms', (byMs) => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.clock.setWall(byMs);
     rig.advance(10_000);
@@ -59,7 +59,7 @@ describe('events of an engine', () => {
   });
 
   it.each(['worked', 'rested'])('tell no new listener of a clock that was set before, in a store that %s', (did) => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     cursor(rig);
     rig.advance(61_000);
     if (did === 'worked') rig.pause('mail');
@@ -70,7 +70,7 @@ describe('events of an engine', () => {
   });
 
   it('tell who comes back of a clock that was set meanwhile', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const after = cursor(rig);
     rig.advance(1000);
     rig.clock.setWall(3_600_000);
@@ -78,7 +78,7 @@ describe('events of an engine', () => {
   });
 
   it('are remembered for a minute for who comes back, and not for ever', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const after = cursor(rig);
     rig.advance(59_000);
     rig.pause('mail');
@@ -92,7 +92,7 @@ describe('events of an engine', () => {
   });
 
   it('of another run of the store are a gap', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const after = cursor(rig);
     rig.reopen('killed');
     const { answer } = pull(rig, { after });
@@ -101,14 +101,14 @@ describe('events of an engine', () => {
   });
 
   it('do not keep a store from closing', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.close();
     expect(answered(answer).events).toEqual([]);
   });
 
   it('are none where a pull is cancelled, which is answered at once: its call would be kept for ever', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer, pending } = pull(rig);
     pending.cancel();
     rig.engine.endTurn();

@@ -4,8 +4,8 @@ import { formatId } from '../../identity.js';
 import { LIMITS } from '../../limits.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Call, Commits } from '../commit/commits.js';
-import type { Done, EngineEvents, PendingClaim } from '../engine-calls.js';
-import { ClockWatch } from './clock-jump-detector.js';
+import type { Cancellable, Done, EngineEvents } from '../engine-calls.js';
+import { ClockJumpDetector } from './clock-jump-detector.js';
 
 export interface EventParts {
   readonly table: JobTable;
@@ -22,7 +22,7 @@ const ANSWER_EVERY_MS = 20;
 /** Events go on to be recorded so long for a listener that went away: it may come back. */
 const ON_MS = 60_000;
 
-class EventsCall implements Call, PendingClaim {
+class EventsCall implements Call, Cancellable {
   request: CheckedEvents;
   readonly deadlineMs: number;
   page: EventsPage | undefined;
@@ -50,7 +50,7 @@ export class Events {
   isOn = false;
   readonly #parts: EventParts;
   readonly #buffer: EventBuffer;
-  readonly #clockWatch: ClockWatch;
+  readonly #clockWatch: ClockJumpDetector;
   #waiting: EventsCall[] = [];
   #onUntilMs = 0;
   #answeredAtMs = Number.NEGATIVE_INFINITY;
@@ -60,10 +60,10 @@ export class Events {
   constructor(parts: EventParts) {
     this.#parts = parts;
     this.#buffer = new EventBuffer(parts.epoch, LIMITS.eventsKept);
-    this.#clockWatch = new ClockWatch(parts.clock);
+    this.#clockWatch = new ClockJumpDetector(parts.clock);
   }
 
-  pull({ waitMs, ...request }: EngineEvents, done: Done<EventsPage>): PendingClaim {
+  pull({ waitMs, ...request }: EngineEvents, done: Done<EventsPage>): Cancellable {
     const nowMs = this.#parts.clock.monotonicMs();
     if (!this.isOn) this.#buffer.interrupt();
     this.isOn = true;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
 describe('claim', () => {
   it('hands out payload, shape and token, and writes the attempt before it answers', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const shape = { ...SHAPE, priority: 7, maxAttempts: null };
     const bytes = new Uint8Array([1, 2, 3]);
     const [text, binary] = rig.enqueue({ shape, payload: '{"to":"é"}' }, { shape, payload: bytes });
@@ -23,7 +23,7 @@ describe('claim', () => {
   });
 
   it('goes by priority, then by the time a job could first start, then by enqueue, over all lanes', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const low = { ...SHAPE, priority: 9 };
     const other = { ...SHAPE, name: 'other' };
     const [a, b, c, d] = rig.enqueue({ shape: low }, { shape: SHAPE, delayMs: 50 }, { shape: other }, { shape: SHAPE });
@@ -33,7 +33,7 @@ describe('claim', () => {
   });
 
   it('takes only the asked names and queues', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [, b, c] = rig.enqueue(
       { shape: SHAPE },
       { shape: { ...SHAPE, name: 'b' } },
@@ -44,7 +44,7 @@ describe('claim', () => {
   });
 
   it('keeps the rank of a failed and of a released job', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {});
     const [first, second] = rig.claim({ limit: 2 });
     rig.fail(first!, { retryInMs: 0 });
@@ -53,7 +53,7 @@ describe('claim', () => {
   });
 
   it('keeps the order of enqueue when the wall clock is set back', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [first] = rig.enqueue({});
     rig.clock.setWall(-3_600_000);
     const [second] = rig.enqueue({});
@@ -61,7 +61,7 @@ describe('claim', () => {
   });
 
   it('hands out at most the payload bytes of one call, but at least one job', () => {
-    const rig = new EngineRig({ segmentBytes: 256 * 1024 * 1024 });
+    const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const jobs = Array.from({ length: 12 }, () => ({ payload: 'x'.repeat(1024 * 1024) }));
     rig.enqueue(...jobs);
     rig.enqueue(...jobs);
@@ -72,7 +72,7 @@ describe('claim', () => {
 
 describe('a waiting claim', () => {
   it('is woken by a durable enqueue', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
     expect(answer.called).toBe(0);
@@ -82,7 +82,7 @@ describe('a waiting claim', () => {
   });
 
   it('ends empty when its time is over', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
     rig.advance(999);
@@ -92,7 +92,7 @@ describe('a waiting claim', () => {
   });
 
   it('ends at its time although the timer was set for something later', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({ delayMs: 3_600_000 });
     rig.advance(200);
     rig.advance(200);
@@ -103,7 +103,7 @@ describe('a waiting claim', () => {
   });
 
   it('is woken by a due job, a release, an immediate retry, an expired lease and a redrive', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const woken = (cause: () => void) => {
       const { answer } = rig.startClaim({ waitMs: 60_000, leaseMs: 1000 });
       rig.settle();
@@ -125,7 +125,7 @@ describe('a waiting claim', () => {
   });
 
   it('is served in order of the calls', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const answers = [1, 2, 3].map(() => rig.startClaim({ waitMs: 1000, limit: 1 }).answer);
     rig.settle();
     const ids = rig.enqueue({}, {});
@@ -133,7 +133,7 @@ describe('a waiting claim', () => {
   });
 
   it('comes before a claim that is made when a job is handed back', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const [job] = rig.claim();
     const waiting = rig.startClaim({ waitMs: 1000 });
@@ -146,7 +146,7 @@ describe('a waiting claim', () => {
   });
 
   it('gets nothing after it was cancelled, and a cancelled one keeps nothing', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const { answer, pending } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
     pending.cancel();
@@ -162,7 +162,7 @@ describe('a waiting claim', () => {
   });
 
   it('passes by jobs of other names', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const picky = rig.startClaim({ waitMs: 1000, names: ['b'] });
     const any = rig.startClaim({ waitMs: 1000 });
     rig.settle();

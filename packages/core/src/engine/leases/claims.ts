@@ -9,11 +9,11 @@ import type { Lane } from '../../state/scheduling/lane.js';
 import type { LaneHeap } from '../../state/scheduling/lane-heap.js';
 import type { Pauses } from '../actions/pauses.js';
 import type { Call, Commits } from '../commit/commits.js';
-import type { LastRoom } from '../disk-space/disk-budget.js';
-import type { ClaimedJob, Done, EngineClaim, PendingClaim } from '../engine-calls.js';
+import type { DiskBudget } from '../disk-space/disk-budget.js';
+import type { Cancellable, ClaimedJob, Done, EngineClaim } from '../engine-calls.js';
 import type { Shapes } from '../enqueue/shape-cache.js';
 import type { Metrics } from '../metrics/metrics.js';
-import { extrasIn, type LadenPayload, type Payloads, payloadIn } from '../payloads/payloads.js';
+import { extrasIn, type Payloads, type PayloadWithExtras, payloadIn } from '../payloads/payloads.js';
 import type { ExpiredJobs } from '../retention/expired-jobs.js';
 import { DUE_BATCH } from '../wall-clock-deadlines.js';
 import type { Settling } from './settling.js';
@@ -32,7 +32,7 @@ export interface ClaimParts {
   readonly workers: WorkerRegistry;
   readonly metrics: Metrics;
   readonly clock: Clock;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
 }
 
 /** A lane, or all of a queue. */
@@ -42,7 +42,7 @@ type LaneChoice = Pick<LaneHeap, 'first'>;
 const CLAIM_BYTES_MAX = LIMITS.enqueueBytesMax;
 
 /** One claim, from the call to its answer. */
-class ClaimCall implements Call, PendingClaim {
+class ClaimCall implements Call, Cancellable {
   readonly request: EngineClaim;
   readonly deadlineMs: number;
   state: 'waiting' | 'leased' | 'answered' = 'waiting';
@@ -88,7 +88,7 @@ export class Claims {
     this.#parts = parts;
   }
 
-  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): PendingClaim {
+  claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
     this.#parts.workers.claimed(request);
     // Those who wait already come first.
     this.serveWaiting();
@@ -287,7 +287,7 @@ export class Claims {
     const { table, payloads, shapes, settling } = this.#parts;
     const { columns } = table;
     const token = table.tokenOf(slot);
-    let kept: Payload | LadenPayload;
+    let kept: Payload | PayloadWithExtras;
     try {
       kept = payloads.of(slot);
     } catch (error) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { parseToken } from '../../identity.js';
 import { EXPIRE_SLICE_LEASES } from './lease-expiry.js';
 
 describe('leases', () => {
   it('expire by a timer with no claim around, and are told with worker and lateness', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.claim({ leaseMs: 1000, worker: 'w9' });
     rig.advance(999);
@@ -21,7 +21,7 @@ describe('leases', () => {
   });
 
   it('stand while nobody answers for the application, which is asked once a second', () => {
-    const rig = new EngineRig({ alive: false });
+    const rig = new EngineHarness({ alive: false });
     const [id] = rig.enqueue({});
     const [job] = rig.claim({ leaseMs: 1000 });
     rig.advance(1000);
@@ -39,7 +39,7 @@ describe('leases', () => {
   });
 
   it('stand where they ran out after the question: their extension may lie behind its answer', () => {
-    const rig = new EngineRig({ alive: false });
+    const rig = new EngineHarness({ alive: false });
     const [first, second, third] = rig.enqueue({}, {}, {});
     rig.claim({ limit: 1, leaseMs: 1000 });
     const held = rig.claim({ limit: 2, leaseMs: 2500 });
@@ -56,7 +56,7 @@ describe('leases', () => {
   });
 
   it('end some at a time where very many are over, and an extension that comes meanwhile still counts', () => {
-    const rig = new EngineRig({ alive: false });
+    const rig = new EngineHarness({ alive: false });
     const count = 2 * EXPIRE_SLICE_LEASES + 10;
     rig.enqueue(...Array.from({ length: count }, () => ({})));
     const held = [0, 1].flatMap(() => rig.claim({ limit: count / 2, leaseMs: 1000 }));
@@ -74,7 +74,7 @@ describe('leases', () => {
   });
 
   it('last as long as their last extension says, whatever the wall clock does', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim({ leaseMs: 1000 });
     rig.clock.setWall(86_400_000);
@@ -90,7 +90,7 @@ describe('leases', () => {
   });
 
   it('end with the process, are counted, and lead to dead after the last attempt', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ shape: { ...SHAPE, maxAttempts: 3 } });
     for (let attempt = 1; attempt <= 3; attempt++) {
       const [job] = rig.claim();

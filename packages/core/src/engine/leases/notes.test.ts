@@ -1,6 +1,6 @@
 import { StoreFullError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig } from '../../../test/model/engine-harness.js';
+import { EngineHarness } from '../../../test/model/engine-harness.js';
 
 const NOTHING = { progress: undefined, lines: [], droppedLines: 0 };
 
@@ -8,7 +8,7 @@ function lines(...texts: string[]) {
   return { ...NOTHING, lines: texts.map((text, atMs) => ({ atMs, text })) };
 }
 
-function leased(rig: EngineRig) {
+function leased(rig: EngineHarness) {
   rig.enqueue({});
   const [job] = rig.claim();
   return { id: job!.id, token: job!.token };
@@ -16,7 +16,7 @@ function leased(rig: EngineRig) {
 
 describe('notes', () => {
   it('cost a job that has none nothing, and go with their lease', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const one = leased(rig);
     const other = leased(rig);
     rig.note({ ...one, note: { ...NOTHING, progress: '0.5' } });
@@ -29,7 +29,7 @@ describe('notes', () => {
   });
 
   it('are one step on the way back through the history, however many there are', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const [first] = rig.claim();
     rig.fail(first!, { retryInMs: 0 }, { class: 'Error', message: 'the first' });
@@ -47,7 +47,7 @@ describe('notes', () => {
   });
 
   it('show the last error of a job whose later attempt told very much', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const [first] = rig.claim();
     rig.fail(first!, { retryInMs: 0 }, { class: 'Error', message: 'the first' });
@@ -59,7 +59,7 @@ describe('notes', () => {
   });
 
   it('of a job that is moved while it runs go on where they were', () => {
-    const rig = new EngineRig({ segmentBytes: 300, compactionStepJobs: 1 });
+    const rig = new EngineHarness({ segmentBytes: 300, compactionStepJobs: 1 });
     const ref = leased(rig);
     for (let step = 0; step < 30; step++) {
       rig.note({ ...ref, note: { ...lines(`line ${step}`), progress: String(step), droppedLines: 1 } });
@@ -78,7 +78,7 @@ describe('notes', () => {
   });
 
   it('are refused while the disk has no room, and the lease lives on', () => {
-    const rig = new EngineRig({ reserveBytes: 64 * 1024 });
+    const rig = new EngineHarness({ reserveBytes: 64 * 1024 });
     rig.disk.capacityBytes = 1024 * 1024;
     rig.advance(100);
     const ref = leased(rig);

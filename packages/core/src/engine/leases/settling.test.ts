@@ -1,10 +1,10 @@
 import type { SettleResult } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 
 describe('settling', () => {
   it('acks once, says ok to the same ack again, and refuses every other token', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim();
     expect(rig.ack({ ...job!, result: '"sent"' }, { ...job! })).toEqual(['ok', 'ok']);
@@ -24,7 +24,7 @@ describe('settling', () => {
   });
 
   it('refuses the token of a lease that was followed by another', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     const [old] = rig.claim();
     rig.release(old!);
@@ -35,7 +35,7 @@ describe('settling', () => {
   });
 
   it('runs a job again whose ack did not reach the disk, and refuses the late ack', () => {
-    const rig = new EngineRig({ seed: 5 });
+    const rig = new EngineHarness({ seed: 5 });
     const [id] = rig.enqueue({});
     rig.advance(200);
     const [job] = rig.claim();
@@ -43,7 +43,7 @@ describe('settling', () => {
     expect(rig.ack(job!)).toEqual(['ok']);
     let lost = false;
     for (let tries = 0; tries < 20 && !lost; tries++) {
-      const copy = new EngineRig({ seed: tries });
+      const copy = new EngineHarness({ seed: tries });
       const [own] = copy.enqueue({});
       copy.advance(200);
       const [leased] = copy.claim();
@@ -59,23 +59,23 @@ describe('settling', () => {
   });
 
   it('answers an ack when it is written, and as unknown when that failed', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({}, {});
     const [first, second] = rig.claim();
-    const written = newAnswer<readonly SettleResult[]>();
-    rig.engine.ack([first!], noteIn(written));
+    const written = newCapture<readonly SettleResult[]>();
+    rig.engine.ack([first!], captureIn(written));
     expect(written.called).toBe(0);
     rig.engine.endTurn();
     expect(written).toMatchObject({ called: 1, value: ['ok'] });
-    const lost = newAnswer<readonly SettleResult[]>();
+    const lost = newCapture<readonly SettleResult[]>();
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
-    rig.engine.ack([second!], noteIn(lost));
+    rig.engine.ack([second!], captureIn(lost));
     rig.engine.endTurn();
     expect(lost).toMatchObject({ called: 1, error: { code: 'STORE_FAILED', outcome: 'unknown' }, value: undefined });
   });
 
   it('makes an ack durable within 50 ms although nobody waits for it', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim();
     rig.ack(job!);
@@ -85,7 +85,7 @@ describe('settling', () => {
   });
 
   it('retries with the backoff and is dead after the last attempt', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const shape = {
       ...SHAPE,
       maxAttempts: 3,
@@ -110,7 +110,7 @@ describe('settling', () => {
   });
 
   it('draws full jitter evenly from 0 to the delay', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const backoff = { kind: 'fixed' as const, baseMs: 1000, maxMs: 1000, jitter: 'full' as const };
     rig.enqueue(...Array.from({ length: 100 }, () => ({ shape: { ...SHAPE, backoff } })));
     rig.fail(rig.claim());
@@ -123,7 +123,7 @@ describe('settling', () => {
   });
 
   it('is dead at once when the handler says so, and cuts over-long error texts between characters', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const error = { class: 'é'.repeat(200), message: `${'é'.repeat(5000)}`, stack: 's'.repeat(9000) };
     rig.fail(rig.claim()[0]!, 'dead', error);
@@ -135,7 +135,7 @@ describe('settling', () => {
   });
 
   it('does not count a released attempt, and waits with a delay', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.release({ ...rig.claim()[0]!, delayMs: 700 });
     expect(rig.job(id!)).toMatchObject({ state: 'scheduled', attempts: 0, attemptLog: [{ outcome: 'released' }] });
@@ -145,7 +145,7 @@ describe('settling', () => {
   });
 
   it('spreads acks with large results over several records', () => {
-    const rig = new EngineRig({ segmentBytes: 256 * 1024 * 1024 });
+    const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const ids = rig.enqueue(...Array.from({ length: 100 }, () => ({})));
     const result = 'r'.repeat(256 * 1024);
     expect(new Set(rig.ack(...rig.claim().map((job) => ({ ...job, result }))))).toEqual(new Set(['ok']));

@@ -23,7 +23,7 @@ import {
   retryBodyBytes,
 } from '../../state/records/settle-records.js';
 import type { Call, Commits } from '../commit/commits.js';
-import type { FittingAck, LastRoom } from '../disk-space/disk-budget.js';
+import type { DiskBudget, FittingAck } from '../disk-space/disk-budget.js';
 import type { EngineAck, EngineExtend, EngineFail, EngineRelease, SettleDone } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
@@ -33,7 +33,7 @@ import type { WorkerRegistry } from './worker-registry.js';
 export interface SettlingParts {
   readonly table: JobTable;
   readonly commits: Commits;
-  readonly room: LastRoom;
+  readonly room: DiskBudget;
   readonly events: Events;
   readonly ends: EndWaits;
   readonly metrics: Metrics;

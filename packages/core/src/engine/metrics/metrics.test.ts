@@ -1,7 +1,7 @@
 import type { HistogramName } from '@holdfast/contract';
 import { mergedHistogram } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { answered, EngineRig } from '../../../test/model/engine-harness.js';
+import { answered, EngineHarness } from '../../../test/model/engine-harness.js';
 import { Metrics } from './metrics.js';
 
 const START_MS = 1_700_000_000_000;
@@ -53,7 +53,7 @@ describe('Metrics', () => {
 
 describe('the histograms of an engine', () => {
   it('say how long jobs waited and ran, and claims and enqueues waited', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const read = (name: HistogramName) => rig.engine.histograms({ name, stepMs: 60_000 }).points;
     const waiting = rig.startClaim({ queues: ['mail'], waitMs: 60_000 });
     rig.settle();
@@ -77,7 +77,7 @@ describe('the histograms of an engine', () => {
   });
 
   it('are joined by counts of expired leases, by queue and worker', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({}, {}, {});
     rig.claim({ limit: 2, leaseMs: 100, worker: 'one' });
     rig.claim({ leaseMs: 100, worker: 'two' });

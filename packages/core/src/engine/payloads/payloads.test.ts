@@ -1,7 +1,7 @@
 import type { JobExtras } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EngineRig } from '../../../test/model/engine-harness.js';
+import { EngineHarness } from '../../../test/model/engine-harness.js';
 import { keeping } from '../../../test/model/retain-last.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { JobTable } from '../../state/jobs/job-table.js';
@@ -21,7 +21,7 @@ const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as
 const SHAPE = { queue: 'q', name: 'n', priority: 0, maxAttempts: 5, backoff: BACKOFF };
 
 /** A table, a log that is a list of bodies, and the payloads over both. */
-class PayloadRig {
+class PayloadHarness {
   readonly table = new JobTable(keeping(10));
   readonly slots = new Map<number, number>();
   reads = 0;
@@ -95,7 +95,7 @@ const anyPayload = fc.oneof(
 
 describe('Payloads', () => {
   it('keeps the youngest in memory up to a number of bytes and reads the others from the log', () => {
-    const rig = new PayloadRig(10 * 6);
+    const rig = new PayloadHarness(10 * 6);
     for (let id = 1; id <= 25; id++) rig.add(id, `"${1000 + id}"`);
     expect(rig.get(15)).toEqual(['"1015"', 'disk']);
     expect(rig.get(16)).toEqual(['"1016"', 'memory']);
@@ -105,7 +105,7 @@ describe('Payloads', () => {
   it('gives each job its own, of any kind and length, however often the memory was written over', () => {
     fc.assert(
       fc.property(fc.array(fc.array(anyPayload, { minLength: 1, maxLength: 5 }), { minLength: 40 }), (calls) => {
-        const rig = new PayloadRig(200);
+        const rig = new PayloadHarness(200);
         const ids = new Map<number, string | Uint8Array>();
         for (const payloads of calls) for (const [id, payload] of rig.addAll(payloads)) ids.set(id, payload);
         for (const [id, payload] of ids) expect(rig.get(id)[0]).toEqual(payload);
@@ -114,7 +114,7 @@ describe('Payloads', () => {
   });
 
   it('keeps one that is large beside the memory for all on the disk alone', () => {
-    const rig = new PayloadRig(400);
+    const rig = new PayloadHarness(400);
     rig.add(1, '"small"');
     rig.add(2, 'x'.repeat(101));
     rig.add(3, 'x'.repeat(100));
@@ -122,7 +122,7 @@ describe('Payloads', () => {
   });
 
   it('knows the places of a number of jobs, whatever their payloads', () => {
-    const rig = new PayloadRig(1000);
+    const rig = new PayloadHarness(1000);
     rig.add(1, 'old');
     rig.add(2, 'young');
     rig.add(IDS + 1, 'new');
@@ -134,7 +134,7 @@ describe('Payloads', () => {
   });
 
   it('forgets that of a job which has another one now', () => {
-    const rig = new PayloadRig(1000);
+    const rig = new PayloadHarness(1000);
     rig.add(1, 'old');
     rig.payloads.forget(1);
     rig.payloads.forget(IDS + 1);
@@ -142,14 +142,14 @@ describe('Payloads', () => {
   });
 
   it('grows with its jobs before it gives anything up', () => {
-    const rig = new PayloadRig(16 * 1024 * 1024);
+    const rig = new PayloadHarness(16 * 1024 * 1024);
     const payloads = Array.from({ length: 5000 }, (_, index) => `"${'x'.repeat(index % 50)}${index}"`);
     const jobs = [...rig.addAll(payloads.slice(0, 2500)), ...rig.addAll(payloads.slice(2500))];
     for (const [id, payload] of jobs) expect(rig.get(id)).toEqual([payload, 'memory']);
   });
 
   it('keeps what few jobs carry beside theirs', () => {
-    const rig = new PayloadRig(1000);
+    const rig = new PayloadHarness(1000);
     rig.add(1, 'a');
     rig.add(2, 'b', { timeoutMs: 7 });
     rig.add(3, 'c');
@@ -160,7 +160,7 @@ describe('Payloads', () => {
   });
 
   it('keeps a copy of bytes', () => {
-    const rig = new PayloadRig(1000);
+    const rig = new PayloadHarness(1000);
     rig.add(1, new Uint8Array([1, 2]));
     const [bytes] = rig.get(1);
     (bytes as Uint8Array)[0] = 9;
@@ -168,7 +168,7 @@ describe('Payloads', () => {
   });
 
   it('refuses a record that belongs to another job', () => {
-    const rig = new PayloadRig(0);
+    const rig = new PayloadHarness(0);
     rig.add(1, 'a');
     rig.add(2, 'b');
     rig.table.columns.enqueueLocation[rig.slots.get(1)!] = 2;
@@ -177,14 +177,14 @@ describe('Payloads', () => {
 });
 
 it('finds the options of a job that went to a queue whose name is longer by just their bytes', () => {
-  const rig = new EngineRig();
+  const rig = new EngineHarness();
   const [id] = rig.enqueue({ extras: { timeoutMs: 5 } });
   rig.act({ kind: 'transfer', queue: 'mail-urgent' }, rig.ids(id!));
   expect(rig.job(rig.clone(id!)!)?.timeoutMs).toBe(5);
 });
 
 it('clones a plain job whose record is damaged, with another payload', () => {
-  const rig = new EngineRig();
+  const rig = new EngineHarness();
   const [id] = rig.enqueue({ payload: 'to be damaged' });
   rig.reopen('closed');
   rig.damage('to be damaged');
@@ -193,7 +193,7 @@ it('clones a plain job whose record is damaged, with another payload', () => {
 });
 
 it('leaves large headers on the disk, since the bound on bytes does not count them', () => {
-  const rig = new PayloadRig(1024);
+  const rig = new PayloadHarness(1024);
   rig.add(1, '1', { headers: { trace: 'x'.repeat(100) } });
   rig.add(2, '2', { headers: { trace: 'x'.repeat(8000) } });
   rig.payloads.of(rig.slots.get(1)!);

@@ -19,7 +19,7 @@ import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
 
 /** A payload with what few jobs carry beside it. */
-export class LadenPayload {
+export class PayloadWithExtras {
   readonly payload: Payload;
   readonly extras: JobExtras;
 
@@ -32,7 +32,7 @@ export class LadenPayload {
 /** Of the headers of a job in memory. They lie on the heap beside the ring, for up to 131,072 jobs, also long after these have ended. */
 const HEADERS_LENGTH_MAX = 256;
 
-type Kept = Payload | LadenPayload;
+type Kept = Payload | PayloadWithExtras;
 
 /** Payloads live on the disk. Those of the youngest jobs are also kept in memory, up to a number of bytes. */
 export class Payloads {
@@ -66,13 +66,13 @@ export class Payloads {
   }
 
   /** The payload, with what the job carries beside it if there is anything. @throws LogCorruptError if the record on the disk is damaged */
-  of(slot: number): Payload | LadenPayload {
+  of(slot: number): Payload | PayloadWithExtras {
     const { columns } = this.#table;
     const id = columns.id[slot]!;
     const payload = this.#ring.payload(id, columns.payloadBytes.at(slot));
     if (payload === undefined) return this.#read(slot, id, decodeKept);
     const extras = this.#ring.extras(id);
-    return extras === undefined ? payload : new LadenPayload(payload, extras);
+    return extras === undefined ? payload : new PayloadWithExtras(payload, extras);
   }
 
   /** What the job carries beside its payload. @throws LogCorruptError if the record on the disk is damaged */
@@ -112,12 +112,12 @@ export class Payloads {
   }
 }
 
-export function payloadIn(kept: Payload | LadenPayload): Payload {
-  return kept instanceof LadenPayload ? kept.payload : kept;
+export function payloadIn(kept: Payload | PayloadWithExtras): Payload {
+  return kept instanceof PayloadWithExtras ? kept.payload : kept;
 }
 
-export function extrasIn(kept: Payload | LadenPayload): JobExtras | undefined {
-  return kept instanceof LadenPayload ? kept.extras : undefined;
+export function extrasIn(kept: Payload | PayloadWithExtras): JobExtras | undefined {
+  return kept instanceof PayloadWithExtras ? kept.extras : undefined;
 }
 
 function hasLargeHeaders(extras: JobExtras | undefined): boolean {
@@ -131,5 +131,5 @@ function hasLargeHeaders(extras: JobExtras | undefined): boolean {
 function decodeKept(body: RecordBody): Kept {
   const payload = decodePayload(body);
   const extras = decodeExtras(body);
-  return extras === undefined ? payload : new LadenPayload(payload, extras);
+  return extras === undefined ? payload : new PayloadWithExtras(payload, extras);
 }

@@ -1,13 +1,13 @@
 import { CursorInvalidError, LogCorruptError, LogVersionError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { SegmentedLog } from '../../log/segmented-log.js';
 import { BodyWriter } from '../../state/records/record-body.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 
 describe('browse', () => {
   it('pages newest first with an opaque cursor and an exact total', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {}, {}, { shape: { ...SHAPE, queue: 'web' } });
     const first = rig.engine.browse({ queue: 'mail' }, { limit: 3 });
     expect(first.rows.map(({ id }) => id)).toEqual([ids[3], ids[2], ids[1]].map((id) => rig.text(id!)));
@@ -24,14 +24,14 @@ describe('browse', () => {
   });
 
   it.each(['', 'x', 'zzzzz-1', '00000-1'])('refuses the cursor %j', (cursor) => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     expect(() => rig.engine.browse({}, { limit: 1, cursor })).toThrow(CursorInvalidError);
     expect(() => rig.engine.browse({}, { limit: 1, cursor: rig.text(3) })).toThrow(CursorInvalidError);
   });
 
   it('shows the first line of the last error on retrying and dead jobs only, also behind a release', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.fail(rig.claim()[0]!, 'backoff', { class: 'Oops', message: 'first line\nsecond line' });
     const row = () => rig.engine.browse({}, { limit: 1 }).rows[0]!;
@@ -43,7 +43,7 @@ describe('browse', () => {
   });
 
   it('shows the last error behind many snoozes', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.fail(rig.claim()[0]!, { retryInMs: 10 });
     for (let snooze = 0; snooze < 49; snooze++) {
@@ -58,7 +58,7 @@ describe('queues', () => {
   const inQueue = (queue: string) => ({ shape: { ...SHAPE, queue } });
 
   it('come by name and in parts, also those that came after somebody looked', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue(inQueue('d'), inQueue('b'), inQueue('b2'));
     const names = (after?: string, limit?: number) => rig.engine.queues(after, limit).map(({ name }) => name);
     expect(names()).toEqual(['b', 'b2', 'd']);
@@ -74,7 +74,7 @@ describe('queues', () => {
   });
 
   it('are shown by name, those that there are', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue(inQueue('b'), inQueue('a'), inQueue('c'));
     const [a, , c] = rig.engine.queues();
     expect(rig.engine.namedQueues(['a', 'aa', 'c'])).toEqual([a, c]);
@@ -82,7 +82,7 @@ describe('queues', () => {
   });
 
   it('share one throughput while nothing happens in them, so that nothing is computed for them', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue(inQueue('idle'), inQueue('rests'), inQueue('works'));
     rig.advance(600_000);
     rig.enqueue(inQueue('works'));
@@ -95,7 +95,7 @@ describe('queues', () => {
 
 describe('job', () => {
   it('tells the whole history over reopens, oldest first, and where the record is', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ payload: '{"a":1}' });
     const startMs = rig.clock.now();
     rig.fail(rig.claim()[0]!, { retryInMs: 0 }, { class: 'A', message: 'm', stack: 's' });
@@ -127,7 +127,7 @@ describe('job', () => {
   });
 
   it('names file and place of a damaged record, and goes on', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ payload: '"mark me"' });
     rig.reopen('closed');
     rig.damage('"mark me"');
@@ -139,7 +139,7 @@ describe('job', () => {
 
 describe('queues and storage', () => {
   it('tell counts, the longest wait and what happened lately, also after a reopen', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     rig.enqueue({ shape: { ...SHAPE, queue: 'b' } });
     rig.enqueue({}, {}, { delayMs: 60_000 });
     const atMs = rig.clock.now();
@@ -168,8 +168,8 @@ describe('queues and storage', () => {
 
 describe('a log that makes no sense', () => {
   /** Writes one more record into a closed store, as a stranger would. */
-  function append(kind: number, bodyBytes: number, flags: number, fill: (writer: BodyWriter) => void): EngineRig {
-    const rig = new EngineRig();
+  function append(kind: number, bodyBytes: number, flags: number, fill: (writer: BodyWriter) => void): EngineHarness {
+    const rig = new EngineHarness();
     rig.enqueue({});
     rig.close();
     const { clock, random, files: fileSystem } = rig;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
 const step = fc.record({
   act: fc.constantFrom(
@@ -24,7 +24,7 @@ describe('oldestReadyAtMs', () => {
   it('is the time of the ready job that could start first, whatever happened to it', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.boolean(), (steps, onePriority) => {
-        const rig = new EngineRig();
+        const rig = new EngineHarness();
         const ids: number[] = [];
         for (const { act, amount, name, priority } of steps) {
           const id = ids[amount % Math.max(1, ids.length)];

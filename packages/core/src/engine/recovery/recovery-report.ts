@@ -11,7 +11,11 @@ import type { Settling } from '../leases/settling.js';
  * Ends every lease that a replay left open, since its process is gone: the attempt counts. Durable when it returns, so that a job
  * that ends its process again and again comes to its last attempt.
  */
-export function endFormerLeases(table: JobTable, settling: Settling, commits: Commits): RecoveryReport['leasesEnded'] {
+export function failInterruptedLeases(
+  table: JobTable,
+  settling: Settling,
+  commits: Commits,
+): RecoveryReport['leasesEnded'] {
   const { leases } = table;
   const ended = { retried: 0, dead: 0 };
   while (leases.size > 0) {

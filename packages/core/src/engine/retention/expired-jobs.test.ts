@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig } from '../../../test/model/engine-harness.js';
+import { EngineHarness } from '../../../test/model/engine-harness.js';
 
 describe('a job that nobody starts in time', () => {
   it('is cancelled by a timer, with its cause and without an actor', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 5000 });
     expect(rig.job(id!)).toMatchObject({ expiresAtMs: rig.clock.now() + 5000 });
     rig.advance(4999);
@@ -22,7 +22,7 @@ describe('a job that nobody starts in time', () => {
   });
 
   it('is not handed out, also when the timer is late', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [old, young] = rig.enqueue({ expiresInMs: 5000 }, {});
     rig.clock.stall(5000);
     expect(rig.claim().map(({ id }) => id)).toEqual([young]);
@@ -30,7 +30,7 @@ describe('a job that nobody starts in time', () => {
   });
 
   it('is not handed out after a restart that came too late', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 5000 });
     rig.clock.stall(5000);
     rig.reopen('crashed');
@@ -39,7 +39,7 @@ describe('a job that nobody starts in time', () => {
   });
 
   it('is cancelled while it waits for its time, or in a paused queue', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [scheduled] = rig.enqueue({ runAtMs: rig.clock.now() + 10_000, expiresInMs: 5000 });
     const [paused] = rig.enqueue({ expiresInMs: 5000 });
     rig.pause('mail');
@@ -49,7 +49,7 @@ describe('a job that nobody starts in time', () => {
   });
 
   it('follows the wall clock when that is set', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [first, second] = rig.enqueue({ expiresInMs: 3_600_000 }, { expiresInMs: 7_200_000 });
     rig.clock.setWall(3_600_000);
     rig.advance(60_001);
@@ -62,7 +62,7 @@ describe('a job that nobody starts in time', () => {
 
 describe('a job that was started in time', () => {
   it('never expires: not while it runs, retries, is released or redriven', () => {
-    const rig = new EngineRig();
+    const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 1000 });
     const [job] = rig.claim();
     expect(rig.job(id!)).not.toHaveProperty('expiresAtMs');
@@ -80,7 +80,7 @@ describe('a job that was started in time', () => {
 });
 
 it('lets a claim see past very many jobs that expired at once', () => {
-  const rig = new EngineRig({ completedKept: 10 });
+  const rig = new EngineHarness({ completedKept: 10 });
   const many = Array.from({ length: 10_000 }, () => ({ expiresInMs: 1000 }));
   for (let batch = 0; batch < 3; batch++) rig.enqueue(...many);
   const [young] = rig.enqueue({});

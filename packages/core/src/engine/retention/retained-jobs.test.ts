@@ -1,33 +1,33 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../../../test/model/engine-harness.js';
+import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { FORGET_SLICE_JOBS } from './retained-jobs.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const WAYS = ['killed', 'crashed', 'closed'] as const;
 
-function rigWith(retention: RetentionOptions): EngineRig {
-  return new EngineRig({ retention });
+function rigWith(retention: RetentionOptions): EngineHarness {
+  return new EngineHarness({ retention });
 }
 
-function complete(rig: EngineRig, count: number): number[] {
+function complete(rig: EngineHarness, count: number): number[] {
   const ids = rig.enqueue(...Array.from({ length: count }, () => ({})));
   for (let left = count; left > 0; left -= 1000) rig.ack(...rig.claim({ limit: 1000 }));
   return ids;
 }
 
-function kill(rig: EngineRig, count: number): number[] {
+function kill(rig: EngineHarness, count: number): number[] {
   const ids = rig.enqueue(...Array.from({ length: count }, () => ({})));
   for (let left = count; left > 0; left -= 1000) rig.fail(rig.claim({ limit: 1000 }), 'dead');
   return ids;
 }
 
-function counts(rig: EngineRig) {
+function counts(rig: EngineHarness) {
   return rig.engine.queues()[0]!.counts;
 }
 
-function known(rig: EngineRig, ids: readonly number[]): number[] {
+function known(rig: EngineHarness, ids: readonly number[]): number[] {
   return ids.filter((id) => rig.state(id) !== undefined);
 }
 
@@ -123,7 +123,7 @@ describe('jobs that came to their end', () => {
 
   it('have bytes that are known also after they were written again', () => {
     const retention = { completed: { bytes: 20 } };
-    const rig = new EngineRig({ retention, segmentBytes: 600, compactionStepJobs: 10 });
+    const rig = new EngineHarness({ retention, segmentBytes: 600, compactionStepJobs: 10 });
     const [first] = rig.enqueue({ payload: '1234' });
     rig.ack({ ...rig.claim()[0]!, result: '123456789' });
     for (let round = 0; round < 40; round++) {
@@ -157,7 +157,7 @@ describe('jobs that came to their end', () => {
 
 describe('a log that a store with wider bounds wrote', () => {
   it('is opened with narrower ones though jobs in it were cancelled, removed and written again', () => {
-    const rig = new EngineRig({ retention: {}, segmentBytes: 2000, compactionStepJobs: 5 });
+    const rig = new EngineHarness({ retention: {}, segmentBytes: 2000, compactionStepJobs: 5 });
     const ids = rig.enqueue(...Array.from({ length: 12 }, () => ({})));
     rig.act('cancel', rig.ids(...ids));
     for (let round = 0; round < 60; round++) {

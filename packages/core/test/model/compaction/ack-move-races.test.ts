@@ -2,7 +2,7 @@ import type { SettleResult } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import type { ClaimedJob } from '../../../src/engine/engine-calls.js';
 import { chooseSeed } from '../../sim/seeded-random.js';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../engine-harness.js';
 
 const seed = chooseSeed();
 const RACES = Number(process.env.HOLDFAST_RUNS ?? 2000);
@@ -10,13 +10,13 @@ const KEPT = 2;
 
 /** Leased jobs in an old segment, which is emptied while they are settled: which comes first is up to chance. */
 class Race {
-  readonly rig: EngineRig;
+  readonly rig: EngineHarness;
   readonly #jobs: readonly ClaimedJob[];
   readonly #wanted = new Map<number, string>();
   readonly #acked: number[] = [];
 
   constructor(raceSeed: number) {
-    this.rig = new EngineRig({ seed: raceSeed, segmentBytes: 400, compactionStepJobs: 1, completedKept: KEPT });
+    this.rig = new EngineHarness({ seed: raceSeed, segmentBytes: 400, compactionStepJobs: 1, completedKept: KEPT });
     const { rig } = this;
     rig.enqueue(...Array.from({ length: 5 }, (_, index) => ({ payload: `"${index}"`, shape: SHAPE })));
     this.#jobs = rig.claim();
@@ -55,19 +55,19 @@ class Race {
 
   #settle(job: ClaimedJob): () => void {
     const { rig } = this;
-    const answer = newAnswer<readonly SettleResult[]>();
+    const answer = newCapture<readonly SettleResult[]>();
     const which = rig.random.below(4);
     if (which < 2) {
-      rig.engine.ack([job], noteIn(answer));
+      rig.engine.ack([job], captureIn(answer));
       this.#acked.push(job.id);
       this.#wanted.set(job.id, 'completed');
     } else if (which === 2) {
       const error = { class: 'E', message: 'failed' };
       // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-      rig.engine.fail([{ ...job, error, then: 'dead' }], noteIn(answer));
+      rig.engine.fail([{ ...job, error, then: 'dead' }], captureIn(answer));
       this.#wanted.set(job.id, 'dead');
     } else {
-      rig.engine.release([{ ...job, delayMs: 3_600_000 }], noteIn(answer));
+      rig.engine.release([{ ...job, delayMs: 3_600_000 }], captureIn(answer));
       this.#wanted.set(job.id, 'scheduled');
     }
     return () => expect(answer.value).toEqual(['ok']);

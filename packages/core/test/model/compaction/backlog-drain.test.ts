@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, type RigOptions, SHAPE } from '../engine-harness.js';
+import { EngineHarness, type HarnessOptions, SHAPE } from '../engine-harness.js';
 
 const SEGMENT_BYTES = 1024 * 1024;
 const BACKLOG_JOBS = 600;
 const PAYLOAD = JSON.stringify('p'.repeat(10_000));
 
 /** Six segments of waiting jobs, and more than that behind them of jobs that are over: compaction is due. */
-function withBacklog(scheduledBefore = 0, options: RigOptions = {}): EngineRig {
-  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...options });
+function withBacklog(scheduledBefore = 0, options: HarnessOptions = {}): EngineHarness {
+  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...options });
   for (let job = 0; job < scheduledBefore; job++) rig.enqueue({ payload: PAYLOAD, delayMs: 86_400_000 });
   for (let job = 0; job < BACKLOG_JOBS; job++) rig.enqueue({ payload: PAYLOAD });
   for (let job = 0; job < 1.5 * BACKLOG_JOBS; job++) {
@@ -17,14 +17,14 @@ function withBacklog(scheduledBefore = 0, options: RigOptions = {}): EngineRig {
   return rig;
 }
 
-function workOff(rig: EngineRig, jobs: number, everyMs: number): void {
+function workOff(rig: EngineHarness, jobs: number, everyMs: number): void {
   for (let job = 0; job < jobs; job++) {
     rig.ack(...rig.claim({ limit: 1 }));
     for (let ms = 0; ms < everyMs; ms++) rig.advance(1);
   }
 }
 
-function expectWithinBound(rig: EngineRig): void {
+function expectWithinBound(rig: EngineHarness): void {
   const { segments, bytes } = rig.engine.storage();
   const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
   expect(bytes).toBeLessThanOrEqual(2 * live + 2 * SEGMENT_BYTES);

@@ -1,6 +1,6 @@
 import { type JobDetail, LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import type { EngineRig } from '../engine-harness.js';
+import type { EngineHarness } from '../engine-harness.js';
 import { allJobs, compact, stage } from './staged-store.js';
 
 /** In records of the history of several jobs. */
@@ -11,21 +11,21 @@ const DAMAGES = [
   ['a record of the history of a job', STACK],
 ] as const;
 
-function stoppedBy(rig: EngineRig) {
+function stoppedBy(rig: EngineHarness) {
   return rig.engine.storage().compaction!.stoppedBy;
 }
 
-function oldestFile(rig: EngineRig): string {
+function oldestFile(rig: EngineHarness): string {
   return rig.engine.storage().segments[0]!.file;
 }
 
 /** Each job, or the error that reading it meets. */
-function look(rig: EngineRig): Map<string, unknown> {
+function look(rig: EngineHarness): Map<string, unknown> {
   const { rows } = rig.engine.browse({}, { limit: 200 });
   return new Map(rows.map(({ id }) => [id, tryJob(rig, id)]));
 }
 
-function tryJob(rig: EngineRig, id: string): unknown {
+function tryJob(rig: EngineHarness, id: string): unknown {
   try {
     return canonical(rig.engine.job(id)!);
   } catch (error) {

@@ -2,7 +2,7 @@ import { StoreOpenError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { chooseSeed } from '../../sim/seeded-random.js';
 import type { SimDisk } from '../../sim/sim-disk.js';
-import { EngineRig } from '../engine-harness.js';
+import { EngineHarness } from '../engine-harness.js';
 import { allJobs, compact, stage } from './staged-store.js';
 
 const seed = chooseSeed();
@@ -19,16 +19,16 @@ function stagedDisk(): SimDisk {
 }
 
 /** A store on a copy of the disk, which is full then. */
-function onFullDisk(staged: SimDisk): EngineRig {
+function onFullDisk(staged: SimDisk): EngineHarness {
   const disk = staged.copy();
   const options = { segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, reserveBytes: RESERVE_BYTES };
-  const rig = new EngineRig({ ...options, seed, disk });
+  const rig = new EngineHarness({ ...options, seed, disk });
   disk.capacityBytes = disk.usedBytes + ROOM_BYTES;
   return rig;
 }
 
 /** Opens again, if need be with room that somebody has made meanwhile. @returns whether that was needed */
-function reopenSomehow(rig: EngineRig, how: 'killed' | 'crashed'): boolean {
+function reopenSomehow(rig: EngineHarness, how: 'killed' | 'crashed'): boolean {
   rig.fatal.length = 0;
   try {
     rig.reopen(how);

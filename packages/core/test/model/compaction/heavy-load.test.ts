@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const SEGMENT_BYTES = 256 * 1024;
 const YEAR_MS = 365 * 86_400_000;
@@ -13,15 +13,15 @@ function many(count: number, queue: string) {
 }
 
 /** Live bytes and bytes of all segments, in segments. */
-function sizes(rig: EngineRig): { readonly live: number; readonly all: number } {
+function sizes(rig: EngineHarness): { readonly live: number; readonly all: number } {
   const { segments, bytes } = rig.engine.storage();
   const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
   return { live: live / SEGMENT_BYTES, all: bytes / SEGMENT_BYTES };
 }
 
 /** A job for next year, and a thousand that are dead, with their errors. */
-function startWithOldJobs(): EngineRig {
-  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
+function startWithOldJobs(): EngineHarness {
+  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
   rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
   rig.enqueue(...many(DEAD_JOBS, 'dead'));
   for (let jobs = rig.claim({ queues: ['dead'] }); jobs.length > 0; jobs = rig.claim({ queues: ['dead'] })) {

@@ -1,14 +1,14 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Compaction } from '../../../src/engine/compaction/compaction.js';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const OPTIONS = { segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, completedKept: 0 };
 const LONG_ERROR = { class: 'Error', message: 'm', stack: 's'.repeat(3 * KIB) };
 
 /** Compaction has not begun, and the disk has so much room beside the reserve. */
-function withRoom(roomBytes: number, make: (rig: EngineRig) => void): EngineRig {
-  const rig = new EngineRig({ ...OPTIONS, compactionStepJobs: 0 });
+function withRoom(roomBytes: number, make: (rig: EngineHarness) => void): EngineHarness {
+  const rig = new EngineHarness({ ...OPTIONS, compactionStepJobs: 0 });
   make(rig);
   rig.advance(1000);
   rig.options = OPTIONS;
@@ -18,7 +18,7 @@ function withRoom(roomBytes: number, make: (rig: EngineRig) => void): EngineRig 
   return rig;
 }
 
-function letCompact(rig: EngineRig): void {
+function letCompact(rig: EngineHarness): void {
   for (let step = 0; step < 300; step++) rig.advance(20);
 }
 
@@ -41,7 +41,7 @@ describe('compaction with little room', () => {
   it.each(['before', 'after'])(
     'copies no errors that would only fill the disk, of jobs that failed %s the open',
     (when) => {
-      const failAll = (rig: EngineRig) => {
+      const failAll = (rig: EngineHarness) => {
         rig.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
         rig.fail(rig.claim({ limit: 75 }), 'dead', LONG_ERROR);
         rig.fail(rig.claim({ limit: 75 }), { retryInMs: 86_400_000 }, LONG_ERROR);
@@ -62,7 +62,7 @@ describe('compaction with little room', () => {
     { beside: 'no others', segmentBytes: 1024 * KIB, waiting: 0, failing: 800, rounds: 150 },
   ])('keeps up with jobs that fail for ever beside $beside, on a disk as large as is advised', (load) => {
     const { segmentBytes, waiting, failing, rounds } = load;
-    const rig = new EngineRig({ ...OPTIONS, segmentBytes });
+    const rig = new EngineHarness({ ...OPTIONS, segmentBytes });
     const error = { class: 'Error', message: 'm', stack: 's'.repeat(250) };
     // A history that is kept has fifty of them.
     const liveBytes = waiting * 8 * KIB + failing * 19 * KIB;
@@ -78,7 +78,7 @@ describe('compaction with little room', () => {
   });
 
   it('copies no results that would only fill the disk', () => {
-    const rig = new EngineRig({ ...OPTIONS, segmentBytes: 4096 * KIB, completedKept: 1000 });
+    const rig = new EngineHarness({ ...OPTIONS, segmentBytes: 4096 * KIB, completedKept: 1000 });
     rig.enqueue(...Array.from({ length: 100 }, () => ({})));
     rig.ack(...rig.claim().map((lease) => ({ ...lease, result: 'r'.repeat(4 * KIB) })));
     rig.advance(1000);
@@ -145,7 +145,7 @@ describe('compaction with little room', () => {
   });
 
   it('retires an emptied segment at once where jobs are refused, though the log is in proportion', () => {
-    const rig = new EngineRig(OPTIONS);
+    const rig = new EngineHarness(OPTIONS);
     const payload = 'p'.repeat(4 * KIB);
     for (let job = 0; job < 100; job++) rig.enqueue({ payload });
     rig.ack(...rig.claim({ limit: 17 }));

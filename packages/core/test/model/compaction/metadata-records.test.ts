@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { EnqueueResult } from '../../../src/engine/engine-calls.js';
 import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
-import { answered, EngineRig, newAnswer, noteIn, type RigOptions, SHAPE } from '../engine-harness.js';
+import { answered, captureIn, EngineHarness, type HarnessOptions, newCapture, SHAPE } from '../engine-harness.js';
 
 const SEGMENT_BYTES = 64 * 1024;
 const MANY = 3000;
@@ -11,9 +11,9 @@ const DAY_MS = 86_400_000;
 
 /** What the store has to remember beside its jobs, and how it shows that it does. */
 interface Facts {
-  readonly options?: RigOptions;
-  make(rig: EngineRig, names: readonly string[]): void;
-  check(rig: EngineRig, names: readonly string[]): void;
+  readonly options?: HarnessOptions;
+  make(rig: EngineHarness, names: readonly string[]): void;
+  check(rig: EngineHarness, names: readonly string[]): void;
 }
 
 const NAMES = Array.from({ length: MANY }, (_, index) => `${'n'.repeat(30)} ${index}`);
@@ -23,13 +23,13 @@ function inGroups(names: readonly string[]): string[][] {
   return Array.from({ length: count }, (_, group) => names.slice(group * AT_ONCE, (group + 1) * AT_ONCE));
 }
 
-function finish(rig: EngineRig, queues: readonly string[]): void {
+function finish(rig: EngineHarness, queues: readonly string[]): void {
   for (let jobs = rig.claim({ queues }); jobs.length > 0; jobs = rig.claim({ queues })) rig.ack(...jobs);
 }
 
-function request(rig: EngineRig, id: string): EnqueueResult {
-  const answer = newAnswer<EnqueueResult>();
-  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), noteIn(answer), { id, fingerprint: FINGERPRINT });
+function request(rig: EngineHarness, id: string): EnqueueResult {
+  const answer = newCapture<EnqueueResult>();
+  rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), captureIn(answer), { id, fingerprint: FINGERPRINT });
   rig.settle();
   return answered(answer);
 }
@@ -86,7 +86,7 @@ const PAUSES: Facts = {
 };
 
 /** Jobs come and go until all segments of now are gone. */
-function churn(rig: EngineRig): void {
+function churn(rig: EngineHarness): void {
   const last = rig.engine.storage().segments.at(-1)!.number;
   for (let round = 0; rig.engine.storage().segments[0]!.number <= last; round++) {
     expect(round).toBeLessThan(400);
@@ -97,12 +97,12 @@ function churn(rig: EngineRig): void {
 }
 
 /** Time passes, and syncs end on the way. */
-function pass(rig: EngineRig, ms: number): void {
+function pass(rig: EngineHarness, ms: number): void {
   for (let passed = 0; passed < ms; passed += 50) rig.advance(50);
 }
 
 /** What nobody but the store itself writes in a time. */
-function writtenIn(rig: EngineRig, ms: number): number {
+function writtenIn(rig: EngineHarness, ms: number): number {
   let written = 0;
   rig.files.wrote = (bytes) => {
     written += bytes;
@@ -118,7 +118,7 @@ describe('facts beside the jobs', () => {
     ['forgotten jobs', FORGOTTEN],
     ['pauses', PAUSES],
   ])('comes to rest, and keeps them, where they are more than a segment holds: %s', { timeout: 60_000 }, (_, facts) => {
-    const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...facts.options });
+    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...facts.options });
     facts.make(rig, NAMES);
     for (let round = 0; round < 2; round++) {
       pass(rig, 5000);
@@ -136,7 +136,7 @@ describe('facts beside the jobs', () => {
   });
 
   it.each(['open', 'reopened'])('go from an idle store a minute after their windows are over: keys, %s', (how) => {
-    const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
     const liveBytes = () => rig.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
     KEYS.make(rig, NAMES);
     pass(rig, 5000);
@@ -149,7 +149,7 @@ describe('facts beside the jobs', () => {
   });
 
   it('are not written again where there is no room for them', () => {
-    const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
     let freeBytes = 1000;
     rig.files.freeBytes = () => freeBytes;
     REQUESTS.make(rig, NAMES.slice(0, 100));

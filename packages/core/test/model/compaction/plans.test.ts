@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JobAct } from '../../../src/engine/engine-calls.js';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 import { compact, YEAR_MS } from './staged-store.js';
 
 const TRANSFER: JobAct = { kind: 'transfer', queue: SHAPE.queue };
@@ -8,7 +8,7 @@ const REPRIORITISE: JobAct = { kind: 'reprioritise', priority: 7 };
 const OTHER = { ...SHAPE, queue: 'other' };
 
 /** Until every segment that there is now is gone. */
-function moveAll(rig: EngineRig): void {
+function moveAll(rig: EngineHarness): void {
   const last = rig.engine.storage().segments.at(-1)!.number;
   for (let round = 0; round < 30; round++) {
     rig.act('remove', rig.ids(...rig.enqueue({ shape: OTHER, payload: `"${'n'.repeat(1000)}"` })));
@@ -25,9 +25,9 @@ describe.each([
   it.each([
     ['moved', [moveAll]],
     ['moved twice', [moveAll, moveAll]],
-    ['read from their MOVE', [moveAll, (rig: EngineRig) => rig.reopen('closed')]],
+    ['read from their MOVE', [moveAll, (rig: EngineHarness) => rig.reopen('closed')]],
   ])('takes those that were changed before it and none that was changed after it, when they are %s', (_, steps) => {
-    const rig = new EngineRig({ segmentBytes: 2000 });
+    const rig = new EngineHarness({ segmentBytes: 2000 });
     const elsewhere = { ...options, shape: OTHER };
     const ids = rig.enqueue(options, elsewhere, options, elsewhere, options);
     rig.act(TRANSFER, rig.ids(ids[1]!));

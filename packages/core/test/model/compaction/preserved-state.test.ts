@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { EngineRig, type RigOptions, SHAPE } from '../engine-harness.js';
+import { EngineHarness, type HarnessOptions, SHAPE } from '../engine-harness.js';
 
 /** Makes segments full of what is over, and lets compaction have them. */
-function churn(rig: EngineRig, rounds = 30): void {
+function churn(rig: EngineHarness, rounds = 30): void {
   const noise = { shape: { ...SHAPE, queue: 'noise' }, payload: `"${'n'.repeat(300)}"` };
   for (let round = 0; round < rounds; round++) {
     rig.enqueue(noise);
@@ -11,11 +11,11 @@ function churn(rig: EngineRig, rounds = 30): void {
   }
 }
 
-function start(options: RigOptions = {}): EngineRig {
-  return new EngineRig({ segmentBytes: 1000, completedKept: 2, ...options });
+function start(options: HarnessOptions = {}): EngineHarness {
+  return new EngineHarness({ segmentBytes: 1000, completedKept: 2, ...options });
 }
 
-function firstSegment(rig: EngineRig): number {
+function firstSegment(rig: EngineHarness): number {
   return rig.engine.storage().segments[0]!.number;
 }
 

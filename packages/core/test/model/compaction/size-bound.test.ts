@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const SEGMENT_BYTES = 256 * 1024;
 const YEAR_MS = 365 * 86_400_000;
@@ -9,13 +9,13 @@ const BACKLOG_SECONDS = 60;
 const PAYLOAD = JSON.stringify({ text: 'p'.repeat(180) });
 
 /** Live bytes and bytes of all segments. */
-function sizes(rig: EngineRig): { readonly live: number; readonly bytes: number } {
+function sizes(rig: EngineHarness): { readonly live: number; readonly bytes: number } {
   const { segments, bytes } = rig.engine.storage();
   return { live: segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0), bytes };
 }
 
 it('keeps the disk under twice the live bytes and two segments for an hour of steady load', { timeout: 60_000 }, () => {
-  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
+  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
   const [nextYear] = rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
   const deadShape = { ...SHAPE, queue: 'dead' };
   const dead = rig.enqueue(...Array.from({ length: DEAD_JOBS }, () => ({ shape: deadShape, payload: PAYLOAD })));

@@ -1,6 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
 import { parseId } from '../../../src/identity.js';
-import { EngineRig, type RigOptions, SHAPE } from '../engine-harness.js';
+import { EngineHarness, type HarnessOptions, SHAPE } from '../engine-harness.js';
 
 export const YEAR_MS = 365 * 86_400_000;
 const RESULT = `{"sum":${'7'.repeat(90)}}`;
@@ -10,8 +10,8 @@ const ERROR = { class: 'RangeError', message: 'the parcel has no address', stack
  * A store in which jobs of every state lie in segments full of what is over. No timer has run yet, so compaction has not begun:
  * `compact` lets it.
  */
-export function stage(options: RigOptions = {}): EngineRig {
-  const rig = new EngineRig({ segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, ...options });
+export function stage(options: HarnessOptions = {}): EngineHarness {
+  const rig = new EngineHarness({ segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, ...options });
   const twice = { ...SHAPE, maxAttempts: 2 };
   rig.enqueue({ payload: '"next year"', delayMs: YEAR_MS }, { payload: new Uint8Array([1, 2, 3]) });
   rig.enqueue({ shape: twice, payload: '"dies"' }, { payload: '"released"' }, { payload: '"redriven"' });
@@ -53,12 +53,12 @@ export function stage(options: RigOptions = {}): EngineRig {
 }
 
 /** Time passes until compaction has nothing more to do. The leases of the stage are longer. */
-export function compact(rig: EngineRig): void {
+export function compact(rig: EngineHarness): void {
   for (let turn = 0; turn < 400 && rig.fatal.length === 0; turn++) rig.advance(2);
 }
 
 /** Everything that is known of all jobs, but for where they lie. `leases`: as an open leaves it. */
-export function allJobs(rig: EngineRig): unknown[] {
+export function allJobs(rig: EngineHarness): unknown[] {
   const rows: unknown[] = rig.engine
     .queues()
     .map(({ name, counts, retrying, paused }) => ({ name, counts, retrying, paused }));
@@ -82,7 +82,7 @@ function canonical({ record: _, updatedAtMs, runAtMs, lease, ...job }: JobDetail
   return { ...job, ...times, attemptLog, ...(lease === undefined ? {} : { token: lease.token, worker: lease.worker }) };
 }
 
-export function idsOf(rig: EngineRig): number[] {
+export function idsOf(rig: EngineHarness): number[] {
   const { rows } = rig.engine.browse({}, { limit: 200 });
   return rows.map(({ id }) => parseId(rig.engine.storeTag, id) ?? 0);
 }

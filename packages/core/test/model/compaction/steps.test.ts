@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const SEGMENT_BYTES = 256 * KIB;
@@ -16,8 +16,8 @@ const ATTEMPTS = 5;
 const PAYLOAD = JSON.stringify('p'.repeat(200));
 
 /** Makes many times as much dead as live bytes before compaction may begin. */
-function burdened(make: (rig: EngineRig) => void): EngineRig {
-  const rig = new EngineRig({ segmentBytes: SEGMENT_BYTES, compactionStepJobs: 0, completedKept: 0 });
+function burdened(make: (rig: EngineHarness) => void): EngineHarness {
+  const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, compactionStepJobs: 0, completedKept: 0 });
   make(rig);
   rig.advance(1000);
   rig.options = { segmentBytes: SEGMENT_BYTES, completedKept: 0 };
@@ -26,7 +26,7 @@ function burdened(make: (rig: EngineRig) => void): EngineRig {
 }
 
 /** What each step wrote until there was nothing more to do. `meanwhile` happens before each. */
-function stepBytes(rig: EngineRig, meanwhile: () => void = () => {}): number[] {
+function stepBytes(rig: EngineHarness, meanwhile: () => void = () => {}): number[] {
   const written: number[] = [];
   let isOver = 0;
   let bytes = 0;
@@ -46,7 +46,7 @@ function stepBytes(rig: EngineRig, meanwhile: () => void = () => {}): number[] {
 }
 
 /** One in three stays, and all segments are of both kinds. */
-function twoThirdsEnd(rig: EngineRig): void {
+function twoThirdsEnd(rig: EngineHarness): void {
   const shapes = ['kept', 'done', 'done'].map((queue) => ({ ...SHAPE, queue }));
   for (let call = 0; call < 150; call++) {
     rig.enqueue(...Array.from({ length: 90 }, (_, index) => ({ shape: shapes[index % 3]!, payload: PAYLOAD })));
@@ -57,7 +57,7 @@ function twoThirdsEnd(rig: EngineRig): void {
 }
 
 /** Jobs whose histories are many times as large as they are. */
-function failedNight(rig: EngineRig): void {
+function failedNight(rig: EngineHarness): void {
   const shape = { ...SHAPE, maxAttempts: ATTEMPTS };
   for (let call = 0; call < FAILED_JOBS / 100; call++) {
     rig.enqueue(...Array.from({ length: 100 }, () => ({ shape, payload: PAYLOAD })));

@@ -5,7 +5,7 @@ import type { ClaimedJob, Done, EngineJob, EnqueueResult, JobAct } from '../../.
 import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
 import { SeededRandom } from '../../sim/seeded-random.js';
 import { SimDisk } from '../../sim/sim-disk.js';
-import { EngineRig, eachOf, newAnswer, noteIn, SHAPE } from '../engine-harness.js';
+import { captureIn, EngineHarness, eachOf, newCapture, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const WORKED = ['mail', 'other', 'holdfast.operations'];
@@ -32,11 +32,11 @@ class DiskWithBackups extends SimDisk {
 }
 
 /** A store on a small disk, used at random, and held to docs/internals/recovery.md, "A full disk". */
-export class FullDiskLife {
+export class FullDiskRun {
   refusedCalls = 0;
   refusedOpens = 0;
   readonly #random: SeededRandom;
-  readonly #rig: EngineRig;
+  readonly #rig: EngineHarness;
   readonly #reserveBytes: number;
   #capacityBytes: number;
   readonly #confirmed = new Map<number, number>();
@@ -53,7 +53,7 @@ export class FullDiskLife {
     const kept = { count: random.pick([0, 20, 10_000]), ageMs: random.pick([5000, 86_400_000]) };
     const segmentBytes = random.pick([64, 256, 65_536]) * KIB;
     const retention = { completed: kept, cancelled: kept };
-    this.#rig = new EngineRig({
+    this.#rig = new EngineHarness({
       seed,
       disk: new DiskWithBackups(),
       segmentBytes,
@@ -132,8 +132,8 @@ export class FullDiskLife {
     }
     this.#pass(0);
     const before = this.#queues();
-    const answer = newAnswer<Value>();
-    call(noteIn(answer));
+    const answer = newCapture<Value>();
+    call(captureIn(answer));
     this.#pass(0);
     expect(answer.called).toBe(1);
     if (answer.error === undefined) return;

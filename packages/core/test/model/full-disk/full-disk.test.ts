@@ -1,14 +1,14 @@
 import { StoreFullError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { EngineRig, SHAPE } from '../engine-harness.js';
+import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const RESERVE = 64 * KIB;
 const PAYLOAD = JSON.stringify('p'.repeat(500));
 
 /** A store on a disk of some size, its reserve written. */
-function rigOn(capacityBytes: number, options = {}): EngineRig {
-  const rig = new EngineRig({ segmentBytes: 64 * KIB, reserveBytes: RESERVE, ...options });
+function rigOn(capacityBytes: number, options = {}): EngineHarness {
+  const rig = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: RESERVE, ...options });
   rig.disk.capacityBytes = capacityBytes;
   rig.advance(100);
   expect(rig.engine.storage().diskReserve).toEqual({ bytes: RESERVE, heldBytes: RESERVE });
@@ -16,7 +16,7 @@ function rigOn(capacityBytes: number, options = {}): EngineRig {
 }
 
 /** Enqueues until that is refused. @returns ids of the jobs that were stored */
-function fill(rig: EngineRig, payload = PAYLOAD): number[] {
+function fill(rig: EngineHarness, payload = PAYLOAD): number[] {
   const ids: number[] = [];
   for (let round = 0; round < 10_000; round++) {
     const answer = rig.startEnqueue({ payload });
@@ -27,7 +27,7 @@ function fill(rig: EngineRig, payload = PAYLOAD): number[] {
   throw new Error('the disk has no end');
 }
 
-function refusalOf(rig: EngineRig): StoreFullError {
+function refusalOf(rig: EngineHarness): StoreFullError {
   const answer = rig.startEnqueue({ payload: PAYLOAD });
   rig.settle();
   expect(answer.error).toBeInstanceOf(StoreFullError);
@@ -35,7 +35,7 @@ function refusalOf(rig: EngineRig): StoreFullError {
 }
 
 /** Claims and hands back, until the room ahead of the log's end is used up and the disk has refused a write. */
-function claimUntilFull(rig: EngineRig): void {
+function claimUntilFull(rig: EngineHarness): void {
   for (let calls = 0; calls < 1000 && rig.engine.full === undefined; calls++) {
     for (const { id, token } of rig.claim()) rig.engine.release([{ id, token, delayMs: 0 }], () => {});
     rig.settle();
@@ -43,7 +43,7 @@ function claimUntilFull(rig: EngineRig): void {
 }
 
 /** Somebody else writes to the disk until so many bytes are free. */
-function leave(rig: EngineRig, freeBytes: number): void {
+function leave(rig: EngineHarness, freeBytes: number): void {
   rig.disk.capacityBytes -= rig.disk.freeBytes! - freeBytes;
 }
 

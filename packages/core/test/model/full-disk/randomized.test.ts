@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseSeed } from '../../sim/seeded-random.js';
-import { FullDiskLife } from './full-disk-run.js';
+import { FullDiskRun } from './full-disk-run.js';
 
 const seed = chooseSeed();
 const LIVES = Number(process.env.HOLDFAST_RUNS ?? 30);
@@ -12,7 +12,7 @@ it(`lives, opens and gets its room back, whatever is done on a small disk (seed 
   let refusedCalls = 0;
   let refusedOpens = 0;
   for (let index = 0; index < LIVES; index++) {
-    const life = new FullDiskLife(seed + index);
+    const life = new FullDiskRun(seed + index);
     try {
       life.live(STEPS);
       life.end();
@@ -28,7 +28,7 @@ it(`lives, opens and gets its room back, whatever is done on a small disk (seed 
 });
 
 it('starts no jobs in the room that the leases take which have just expired', () => {
-  const life = new FullDiskLife(10_285);
+  const life = new FullDiskRun(10_285);
   life.live(STEPS);
   life.end();
 });

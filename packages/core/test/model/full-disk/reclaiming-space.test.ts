@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
-import { EngineRig, newAnswer, noteIn, SHAPE } from '../engine-harness.js';
+import { captureIn, EngineHarness, newCapture, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const RESERVE = 128 * KIB;
@@ -14,8 +14,8 @@ const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'schedule
 const all = (state: JobState) => ({ all: { state } });
 
 /** A store that has taken small jobs until it refused them. */
-function filled(segmentBytes: number, delayMs = 0): { rig: EngineRig; ids: number[] } {
-  const rig = new EngineRig({ segmentBytes, reserveBytes: RESERVE });
+function filled(segmentBytes: number, delayMs = 0): { rig: EngineHarness; ids: number[] } {
+  const rig = new EngineHarness({ segmentBytes, reserveBytes: RESERVE });
   rig.disk.capacityBytes = 2048 * KIB;
   rig.advance(100);
   const ids: number[] = [];
@@ -31,16 +31,16 @@ function filled(segmentBytes: number, delayMs = 0): { rig: EngineRig; ids: numbe
   return { rig, ids };
 }
 
-function othersFill(rig: EngineRig): void {
+function othersFill(rig: EngineHarness): void {
   rig.disk.capacityBytes = rig.disk.usedBytes;
 }
 
-function wait(rig: EngineRig): void {
+function wait(rig: EngineHarness): void {
   for (let step = 0; step < 600; step++) rig.advance(20);
 }
 
 /** It is alive, can be opened after a kill, and an operator who removes all jobs gets the room back. */
-function expectWayOut(rig: EngineRig): void {
+function expectWayOut(rig: EngineHarness): void {
   wait(rig);
   expect(rig.fatal).toEqual([]);
   rig.reopen('killed');
@@ -170,7 +170,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
 });
 
 it('skips the jobs of a removal for which no room is left, and removes them when the first have given theirs back', () => {
-  const rig = new EngineRig({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB });
+  const rig = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB });
   for (let call = 0; call < 20; call++) rig.enqueue(...Array.from({ length: 500 }, () => ({})));
   rig.advance(100);
   othersFill(rig);
@@ -181,14 +181,14 @@ it('skips the jobs of a removal for which no room is left, and removes them when
 });
 
 it('refuses snapshots before their seals use up the reserve', () => {
-  const rig = new EngineRig({ segmentBytes: 4 * KIB, reserveBytes: 8 * KIB, compactionStepJobs: 0 });
+  const rig = new EngineHarness({ segmentBytes: 4 * KIB, reserveBytes: 8 * KIB, compactionStepJobs: 0 });
   rig.enqueue({});
   rig.advance(100);
   othersFill(rig);
   const codes: (string | undefined)[] = [];
   while (codes.length < 200 && !codes.includes('STORE_FULL')) {
-    const answer = newAnswer<unknown>();
-    rig.engine.snapshot(`/backup-${codes.length}`, noteIn(answer));
+    const answer = newCapture<unknown>();
+    rig.engine.snapshot(`/backup-${codes.length}`, captureIn(answer));
     rig.settle();
     rig.advance(1);
     codes.push(answer.error?.code);
@@ -199,14 +199,14 @@ it('refuses snapshots before their seals use up the reserve', () => {
 });
 
 describe('a kill before the next sync', () => {
-  function small(): EngineRig {
-    const rig = new EngineRig({ segmentBytes: 256 * KIB, reserveBytes: RESERVE });
+  function small(): EngineHarness {
+    const rig = new EngineHarness({ segmentBytes: 256 * KIB, reserveBytes: RESERVE });
     rig.disk.capacityBytes = 2048 * KIB;
     rig.advance(100);
     return rig;
   }
 
-  const burst = (rig: EngineRig) =>
+  const burst = (rig: EngineHarness) =>
     Array.from({ length: 12 }, () => rig.startEnqueue({ payload: 'p'.repeat(100 * KIB) }));
 
   it('leaves room to copy a burst of enqueues', () => {
