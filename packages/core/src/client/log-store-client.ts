@@ -68,7 +68,7 @@ import {
   Listeners,
   rejectTransaction,
 } from '@holdfast/contract/rules';
-import type { JobAct } from '../engine/engine-calls.js';
+import type { JobAction } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import { readClaimed } from '../protocol/claimed-batch.js';
@@ -375,7 +375,7 @@ export class LogStoreClient implements LogStore {
     return this.#merge(this.#acks, items);
   }
 
-  #act(act: JobAct, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+  #act(act: JobAction, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const args = { act, selection: checkedSelection(selection), by: checkedActor(by) };
     return this.#ask('act', args, 'unknown');
   }

@@ -141,7 +141,7 @@ export interface EngineNote extends EngineLeaseRef {
 export type SettleDone = Done<readonly SettleResult[]>;
 
 /** What an operator does to many jobs. The kinds are named like the events of LIFECYCLE. */
-export type JobAct =
+export type JobAction =
   | { readonly kind: 'redrive' }
   | { readonly kind: 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }

@@ -2,7 +2,7 @@ import { storeTag } from '../identity.js';
 import { LIMITS } from '../limits.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/jobs/job-table.js';
-import { Acts } from './actions/actions.js';
+import { Actions } from './actions/actions.js';
 import { Pauses } from './actions/pauses.js';
 import { type CommitOptions, Commits } from './commit/commits.js';
 import { Compaction, STEP_JOBS } from './compaction/compaction.js';
@@ -71,7 +71,7 @@ export function makeEngineParts(
     enqueues: new Enqueues({ table, commits, payloads, events, shapes, metrics, clock, room }),
     workers,
     search,
-    acts: new Acts({ table, commits, room, events, ends, search, clock, storeTag: tag, onLeasesCancelled }),
+    acts: new Actions({ table, commits, room, events, ends, search, clock, storeTag: tag, onLeasesCancelled }),
     claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, room, ...leasing }),
     expiries: new Expiries({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),

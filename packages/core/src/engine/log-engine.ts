@@ -52,7 +52,7 @@ import type {
   EngineRelease,
   EngineRequest,
   EnqueueResult,
-  JobAct,
+  JobAction,
   PlanPart,
   SettleDone,
 } from './engine-calls.js';
@@ -177,7 +177,7 @@ export class LogEngine {
   }
 
   /** What an operator does to jobs; many are worked off over several turns. Durable when answered, as the next three. */
-  act(act: JobAct, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
+  act(act: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
     this.#run(done, (reply) => this.#parts.acts.start(act, selection, by, reply));
   }
 

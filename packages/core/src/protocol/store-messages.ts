@@ -35,7 +35,7 @@ import type {
   EnginePlan,
   EngineRequest,
   EnqueueResult,
-  JobAct,
+  JobAction,
   JobExtras,
   PayloadColumn,
   PlanPart,
@@ -57,7 +57,7 @@ export type StoreCalls = {
   extend: { args: ExtendBatch; answer: SettledBatch };
   note: { args: NoteBatch; answer: SettledBatch };
   act: {
-    args: { readonly act: JobAct; readonly selection: Selection; readonly by: ActionOrigin };
+    args: { readonly act: JobAction; readonly selection: Selection; readonly by: ActionOrigin };
     answer: ActionOutcome;
   };
   clone: { args: EngineClone; answer: CloneResult };

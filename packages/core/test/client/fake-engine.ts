@@ -28,7 +28,7 @@ import type {
   EngineRelease,
   EngineRequest,
   EnqueueResult,
-  JobAct,
+  JobAction,
   PlanPart,
   SettleDone,
 } from '../../src/engine/engine-calls.js';
@@ -105,7 +105,7 @@ export class FakeEngine implements HostedEngine {
     this.#settle('note', items, done);
   }
 
-  act(act: JobAct, _selection: Selection, _by: ActionOrigin, done: Done<ActionOutcome>): void {
+  act(act: JobAction, _selection: Selection, _by: ActionOrigin, done: Done<ActionOutcome>): void {
     const more = act.kind === 'reprioritise' ? [act.priority] : act.kind === 'transfer' ? [act.queue] : [];
     this.told.push([act.kind, ...more].join(' '));
     this.#due.push(() => done(undefined, { matched: 0, done: 0, skipped: {} }));

@@ -1,6 +1,6 @@
 import { JOB_STATES, type JobDetail, type SettleResult, StoreFailedError, StoreOpenError } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
+import type { ClaimedJob, EnqueueResult, JobAction } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { parseId } from '../../src/identity.js';
 import type { FaultPlan } from '../sim/sim-file-system.js';
@@ -211,9 +211,9 @@ export class CrashRun {
     const id = random.pick(ids);
     const known = this.#known.get(id)!;
     const plain = { kind: random.pick(['cancel', 'remove', 'runNow'] as const) };
-    const ranks: JobAct = { kind: 'reprioritise', priority: random.below(4) };
-    const moves: JobAct = { kind: 'transfer', queue: random.pick([SHAPE.queue, 'other']) };
-    const act = random.pick<JobAct>([plain, plain, plain, ranks, moves]);
+    const ranks: JobAction = { kind: 'reprioritise', priority: random.below(4) };
+    const moves: JobAction = { kind: 'transfer', queue: random.pick([SHAPE.queue, 'other']) };
+    const act = random.pick<JobAction>([plain, plain, plain, ranks, moves]);
     const { kind } = act;
     const isEnd = kind === 'cancel' || kind === 'remove';
     if (isEnd) known.going++;

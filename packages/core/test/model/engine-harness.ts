@@ -24,7 +24,7 @@ import type {
   EngineNote,
   EngineRelease,
   EnqueueResult,
-  JobAct,
+  JobAction,
   JobShape,
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
@@ -47,7 +47,7 @@ export const SHAPE: JobShape = {
 
 const TURNS_MAX = 10_000;
 
-type SimpleAct = Exclude<JobAct['kind'], 'reprioritise' | 'transfer'>;
+type SimpleAct = Exclude<JobAction['kind'], 'reprioritise' | 'transfer'>;
 
 /** What a callback was called with; `called` counts how often. */
 export interface Answer<Value> {
@@ -190,8 +190,8 @@ export class EngineHarness {
     return this.#now((answer) => this.engine.note(items, captureIn(answer)));
   }
 
-  act(act: JobAct | SimpleAct, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
-    const whole: JobAct = typeof act === 'string' ? { kind: act } : act;
+  act(act: JobAction | SimpleAct, selection: Selection, by: ActionOrigin = { actor: 'olga' }): ActionOutcome {
+    const whole: JobAction = typeof act === 'string' ? { kind: act } : act;
     return this.#now((answer) => this.engine.act(whole, selection, by, captureIn(answer)));
   }
 

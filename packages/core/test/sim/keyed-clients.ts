@@ -1,5 +1,5 @@
 import type { ActionOutcome, SettleResult } from '@holdfast/contract';
-import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAct } from '../../src/engine/engine-calls.js';
+import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAction } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
 import { OUTCOME, OUTCOMES } from '../../src/state/records/enqueue-result.js';
@@ -11,7 +11,7 @@ const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as cons
 const SHAPE = { queue: KEYED_QUEUE, name: 'sync', maxAttempts: null, backoff: BACKOFF };
 const ERROR = { class: 'Error', message: 'not now' };
 const WINDOW_MS = 365 * 24 * 3_600_000;
-const ACTS: readonly JobAct[] = [
+const ACTS: readonly JobAction[] = [
   { kind: 'cancel' },
   { kind: 'remove' },
   { kind: 'runNow' },
@@ -114,7 +114,7 @@ export class KeyedClients {
     else engine.fail([{ ...lease, error: ERROR, then: how }], done);
   }
 
-  #act(process: SimProcess, id: number, act: JobAct): void {
+  #act(process: SimProcess, id: number, act: JobAction): void {
     const { engine, ledger } = process;
     const confirm = act.kind === 'cancel' || act.kind === 'remove' ? ledger.keys.endAsked(id, 'drop') : undefined;
     const done = process.answer<ActionOutcome>((outcome) => {

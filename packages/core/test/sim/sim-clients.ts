@@ -7,7 +7,7 @@ import type {
   EngineClaim,
   EngineJob,
   EnqueueResult,
-  JobAct,
+  JobAction,
   JobShape,
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
@@ -230,7 +230,7 @@ export class SimClients {
     const { ledger } = process;
     if (ledger.jobs.size === 0) return;
     const job = this.#pickJob(ledger);
-    const act = random.pick<JobAct>([
+    const act = random.pick<JobAction>([
       { kind: 'cancel' },
       { kind: 'remove' },
       { kind: 'runNow' },

@@ -27,7 +27,7 @@ import { RECORD } from '../../state/records/record-kinds.js';
 import { encodeRedrive, redriveBodyBytes } from '../../state/records/settle-records.js';
 import type { Call, Commits, DurableCall } from '../commit/commits.js';
 import { briefText, type DiskBudget } from '../disk-space/disk-budget.js';
-import type { Done, EngineLeaseRef, JobAct } from '../engine-calls.js';
+import type { Done, EngineLeaseRef, JobAction } from '../engine-calls.js';
 import type { EndWaits } from '../events/end-waits.js';
 import type { Events } from '../events/events.js';
 import type { JobSearch } from '../queries/job-search.js';
@@ -57,7 +57,7 @@ const RECORD_HEADER_BYTES = 12;
 class ActCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
-  readonly act: JobAct;
+  readonly act: JobAction;
   readonly by: ActBytes;
   /** For when the whole reason has no room. */
   readonly briefBy: ActBytes;
@@ -79,7 +79,7 @@ class ActCall implements DurableCall {
   readonly #done: Done<ActionOutcome>;
 
   constructor(
-    act: JobAct,
+    act: JobAction,
     by: ActionOrigin,
     ids: readonly number[] | Float64Array,
     state: number | undefined,
@@ -109,7 +109,7 @@ class ActCall implements DurableCall {
 }
 
 /** What operators do to jobs, one act after the other, each in slices. */
-export class Acts {
+export class Actions {
   readonly #parts: ActionParts;
   readonly #pending: ActCall[] = [];
   readonly #slots = new Uint32Array(ACT_SLICE_JOBS);
@@ -125,7 +125,7 @@ export class Acts {
     return this.#pending.length > 0;
   }
 
-  start(act: JobAct, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
+  start(act: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
     if ('ids' in selection) this.#admit(() => this.#byId(act, selection, by, done), done);
     else if ('asOf' in selection) this.#admit(() => this.#piece(act, selection, by, done), done);
     else this.#pending.push(this.#all(act, selection.all, by, done));
@@ -149,14 +149,14 @@ export class Acts {
     return this.#pending.splice(0);
   }
 
-  #byId(act: JobAct, { ids: texts, asOf }: NamedJobs, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
+  #byId(act: JobAction, { ids: texts, asOf }: NamedJobs, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
     const ids = [...new Set(texts)].map((text) => parseId(this.#parts.storeTag, text) ?? 0);
     const call = new ActCall(act, by, ids, undefined, done);
     if (asOf !== undefined) call.asOf = this.#parts.search.asOf(asOf);
     return call;
   }
 
-  #piece(act: JobAct, piece: PlannedBatch, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
+  #piece(act: JobAction, piece: PlannedBatch, by: ActionOrigin, done: Done<ActionOutcome>): ActCall {
     const { ids, next } = this.#parts.search.piece(piece);
     const call = new ActCall(act, by, ids, stateNumber(piece.all.state), done);
     call.nextPiece = next;
@@ -174,7 +174,7 @@ export class Acts {
   }
 
   #all(
-    act: JobAct,
+    act: JobAction,
     all: { state: JobState; queue?: string; name?: string },
     by: ActionOrigin,
     done: Done<ActionOutcome>,
@@ -253,7 +253,7 @@ export class Acts {
   }
 
   /** About what the act writes for so many jobs, if they are like the `count` of this slice. */
-  #bytesOf(act: JobAct, by: ActBytes, count: number, jobs: number): number {
+  #bytesOf(act: JobAction, by: ActBytes, count: number, jobs: number): number {
     if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
     const parts = ACTION_PARTS[act.kind];
     const records = Math.ceil(jobs / ACT_SLICE_JOBS) * (act.kind === 'transfer' ? this.#byQueue(count).size : 1);
@@ -277,7 +277,7 @@ export class Acts {
     return this.#parts.table.shapeOf(slot).queue === queue;
   }
 
-  #apply(act: JobAct, by: ActBytes, count: number): void {
+  #apply(act: JobAction, by: ActBytes, count: number): void {
     if (act.kind === 'transfer') this.#transfer(act.queue, by, count);
     else if (act.kind !== 'redrive') this.#applyTogether(act, by, count);
     else for (let index = 0; index < count; index++) this.#redrive(this.#slots[index]!, by);
@@ -334,7 +334,7 @@ export class Acts {
   }
 
   /** One record for all of them. */
-  #applyTogether(act: Exclude<JobAct, { kind: 'redrive' | 'transfer' }>, by: ActBytes, count: number): void {
+  #applyTogether(act: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActBytes, count: number): void {
     const { table, commits, events, clock } = this.#parts;
     const { columns } = table;
     const parts = ACTION_PARTS[act.kind];

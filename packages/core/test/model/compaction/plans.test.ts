@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { JobAct } from '../../../src/engine/engine-calls.js';
+import type { JobAction } from '../../../src/engine/engine-calls.js';
 import { EngineHarness, SHAPE } from '../engine-harness.js';
 import { compact, YEAR_MS } from './staged-store.js';
 
-const TRANSFER: JobAct = { kind: 'transfer', queue: SHAPE.queue };
-const REPRIORITISE: JobAct = { kind: 'reprioritise', priority: 7 };
+const TRANSFER: JobAction = { kind: 'transfer', queue: SHAPE.queue };
+const REPRIORITISE: JobAction = { kind: 'reprioritise', priority: 7 };
 const OTHER = { ...SHAPE, queue: 'other' };
 
 /** Until every segment that there is now is gone. */

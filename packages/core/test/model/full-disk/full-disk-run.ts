@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { LEASE_END_BYTES } from '../../../src/engine/disk-space/store-full.js';
-import type { ClaimedJob, Done, EngineJob, EnqueueResult, JobAct } from '../../../src/engine/engine-calls.js';
+import type { ClaimedJob, Done, EngineJob, EnqueueResult, JobAction } from '../../../src/engine/engine-calls.js';
 import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
 import { SeededRandom } from '../../sim/seeded-random.js';
 import { SimDisk } from '../../sim/sim-disk.js';
@@ -14,7 +14,7 @@ const UNTOUCHED = 'untouched';
 /** With less the docs do not promise that all can be removed without more room. */
 const RESERVE_BYTES_A_JOB = 200;
 const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled', 'leased'];
-const ACTS: JobAct[] = [
+const ACTS: JobAction[] = [
   { kind: 'cancel' },
   { kind: 'remove' },
   { kind: 'redrive' },
