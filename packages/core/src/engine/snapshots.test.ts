@@ -1,7 +1,7 @@
 import { SnapshotFailedError, type SnapshotReport } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { type Answer, answered, captureIn, EngineHarness, newCapture } from '../../test/model/engine-harness.js';
-import { keeping } from '../../test/model/retain-last.js';
+import { retainLast } from '../../test/model/retain-last.js';
 import { SimFileSystem } from '../../test/sim/sim-file-system.js';
 import { inColumns } from './enqueue/engine-jobs.js';
 import { LogEngine } from './log-engine.js';
@@ -31,7 +31,7 @@ function open(rig: EngineHarness): LogEngine {
     fileSystem: new SimFileSystem(rig.disk, rig.random),
     clock: rig.clock,
     random: rig.random,
-    retention: keeping(1000),
+    retention: retainLast(1000),
     onFatal: (error) => {
       throw error;
     },

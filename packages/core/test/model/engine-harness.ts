@@ -35,7 +35,7 @@ import { OUTCOMES } from '../../src/state/records/enqueue-result.js';
 import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { type FaultPlan, SimFileSystem } from '../sim/sim-file-system.js';
-import { keeping } from './retain-last.js';
+import { retainLast } from './retain-last.js';
 
 export const SHAPE: JobShape = {
   queue: 'mail',
@@ -257,7 +257,7 @@ export class EngineHarness {
       random: this.random,
       retention:
         this.options.retention === undefined
-          ? keeping(this.options.completedKept ?? 1000)
+          ? retainLast(this.options.completedKept ?? 1000)
           : checkedRetention(this.options.retention),
       ...(this.options.compactionStepJobs === undefined ? {} : { compactionStepJobs: this.options.compactionStepJobs }),
       onFatal: (error) => this.fatal.push(error),

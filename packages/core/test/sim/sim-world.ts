@@ -1,6 +1,6 @@
 import { VirtualClock } from '@holdfast/testing';
 import { type EngineOptions, LogEngine } from '../../src/engine/log-engine.js';
-import { keeping } from '../model/retain-last.js';
+import { retainLast } from '../model/retain-last.js';
 import { Checks } from './invariants.js';
 import { SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';
@@ -76,7 +76,7 @@ export class SimWorld {
       fileSystem: files,
       clock: this.clock,
       random: this.random,
-      retention: keeping(completedKept),
+      retention: retainLast(completedKept),
       compactionStepJobs,
       ...heard,
     });

@@ -2,7 +2,7 @@ import type { ActionOutcome } from '@holdfast/contract';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';
@@ -17,7 +17,7 @@ let lastToken = 0;
 
 /** Jobs with the ids from 1 on: every third is of another queue, every fifth waits for its time. */
 function tableOf(jobs: number): JobTable {
-  const table = new JobTable(keeping(10));
+  const table = new JobTable(retainLast(10));
   const shapes = ['mail', 'mail', 'web'].map((queue) => table.shapes.intern({ ...SHAPE, queue }));
   for (let id = 1; id <= jobs; id++) {
     const times = { enqueuedAtMs: 1000, runAtMs: isScheduled(id) ? 5000 : 1000, expiresAtMs: 0 };

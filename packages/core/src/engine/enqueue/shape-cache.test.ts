@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { JobColumns } from '../../state/jobs/job-columns.js';
 import { ShapeTable } from '../../state/jobs/shape-table.js';
 import { Shapes } from './shape-cache.js';
 
 describe('Shapes', () => {
   it('hands out one object for a shape and a priority', () => {
-    const table = new ShapeTable(new JobColumns(), keeping(0));
+    const table = new ShapeTable(new JobColumns(), retainLast(0));
     const shapes = new Shapes(table);
     const [one, two] = [shapes.intern(SHAPE), shapes.intern({ ...SHAPE, name: 'two' })];
     const given = [1, 2, 1, 2].flatMap((priority) => [shapes.give(one, priority), shapes.give(two, priority)]);
@@ -17,7 +17,7 @@ describe('Shapes', () => {
   });
 
   it('knows a shape anew that the table has forgotten', () => {
-    const table = new ShapeTable(new JobColumns(), keeping(0));
+    const table = new ShapeTable(new JobColumns(), retainLast(0));
     const shapes = new Shapes(table);
     const early = { ...SHAPE, name: 'early' };
     const first = shapes.intern(early);

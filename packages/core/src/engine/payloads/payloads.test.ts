@@ -2,7 +2,7 @@ import type { JobExtras } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EngineHarness } from '../../../test/model/engine-harness.js';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { JobTable } from '../../state/jobs/job-table.js';
 import {
@@ -22,7 +22,7 @@ const SHAPE = { queue: 'q', name: 'n', priority: 0, maxAttempts: 5, backoff: BAC
 
 /** A table, a log that is a list of bodies, and the payloads over both. */
 class PayloadHarness {
-  readonly table = new JobTable(keeping(10));
+  readonly table = new JobTable(retainLast(10));
   readonly slots = new Map<number, number>();
   reads = 0;
   readonly #encoded = new EncodedPayloads();

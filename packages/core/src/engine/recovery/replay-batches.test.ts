@@ -1,7 +1,7 @@
 import { LogCorruptError, LogVersionError } from '@holdfast/contract';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { beginRecord, RECORD_HEADER_BYTES, RecordCursor } from '../../log/format/record-codec.js';
 import { STATE } from '../../state/jobs/job-state.js';
 import { JobTable } from '../../state/jobs/job-table.js';
@@ -18,7 +18,7 @@ const TEMPLATES = [
   { queue: 'mail', name: 'one-and-all', maxAttempts: 5, backoff: FIXED },
   { queue: 'mail', name: 'two-and-all', maxAttempts: 5, backoff: FIXED },
   { queue: 'q', name: 'n', maxAttempts: 5, backoff: { ...FIXED, kind: 'named', name: 'slow' } as const },
-].map((shape) => new JobTable(keeping(0)).shapes.intern(shape).template);
+].map((shape) => new JobTable(retainLast(0)).shapes.intern(shape).template);
 const EXTRAS = { extras: { timeoutMs: 9, headers: { trace: 'abc' } } };
 const ALL_OPTIONS = { ...EXTRAS, expiresAtMs: NOW_MS * 3, dedupe: { key: 'schlüssel', forMs: 60_000 } };
 
@@ -87,7 +87,7 @@ function framesOf(frames: readonly (readonly Group[])[]): Frame[] {
 }
 
 /** Between two frames some jobs are tried and completed, so that rows are used again. */
-function replayed(frames: readonly Frame[], inRuns: boolean, table = new JobTable(keeping(2))): string {
+function replayed(frames: readonly Frame[], inRuns: boolean, table = new JobTable(retainLast(2))): string {
   const replay = new Replay(table);
   const cursor = new RecordCursor();
   try {
@@ -180,7 +180,7 @@ describe('enqueues that are replayed in runs', () => {
   });
 
   it('are all but the first of each shape, also with headers, keys, expiries, delays and priorities', () => {
-    const table = new JobTable(keeping(2));
+    const table = new JobTable(retainLast(2));
     const oneByOne = vi.spyOn(table, 'enqueue');
     const others = { ...PLAIN, jobs: 1500, shape: 2, options: ALL_OPTIONS, delayMs: 5, priority: 1 };
     replayed(framesOf([[PLAIN, others, PLAIN]]), true, table);

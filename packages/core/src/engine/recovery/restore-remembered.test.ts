@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import type { LogRecord } from '../../log/log-record.js';
 import { RequestTable } from '../../state/dedupe/request-table.js';
 import { JobTable } from '../../state/jobs/job-table.js';
@@ -33,7 +33,7 @@ function recordOf(one: Request, location: number): LogRecord {
 }
 
 function tableOf(facts?: SegmentBytes): JobTable {
-  return Object.assign(new JobTable(keeping(0)), { requests: new RequestTable(BOUNDS, facts) });
+  return Object.assign(new JobTable(retainLast(0)), { requests: new RequestTable(BOUNDS, facts) });
 }
 
 describe('requests that are read back', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { oldestReadyAtMs } from '../scheduling/oldest-ready.js';
 import { IdIndex } from './id-index.js';
 import { countJobs, scanJobs } from './job-scan.js';
@@ -10,7 +10,7 @@ const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as
 const ALL = { state: undefined, queue: undefined, name: undefined };
 
 function tableOf(jobs: number): JobTable {
-  const table = new JobTable(keeping(10));
+  const table = new JobTable(retainLast(10));
   const shapes = ['a', 'b', 'c'].map((name) =>
     table.shapes.intern({ queue: name === 'c' ? 'q2' : 'q1', name, maxAttempts: 5, backoff: BACKOFF }),
   );

@@ -1,6 +1,6 @@
 import { JOB_EVENTS, JOB_STATES, type JobEvent, type JobState, LIFECYCLE } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { RecordError } from '../records/record-body.js';
 import { NONE } from './job-columns.js';
 import { STATE, stateName } from './job-state.js';
@@ -13,7 +13,7 @@ const EXPIRES_AT_MS = NOW_MS + 1e6;
 
 /** A table with one job, and the token of its last lease. */
 class OneJob {
-  readonly table = new JobTable(keeping(10));
+  readonly table = new JobTable(retainLast(10));
   readonly slot: number;
   token = 0;
 
@@ -152,7 +152,7 @@ describe('every cell of LIFECYCLE', () => {
 
 describe('JobTable', () => {
   it('hides a job until it is published', () => {
-    const table = new JobTable(keeping(10));
+    const table = new JobTable(retainLast(10));
     const shape = table.shapes.intern({ queue: 'q', name: 'n', maxAttempts: 5, backoff: BACKOFF });
     const slot = table.enqueue(
       { id: 9, enqueuedAtMs: 5, runAtMs: 5, priority: 0, payloadBytes: 2, expiresAtMs: 0 },
@@ -184,7 +184,7 @@ describe('JobTable', () => {
   });
 
   it('does not take back a completed job that is older than those it remembers', () => {
-    const table = new JobTable(keeping(2));
+    const table = new JobTable(retainLast(2));
     const shape = table.shapes.intern({ queue: 'q', name: 'n', maxAttempts: 5, backoff: BACKOFF });
     const fields = { enqueuedAtMs: 5, runAtMs: 5, priority: 0, payloadBytes: 2, expiresAtMs: 0 };
     const lease = { token: 0, leasedAtMs: 0, leaseMs: 0, worker: '' };

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { SegmentBytes } from '../retention/segment-bytes.js';
 import { JobColumns } from './job-columns.js';
 import { PauseTable } from './pause-table.js';
 import { ShapeTable } from './shape-table.js';
 
 function tableWith(untilMs: Readonly<Record<string, number>>): PauseTable {
-  const table = new PauseTable(new ShapeTable(new JobColumns(), keeping(0)), new SegmentBytes());
+  const table = new PauseTable(new ShapeTable(new JobColumns(), retainLast(0)), new SegmentBytes());
   for (const [queue, endMs] of Object.entries(untilMs)) pause(table, queue, endMs);
   return table;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { JobTable } from './job-table.js';
 import type { Shape } from './shape-table.js';
 
@@ -35,7 +35,7 @@ class Table extends JobTable {
 
 describe('ShapeTable', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('tells names of %i letters apart that differ in any one of them', (length) => {
-    const table = new Table(keeping(0));
+    const table = new Table(retainLast(0));
     const plain = 'a'.repeat(length);
     for (let at = 0; at < length; at++) {
       const other = `${plain.slice(0, at)}b${plain.slice(at + 1)}`;
@@ -47,14 +47,14 @@ describe('ShapeTable', () => {
   it.each([{ kind: 'exponential' }, { jitter: 'full' }, { baseMs: 2 ** 24 + 1 }, { maxMs: 2 ** 24 + 1 }] as const)(
     'tells policies apart that differ in %o alone',
     (differing) => {
-      const table = new Table(keeping(0));
+      const table = new Table(retainLast(0));
       const backoff = { ...BACKOFF, ...differing };
       expect(table.shapes.intern({ ...table.shape('a'), backoff }).backoff).toEqual(backoff);
     },
   );
 
   it('forgets shapes and lanes with their last jobs, and gives their numbers again', () => {
-    const table = new Table(keeping(0));
+    const table = new Table(retainLast(0));
     const numbers = new Set<number>();
     for (let number = 0; number < MANY; number++) {
       const slot = table.ready(`n${number}`);
@@ -68,7 +68,7 @@ describe('ShapeTable', () => {
   });
 
   it('keeps those of the jobs that are kept', () => {
-    const table = new Table(keeping(10));
+    const table = new Table(retainLast(10));
     const slots = Array.from({ length: MANY }, (_, number) => table.ready(`n${number}`));
     expect(table.shapes.size).toBe(MANY);
     for (const slot of slots.slice(0, -5)) table.run(slot);
@@ -78,7 +78,7 @@ describe('ShapeTable', () => {
   });
 
   it('finds a shape by its fields again, also after it was forgotten', () => {
-    const table = new Table(keeping(0));
+    const table = new Table(retainLast(0));
     const first = table.shape('first');
     expect(table.shape('first')).toBe(first);
     for (let number = 0; number < MANY; number++) table.shape(`n${number}`);
@@ -92,7 +92,7 @@ describe('ShapeTable', () => {
 
 describe('LaneHeap', () => {
   it('holds no lane but those with ready jobs, headed by the one whose first job ranks first', () => {
-    const table = new Table(keeping(0));
+    const table = new Table(retainLast(0));
     const { readyLanes } = table.shape('n0').lane.queue;
     const slots = Array.from({ length: MANY }, (_, number) => table.ready(`n${number % 500}`));
     expect(readyLanes.size).toBe(500);

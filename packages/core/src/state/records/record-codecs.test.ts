@@ -2,7 +2,7 @@ import type { Payload } from '@holdfast/contract';
 import { payloadBytes } from '@holdfast/contract/rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { JobColumns } from '../jobs/job-columns.js';
 import { type ShapeFields, ShapeTable } from '../jobs/shape-table.js';
 import {
@@ -99,7 +99,7 @@ describe('ENQUEUE', () => {
   it('comes back with every field', () => {
     fc.assert(
       fc.property(shape, u64, u64, u64, u32, payload, (fields, id, enqueuedAtMs, runAtMs, priority, given) => {
-        const shapes = new ShapeTable(new JobColumns(), keeping(10));
+        const shapes = new ShapeTable(new JobColumns(), retainLast(10));
         const { template } = shapes.intern(fields);
         const written = { id, enqueuedAtMs, runAtMs, priority, payloadBytes: payloadLength(given), expiresAtMs: 0 };
         const body = bodyOf(enqueueBodyBytes(template, written.payloadBytes));
@@ -110,7 +110,7 @@ describe('ENQUEUE', () => {
         decodeEnqueue(body, optionsAt, read);
         expect(read).toEqual(written);
         expect(decodePayload(body)).toEqual(given);
-        const again = new ShapeTable(new JobColumns(), keeping(10));
+        const again = new ShapeTable(new JobColumns(), retainLast(10));
         const shapeAt = body.offset + SHAPE_AT;
         expect(again.internBytes(body.view, shapeAt, optionsAt - shapeAt)).toMatchObject(fields);
         expect(shapes.internBytes(body.view, shapeAt, optionsAt - shapeAt).index).toBe(0);
@@ -121,7 +121,7 @@ describe('ENQUEUE', () => {
   it('has the bytes that docs/internals/log-format.md draws', () => {
     const backoff = { kind: 'exponential' as const, baseMs: 1000, maxMs: 3600, jitter: 'full' as const };
     const fields = { queue: 'q', name: 'nm', maxAttempts: 5, backoff };
-    const { template } = new ShapeTable(new JobColumns(), keeping(10)).intern(fields);
+    const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern(fields);
     const body = bodyOf(enqueueBodyBytes(template, 2));
     encodeEnqueue(
       body,
@@ -138,7 +138,7 @@ describe('ENQUEUE', () => {
   });
 
   it('skips options from 128 on and refuses those below', () => {
-    const { template } = new ShapeTable(new JobColumns(), keeping(10)).intern({
+    const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern({
       queue: 'q',
       name: 'n',
       maxAttempts: null,
@@ -161,7 +161,7 @@ describe('ENQUEUE', () => {
   });
 
   it('is refused when it is cut off anywhere before its payload', () => {
-    const { template } = new ShapeTable(new JobColumns(), keeping(10)).intern({
+    const { template } = new ShapeTable(new JobColumns(), retainLast(10)).intern({
       queue: 'queue',
       name: 'name',
       maxAttempts: null,
@@ -349,7 +349,7 @@ describe('the records of one job', () => {
         payload,
         fc.dictionary(name, name, { maxKeys: 3 }),
         (fields, number, actor, reason, given, headers) => {
-          const { template } = new ShapeTable(new JobColumns(), keeping(1)).intern(fields);
+          const { template } = new ShapeTable(new JobColumns(), retainLast(1)).intern(fields);
           const written = {
             id: 1,
             enqueuedAtMs: 2,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { NONE } from '../jobs/job-columns.js';
 import { JobTable } from '../jobs/job-table.js';
 import { LaneBatches } from './lane-batches.js';
@@ -8,7 +8,7 @@ const SLOTS = Array.from({ length: 20_000 }, (_, slot) => slot);
 
 /** The lanes take turns, and each has two shapes. */
 function batchesOf(lanes: number): number[][] {
-  const queue = new JobTable(keeping(0)).shapes.queueFor('q');
+  const queue = new JobTable(retainLast(0)).shapes.queueFor('q');
   const taken: number[][] = [];
   const batches = new LaneBatches(
     Uint32Array.from(SLOTS, (slot) => slot % (2 * lanes)),
@@ -30,7 +30,7 @@ it('gives each of a few lanes batches of its own', () => {
 });
 
 it('lets jobs of one shape pass no earlier job of their lane', () => {
-  const queue = new JobTable(keeping(0)).shapes.queueFor('q');
+  const queue = new JobTable(retainLast(0)).shapes.queueFor('q');
   const taken: number[][] = [];
   const shapes = Uint32Array.of(0, 1, 0, 0, 0);
   const batches = new LaneBatches(

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keeping } from '../../../test/model/retain-last.js';
+import { retainLast } from '../../../test/model/retain-last.js';
 import { STATE } from '../jobs/job-state.js';
 import { JobTable } from '../jobs/job-table.js';
 
@@ -19,7 +19,7 @@ type Step = typeof anyStep extends fc.Arbitrary<infer One> ? One : never;
 
 /** A table that is led through steps as a replay would; those that LIFECYCLE refuses are left out. */
 class Led {
-  readonly table = new JobTable(keeping(10));
+  readonly table = new JobTable(retainLast(10));
   #location = 100;
   #token = 0;
 
