@@ -1,6 +1,6 @@
 import { SnapshotFailedError, type SnapshotReport } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import { type Answer, answered, captureIn, EngineHarness, newCapture } from '../../test/model/engine-harness.js';
+import { type Answer, captureIn, EngineHarness, newCapture, resultOf } from '../../test/model/engine-harness.js';
 import { retainLast } from '../../test/model/retain-last.js';
 import { SimFileSystem } from '../../test/sim/sim-file-system.js';
 import { inColumns } from './enqueue/engine-jobs.js';
@@ -54,7 +54,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     const rig = rigOf();
     const ids = rig.enqueue(...Array.from({ length: 30 }, () => ({})));
     rig.ack(rig.claim({ limit: 1 })[0]!);
-    const report = answered(snapshot(rig));
+    const report = resultOf(snapshot(rig));
     expect(report.segments).toBeGreaterThan(1);
     expect(report.linkedBytes).toBe(canLink ? report.bytes : 0);
     const [held] = rig.claim({ limit: 1 });
@@ -72,7 +72,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     const claimed = newCapture<readonly { token: number }[]>();
     copy.claim(request, captureIn(claimed));
     copy.endTurn();
-    expect(answered(claimed)[0]!.token).toBeGreaterThan(held!.token + 999 * 2 ** 32);
+    expect(resultOf(claimed)[0]!.token).toBeGreaterThan(held!.token + 999 * 2 ** 32);
     rig.settle();
     expect(rig.ack(held!)).toEqual(['ok']);
   });
@@ -87,7 +87,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
       rig.ack(...rig.claim({ limit: 4 }));
       rig.advance(1);
     }
-    answered(answer);
+    resultOf(answer);
     expect(known(open(rig), rig, ids)).toEqual(ids);
     for (let round = 0; round < 100; round++) {
       rig.ack(...rig.claim());
@@ -140,7 +140,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(rig.disk.directory(TARGET).current.size).toBe(0);
     expect(rig.fatal).toEqual([]);
     expect(rig.state(id!)).toBe('ready');
-    answered(snapshot(rig));
+    resultOf(snapshot(rig));
   });
 
   /** Steps on the disk before the copy begins to be made, with one more. */
@@ -163,7 +163,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
 describe('a snapshot', () => {
   it('is refused where something is, and in the store itself', () => {
     const rig = new EngineHarness();
-    answered(snapshot(rig));
+    resultOf(snapshot(rig));
     expect(snapshot(rig).error).toMatchObject({ code: 'SNAPSHOT_FAILED', target: TARGET });
     expect(snapshot(rig, '/store/backup').error?.message).toContain('lies in the directory of the store');
   });
@@ -182,7 +182,7 @@ describe('a snapshot', () => {
       most = Math.max(most, unsynced);
       unsynced = 0;
     };
-    expect(answered(snapshot(rig)).bytes).toBeGreaterThan(5 * PIECE_BYTES);
+    expect(resultOf(snapshot(rig)).bytes).toBeGreaterThan(5 * PIECE_BYTES);
     expect(most).toBeLessThan(1.1 * PIECE_BYTES);
   });
 

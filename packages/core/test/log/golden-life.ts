@@ -1,6 +1,6 @@
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { allJobs, compact, stage, YEAR_MS } from '../model/compaction/staged-store.js';
-import { answered, captureIn, EngineHarness, newCapture, SHAPE } from '../model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, resultOf, SHAPE } from '../model/engine-harness.js';
 import { SimInode } from '../sim/sim-inode.js';
 
 const HOUR_MS = 3_600_000;
@@ -135,7 +135,7 @@ function remember(rig: EngineHarness, request: { readonly id: string; readonly f
   const jobs = [{ shape: SHAPE, payload: '"asked for once"', delayMs: YEAR_MS }];
   rig.engine.enqueue(inColumns(jobs), captureIn(answer), request);
   rig.settle();
-  answered(answer);
+  resultOf(answer);
 }
 
 /** The files of another version, opened by this one. */

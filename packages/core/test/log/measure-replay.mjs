@@ -41,11 +41,11 @@ function open() {
 
 /** @param {any} engine @param {(done: (error: Error | undefined, answer: any) => void) => void} start @returns {Promise<any>} */
 function call(engine, start) {
-  const answered = new Promise((resolve, reject) => {
+  const resultOf = new Promise((resolve, reject) => {
     start((error, answer) => (error === undefined ? resolve(answer) : reject(error)));
   });
   engine.endTurn();
-  return answered;
+  return resultOf;
 }
 
 /** @param {any} engine */

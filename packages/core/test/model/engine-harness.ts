@@ -130,7 +130,7 @@ export class EngineHarness {
   enqueue(...jobs: Partial<EngineJob>[]): number[] {
     const answer = this.startEnqueue(...jobs);
     this.settle();
-    const { firstId, each } = answered(answer);
+    const { firstId, each } = resultOf(answer);
     return jobs.map((_, index) => each?.ids[index] ?? firstId + index);
   }
 
@@ -138,7 +138,7 @@ export class EngineHarness {
   tryEnqueue(...jobs: Partial<EngineJob>[]): { id: number; state: string; outcome: string }[] {
     const answer = this.startEnqueue(...jobs);
     this.settle();
-    return eachOf(answered(answer));
+    return eachOf(resultOf(answer));
   }
 
   startEnqueue(...jobs: Partial<EngineJob>[]): Answer<EnqueueResult> {
@@ -151,7 +151,7 @@ export class EngineHarness {
   claim(request: Partial<EngineClaim> = {}): readonly ClaimedJob[] {
     const { answer } = this.startClaim(request);
     this.settle();
-    return answered(answer);
+    return resultOf(answer);
   }
 
   startClaim(request: Partial<EngineClaim> = {}): {
@@ -242,7 +242,7 @@ export class EngineHarness {
     this.settle();
     // Acts on many jobs go on in the next turns.
     for (let turn = 0; turn < TURNS_MAX && answer.called === 0; turn++) this.advance(0);
-    return answered(answer);
+    return resultOf(answer);
   }
 
   #open(): LogEngine {
@@ -295,7 +295,7 @@ export function captureIn<Value>(answer: Answer<Value>) {
   };
 }
 
-export function answered<Value>(answer: Answer<Value>): Value {
+export function resultOf<Value>(answer: Answer<Value>): Value {
   if (answer.error !== undefined) throw answer.error;
   if (answer.called !== 1 || answer.value === undefined) throw new Error(`answered ${answer.called} times`);
   return answer.value;

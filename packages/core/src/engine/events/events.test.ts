@@ -1,6 +1,6 @@
 import type { EventsPage } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { answered, captureIn, EngineHarness, newCapture } from '../../../test/model/engine-harness.js';
+import { captureIn, EngineHarness, newCapture, resultOf } from '../../../test/model/engine-harness.js';
 import type { EngineEvents } from '../engine-calls.js';
 
 function pull(rig: EngineHarness, request: Partial<EngineEvents> = {}) {
@@ -12,7 +12,7 @@ function pull(rig: EngineHarness, request: Partial<EngineEvents> = {}) {
 
 /** The place of now. */
 function cursor(rig: EngineHarness): string {
-  return answered(pull(rig, { waitMs: 0 }).answer).cursor;
+  return resultOf(pull(rig, { waitMs: 0 }).answer).cursor;
 }
 
 describe('events of an engine', () => {
@@ -23,7 +23,7 @@ describe('events of an engine', () => {
     rig.ack(...rig.claim());
     rig.advance(100);
     const { answer } = pull(rig, { after });
-    expect(answered(answer).events.map(({ kind }) => kind)).toEqual([
+    expect(resultOf(answer).events.map(({ kind }) => kind)).toEqual([
       'enqueued',
       'completed',
       'completed',
@@ -38,12 +38,12 @@ describe('events of an engine', () => {
     expect(answer.called).toBe(0);
     rig.pause('mail');
     rig.advance(20);
-    expect(answered(answer).events).toMatchObject([{ kind: 'paused', queue: 'mail', actor: 'olga' }]);
-    const later = pull(rig, { after: answered(answer).cursor, waitMs: 500 });
+    expect(resultOf(answer).events).toMatchObject([{ kind: 'paused', queue: 'mail', actor: 'olga' }]);
+    const later = pull(rig, { after: resultOf(answer).cursor, waitMs: 500 });
     rig.advance(499);
     expect(later.answer.called).toBe(0);
     rig.advance(1);
-    expect(answered(later.answer).events).toEqual([]);
+    expect(resultOf(later.answer).events).toEqual([]);
   });
 
   it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('tell once that the wall clock was set by %i ms', (byMs) => {
@@ -51,11 +51,11 @@ describe('events of an engine', () => {
     const { answer } = pull(rig);
     rig.clock.setWall(byMs);
     rig.advance(10_000);
-    const { events, cursor: after } = answered(answer);
+    const { events, cursor: after } = resultOf(answer);
     expect(events).toMatchObject([{ kind: 'clockJumped', byMs }]);
     const later = pull(rig, { after });
     rig.advance(10_000);
-    expect(answered(later.answer).events).toEqual([]);
+    expect(resultOf(later.answer).events).toEqual([]);
   });
 
   it.each(['worked', 'rested'])('tell no new listener of a clock that was set before, in a store that %s', (did) => {
@@ -66,7 +66,7 @@ describe('events of an engine', () => {
     rig.clock.setWall(3_600_000);
     const { answer } = pull(rig);
     rig.advance(10_000);
-    expect(answered(answer).events).toEqual([]);
+    expect(resultOf(answer).events).toEqual([]);
   });
 
   it('tell who comes back of a clock that was set meanwhile', () => {
@@ -74,7 +74,7 @@ describe('events of an engine', () => {
     const after = cursor(rig);
     rig.advance(1000);
     rig.clock.setWall(3_600_000);
-    expect(answered(pull(rig, { after }).answer).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
+    expect(resultOf(pull(rig, { after }).answer).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
   });
 
   it('are remembered for a minute for who comes back, and not for ever', () => {
@@ -82,12 +82,12 @@ describe('events of an engine', () => {
     const after = cursor(rig);
     rig.advance(59_000);
     rig.pause('mail');
-    const soon = answered(pull(rig, { after }).answer);
+    const soon = resultOf(pull(rig, { after }).answer);
     expect(soon.events.map(({ kind }) => kind)).toEqual(['paused']);
     rig.advance(61_000);
     rig.resume('mail');
     rig.pause('mail');
-    const late = answered(pull(rig, { after: soon.cursor }).answer);
+    const late = resultOf(pull(rig, { after: soon.cursor }).answer);
     expect(late.events.map(({ kind }) => kind)).toEqual(['gap']);
   });
 
@@ -96,15 +96,15 @@ describe('events of an engine', () => {
     const after = cursor(rig);
     rig.reopen('killed');
     const { answer } = pull(rig, { after });
-    expect(answered(answer).events.map(({ kind }) => kind)).toEqual(['gap']);
-    expect(answered(answer).cursor > after).toBe(true);
+    expect(resultOf(answer).events.map(({ kind }) => kind)).toEqual(['gap']);
+    expect(resultOf(answer).cursor > after).toBe(true);
   });
 
   it('do not keep a store from closing', () => {
     const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.close();
-    expect(answered(answer).events).toEqual([]);
+    expect(resultOf(answer).events).toEqual([]);
   });
 
   it('are none where a pull is cancelled, which is answered at once: its call would be kept for ever', () => {
@@ -112,6 +112,6 @@ describe('events of an engine', () => {
     const { answer, pending } = pull(rig);
     pending.cancel();
     rig.engine.endTurn();
-    expect(answered(answer).events).toEqual([]);
+    expect(resultOf(answer).events).toEqual([]);
   });
 });

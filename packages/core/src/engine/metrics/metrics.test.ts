@@ -1,7 +1,7 @@
 import type { HistogramName } from '@holdfast/contract';
 import { mergedHistogram } from '@holdfast/contract/rules';
 import { describe, expect, it } from 'vitest';
-import { answered, EngineHarness } from '../../../test/model/engine-harness.js';
+import { EngineHarness, resultOf } from '../../../test/model/engine-harness.js';
 import { Metrics } from './metrics.js';
 
 const START_MS = 1_700_000_000_000;
@@ -60,7 +60,7 @@ describe('the histograms of an engine', () => {
     rig.advance(250);
     rig.enqueue({}, {});
     rig.settle();
-    expect(answered(waiting.answer)).toHaveLength(2);
+    expect(resultOf(waiting.answer)).toHaveLength(2);
     rig.enqueue({});
     rig.advance(40);
     const [late] = rig.claim();

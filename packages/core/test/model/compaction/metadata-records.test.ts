@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { EnqueueResult } from '../../../src/engine/engine-calls.js';
 import { inColumns } from '../../../src/engine/enqueue/engine-jobs.js';
-import { answered, captureIn, EngineHarness, type HarnessOptions, newCapture, SHAPE } from '../engine-harness.js';
+import { captureIn, EngineHarness, type HarnessOptions, newCapture, resultOf, SHAPE } from '../engine-harness.js';
 
 const SEGMENT_BYTES = 64 * 1024;
 const MANY = 3000;
@@ -31,7 +31,7 @@ function request(rig: EngineHarness, id: string): EnqueueResult {
   const answer = newCapture<EnqueueResult>();
   rig.engine.enqueue(inColumns([{ shape: SHAPE, payload: '{}' }]), captureIn(answer), { id, fingerprint: FINGERPRINT });
   rig.settle();
-  return answered(answer);
+  return resultOf(answer);
 }
 
 const REQUESTS: Facts = {
