@@ -10,18 +10,18 @@ import { DiskBudget } from './disk-space/disk-budget.js';
 import type { EngineLeaseRef } from './engine-calls.js';
 import type { EngineOptions } from './engine-options.js';
 import { Enqueues } from './enqueue/enqueues.js';
-import { Shapes } from './enqueue/shape-cache.js';
+import { ShapeCache } from './enqueue/shape-cache.js';
 import { EndWaits } from './events/end-waits.js';
 import { Events } from './events/events.js';
 import { Claims } from './leases/claims.js';
-import { Expiries } from './leases/lease-expiry.js';
+import { LeaseExpirer } from './leases/lease-expiry.js';
 import { Notes } from './leases/notes.js';
 import { Settling } from './leases/settling.js';
 import { Tokens } from './leases/tokens.js';
 import { WorkerRegistry } from './leases/worker-registry.js';
 import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
-import { Reads } from './queries/job-reader.js';
+import { JobReader } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
 import { ExpiredJobs } from './retention/expired-jobs.js';
 import { RetainedJobs } from './retention/retained-jobs.js';
@@ -46,11 +46,11 @@ export function makeEngineParts(
   const payloads = new Payloads(table, log, LIMITS.payloadCacheBytes);
   const events = new Events({ table, commits, clock, storeTag: tag, epoch: log.epoch });
   const ends = new EndWaits({ table, commits, storeTag: tag });
-  const shapes = new Shapes(table.shapes);
+  const shapes = new ShapeCache(table.shapes);
   const workers = new WorkerRegistry(clock, table.leases);
   const room = new DiskBudget(table, log);
   const settling = new Settling({ table, commits, room, events, ends, metrics, workers, clock, random });
-  const reads = new Reads({ table, log, payloads, clock, storeTag: tag });
+  const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const tokens = new Tokens(log.epoch);
   const pauses = new Pauses({ table, commits, room, events, clock });
@@ -73,7 +73,7 @@ export function makeEngineParts(
     search,
     acts: new Actions({ table, commits, room, events, ends, search, clock, storeTag: tag, onLeasesCancelled }),
     claims: new Claims({ table, commits, payloads, shapes, settling, metrics, clock, room, ...leasing }),
-    expiries: new Expiries({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
+    expiries: new LeaseExpirer({ table, settling, events, metrics, clock, storeTag: tag, onLeasesDue }),
     retained: new RetainedJobs({ table, commits, clock }),
     reads,
     compaction: new Compaction({ table, log, commits, clock, stepJobs }),

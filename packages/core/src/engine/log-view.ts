@@ -26,7 +26,7 @@ import type { LogEngine } from './log-engine.js';
 import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
 import { deadGroupList } from './queries/dead-group-list.js';
-import { Reads } from './queries/job-reader.js';
+import { JobReader } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
 import { finishReplay } from './recovery/finish-replay.js';
 import { withLive } from './recovery/recovery-report.js';
@@ -66,7 +66,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
   readonly #options: LogViewOptions;
   readonly #table: JobTable;
   readonly #log: FrozenLog;
-  readonly #reads: Reads;
+  readonly #reads: JobReader;
   readonly #search: JobSearch;
   readonly #readAtMs: number;
   #answers: (() => void)[] = [];
@@ -80,7 +80,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     this.#readAtMs = clock.now();
     const payloads = new Payloads(table, log, 0);
     const parts = { table, log, payloads, clock, storeTag: this.storeTag };
-    this.#reads = new Reads(parts);
+    this.#reads = new JobReader(parts);
     this.#search = new JobSearch({ ...parts, reads: this.#reads });
     this.#endLeasesByTheirBeginning();
   }

@@ -24,14 +24,14 @@ import type { Payloads } from '../payloads/payloads.js';
 import { RECORD_HEAD_BYTES } from '../recovery/record-head.js';
 import { countOf, encodingOf, expiresAtMsOf, hasNoOptions, optionsOf, runAtMsOf, shapeOf } from './engine-jobs.js';
 import { AnsweredCall, EnqueueCall, RefusedEnqueue, WaitingEnqueue } from './enqueue-calls.js';
-import type { Shapes } from './shape-cache.js';
+import type { ShapeCache } from './shape-cache.js';
 
 export interface EnqueueParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly events: Events;
   readonly payloads: Payloads;
-  readonly shapes: Shapes;
+  readonly shapes: ShapeCache;
   readonly metrics: Metrics;
   readonly clock: Clock;
   readonly room: DiskBudget;

@@ -3,12 +3,12 @@ import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 import { retainLast } from '../../../test/model/retain-last.js';
 import { JobColumns } from '../../state/jobs/job-columns.js';
 import { ShapeTable } from '../../state/jobs/shape-table.js';
-import { Shapes } from './shape-cache.js';
+import { ShapeCache } from './shape-cache.js';
 
 describe('Shapes', () => {
   it('hands out one object for a shape and a priority', () => {
     const table = new ShapeTable(new JobColumns(), retainLast(0));
-    const shapes = new Shapes(table);
+    const shapes = new ShapeCache(table);
     const [one, two] = [shapes.intern(SHAPE), shapes.intern({ ...SHAPE, name: 'two' })];
     const given = [1, 2, 1, 2].flatMap((priority) => [shapes.give(one, priority), shapes.give(two, priority)]);
     expect(new Set(given).size).toBe(4);
@@ -18,7 +18,7 @@ describe('Shapes', () => {
 
   it('knows a shape anew that the table has forgotten', () => {
     const table = new ShapeTable(new JobColumns(), retainLast(0));
-    const shapes = new Shapes(table);
+    const shapes = new ShapeCache(table);
     const early = { ...SHAPE, name: 'early' };
     const first = shapes.intern(early);
     shapes.give(first, 0);

@@ -14,7 +14,7 @@ interface Given {
 }
 
 /** Between the shapes of calls and those of the table, without a look at their fields where the same object comes again. */
-export class Shapes {
+export class ShapeCache {
   readonly #table: ShapeTable;
   readonly #known = new WeakMap<JobShape, Shape>();
   #lastTaken: JobShape | undefined;

@@ -11,7 +11,7 @@ import type { Pauses } from '../actions/pauses.js';
 import type { Call, Commits } from '../commit/commits.js';
 import type { DiskBudget } from '../disk-space/disk-budget.js';
 import type { Cancellable, ClaimedJob, Done, EngineClaim } from '../engine-calls.js';
-import type { Shapes } from '../enqueue/shape-cache.js';
+import type { ShapeCache } from '../enqueue/shape-cache.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { extrasIn, type Payloads, type PayloadWithExtras, payloadIn } from '../payloads/payloads.js';
 import type { ExpiredJobs } from '../retention/expired-jobs.js';
@@ -24,7 +24,7 @@ export interface ClaimParts {
   readonly table: JobTable;
   readonly commits: Commits;
   readonly payloads: Payloads;
-  readonly shapes: Shapes;
+  readonly shapes: ShapeCache;
   readonly settling: Settling;
   readonly tokens: Tokens;
   readonly pauses: Pauses;

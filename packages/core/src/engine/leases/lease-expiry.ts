@@ -24,7 +24,7 @@ const ASK_AGAIN_MS = 1000;
 export const EXPIRE_SLICE_LEASES = 500;
 
 /** Ends leases that nobody extended, once the application has been asked whether it is alive. */
-export class Expiries {
+export class LeaseExpirer {
   readonly #parts: ExpiryParts;
   readonly #last: LeaseExpiry[] = [];
   #askedMs = Number.NEGATIVE_INFINITY;

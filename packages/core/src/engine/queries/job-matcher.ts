@@ -6,11 +6,11 @@ import { NONE } from '../../state/jobs/job-columns.js';
 import type { ScanFilter } from '../../state/jobs/job-scan.js';
 import { STATE, stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { Reads } from './job-reader.js';
+import type { JobReader } from './job-reader.js';
 
 export interface JobMatcherParts {
   readonly table: JobTable;
-  readonly reads: Reads;
+  readonly reads: JobReader;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly storeTag: string;
 }

@@ -40,7 +40,7 @@ export interface ReadParts {
 const WORD = 2 ** 32;
 
 /** What operators see: the table's numbers in the words of the contract. Changes nothing. */
-export class Reads {
+export class JobReader {
   readonly #parts: ReadParts;
 
   constructor(parts: ReadParts) {

@@ -29,12 +29,12 @@ import { STATES, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from '../engine-calls.js';
 import { JobMatcher } from './job-matcher.js';
-import type { Reads } from './job-reader.js';
+import type { JobReader } from './job-reader.js';
 
 export interface SearchParts {
   readonly table: JobTable;
   readonly log: Pick<SegmentedLog, 'nextLocation'>;
-  readonly reads: Reads;
+  readonly reads: JobReader;
   readonly clock: Clock;
   readonly storeTag: string;
 }
