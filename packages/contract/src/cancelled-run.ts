@@ -1,29 +1,36 @@
 import type { JobError } from './job.js';
 
-/** What became of a handler whose job an operator cancelled while it ran, as its worker tells it. Times are of the wall clock. */
+/**
+ * What a handler did after an operator cancelled its running job, as reported by the worker. Times are epoch
+ * milliseconds.
+ */
 export interface HandlerAfterCancel {
   readonly attempt: number;
-  /** When its signal was aborted; absent where it has not been told, or had ended before its worker heard of the cancel. */
+  /**
+   * When the handler's signal was aborted. Absent if the worker has not learned of the cancellation, or did so only
+   * after the handler ended.
+   */
   readonly heardAtMs?: number;
-  /** Absent while it runs. */
+  /** Absent while the handler is running. */
   readonly endedAtMs?: number;
   /**
-   * `stopped`: it rejected with what its signal gave. `returned`: it returned, early or with all its work done, which nobody but the handler
-   * can tell apart. `failed`: it threw something else.
+   * - `stopped`: the handler rejected with the abort reason of its signal.
+   * - `returned`: it returned normally, which does not show whether it finished its work.
+   * - `failed`: it threw any other error.
    */
   readonly ended?: 'stopped' | 'returned' | 'failed';
-  /** What it threw: with `failed`. */
+  /** The error that the handler threw, if `ended` is `failed`. */
   readonly error?: JobError;
 }
 
-/** A cancel of a running job, step by step: asked for, heard, and what the handler did then. */
+/** The timeline of cancelling a running job: the request, the abort signal, and how the handler ended. */
 export interface CancelledRun extends HandlerAfterCancel {
   readonly worker: string;
-  /** When the cancel was recorded: from then on nothing that the handler answers is kept. */
+  /** When the cancellation was recorded. Any result that the handler returns after this is discarded. */
   readonly requestedAtMs: number;
   /**
-   * Whether the worker has told, or can still tell, what the handler did. It cannot where it is of another process or was closed, also by a
-   * restart, nor of one that ended before the last thousand.
+   * Whether the worker has reported, or can still report, what the handler did. False if the worker is in another
+   * process or was closed (also by a restart), or if the run is no longer among the last 1,000.
    */
   readonly known: boolean;
 }

@@ -1,11 +1,11 @@
 const SHOWN_MAX = 80;
 
-/** What was given, for an error: short, and whatever it is. */
+/** Describes any value briefly, for use in an error message. Never throws. */
 export function describedValue(value: unknown): string {
   try {
     return described(value);
   } catch {
-    return 'a value that cannot be shown';
+    return 'an unprintable value';
   }
 }
 
@@ -14,7 +14,7 @@ function described(value: unknown): string {
   if (typeof value === 'object' && value !== null) {
     return shortened(`an object of class ${value.constructor?.name ?? 'null'}`);
   }
-  // Its text is its source.
+  // String() would print a function's source code.
   return typeof value === 'function' ? 'a function' : shortened(String(value));
 }
 

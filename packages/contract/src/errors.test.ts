@@ -11,12 +11,12 @@ import {
 } from './errors.js';
 
 describe('errors', () => {
-  it('name every way out of a full disk that has room left to take it', () => {
+  it('suggest draining or removing jobs only if that frees disk space', () => {
     expect(new StoreFullError('/data', 4711).detail).toContain('let workers catch up, or remove jobs');
     expect(new StoreFullError('db.example', undefined).detail).not.toContain('remove jobs');
   });
 
-  it('are named after their class and are all HoldfastErrors', () => {
+  it('are named after their class and extend HoldfastError', () => {
     const error = new InvalidJobError(3, 'priority', 'is -1, but must be 0 or more');
     expect(error).toBeInstanceOf(HoldfastError);
     expect(error.name).toBe('InvalidJobError');
@@ -36,7 +36,7 @@ describe('errors', () => {
     expect(new StoreFailedError('unknown', 'fdatasync failed.', { cause }).cause).toBe(cause);
   });
 
-  it('show the value that was refused, but never a whole megabyte of it', () => {
+  it('include the invalid value, truncated if it is long', () => {
     const error = new InvalidArgumentError('queue', 'x'.repeat(1_000_000), 'at most 100 bytes');
     expect(error.message.length).toBeLessThan(300);
     expect(new InvalidArgumentError('limit', Number.NaN, '1 or more').message).toContain('NaN');
@@ -44,7 +44,7 @@ describe('errors', () => {
     expect(new InvalidArgumentError('limit', Object.create(null), '1 or more').message).toContain('object');
   });
 
-  it('name the place and the next step', () => {
+  it('name the location and the next step', () => {
     expect(new StoreLockedError('/data/queue', 4711).message).toMatch(/\/data\/queue.*4711.*stop that one/s);
     expect(new StoreLockedError('/data/queue', undefined).message).toContain('another process');
     expect(new LogCorruptError('a.segment', 4096, 'a header').message).toMatch(

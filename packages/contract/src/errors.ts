@@ -1,10 +1,7 @@
 import { describedValue } from './described-value.js';
 import type { JobState } from './job.js';
 
-/**
- * The errors that Holdfast throws on purpose. The code is stable; the message says what happened and
- * what to do next; values are fields, so that nobody has to parse a message.
- */
+/** Identifies the kind of a `HoldfastError`. Codes are stable across releases; messages are not. */
 export type HoldfastErrorCode =
   | 'INVALID_ARGUMENT'
   | 'INVALID_JOB'
@@ -44,9 +41,14 @@ export type HoldfastErrorCode =
   | 'OUTBOX_ROW_REFUSED'
   | 'JOB_ABORTED';
 
-/** `rejected`: certainly not applied. `unknown`: may be applied, now or after the store has reopened. */
+/**
+ * Whether a failed call took effect.
+ * - `rejected`: the call was definitely not applied.
+ * - `unknown`: it may have been applied, or may still be applied when the store reopens.
+ */
 export type CallOutcome = 'rejected' | 'unknown';
 
+/** The base class of Holdfast's errors. Details are available as fields, so callers never need to parse a message. */
 export class HoldfastError extends Error {
   readonly code: HoldfastErrorCode;
   readonly outcome: CallOutcome;
@@ -59,11 +61,11 @@ export class HoldfastError extends Error {
   }
 }
 
-/** An option or argument that can never work: which one, what was given, what is allowed. */
+/** An option or argument is invalid. The message gives its name, its value and the allowed values. */
 export class InvalidArgumentError extends HoldfastError {
   readonly argument: string;
 
-  /** @param hint Where to look for the mistake: a sentence of its own. */
+  /** @param hint An extra sentence that says how to fix the mistake. */
   constructor(argument: string, given: unknown, allowed: string, hint?: string) {
     const problem = `${argument} is ${describedValue(given)}, but must be ${allowed}.`;
     super('INVALID_ARGUMENT', 'rejected', hint === undefined ? problem : `${problem} ${hint}`);
@@ -71,22 +73,22 @@ export class InvalidArgumentError extends HoldfastError {
   }
 }
 
-/** A job that cannot be stored. Nothing of its batch was written. */
+/** A job is invalid. No job of the same call was stored. */
 export class InvalidJobError extends HoldfastError {
   readonly index: number;
   readonly field: string;
-  /** What is wrong with the field: the end of a sentence that begins with it. */
+  /** What is wrong, worded to follow the field name: `is empty`. */
   readonly problem: string;
 
   constructor(index: number, field: string, problem: string) {
-    super('INVALID_JOB', 'rejected', `Job ${index} of the call was refused: ${field} ${problem}. Nothing was stored.`);
+    super('INVALID_JOB', 'rejected', `Job ${index} of the call is invalid: ${field} ${problem}. Nothing was stored.`);
     this.index = index;
     this.field = field;
     this.problem = problem;
   }
 }
 
-/** An enqueue under a request id that stands for other jobs already. Nothing was stored. */
+/** An enqueue reused a `requestId` with different jobs. Nothing was stored. */
 export class RequestMismatchError extends HoldfastError {
   readonly requestId: string;
 
@@ -94,14 +96,14 @@ export class RequestMismatchError extends HoldfastError {
     super(
       'REQUEST_MISMATCH',
       'rejected',
-      `The request ${describedValue(requestId)} was used for other jobs before. Repeat a request with exactly the jobs that it had, ` +
-        'times included, and give each new one an id of its own. Nothing was stored.',
+      `The requestId ${describedValue(requestId)} was already used for different jobs. Retry a request with exactly the same jobs, ` +
+        'including their times, and use a new requestId for each new request. Nothing was stored.',
     );
     this.requestId = requestId;
   }
 }
 
-/** Defaults of a queue with which no job of it could be stored. */
+/** The default job options of a queue are invalid. */
 export class InvalidDefaultsError extends HoldfastError {
   readonly queue: string;
   readonly field: string;
@@ -110,108 +112,117 @@ export class InvalidDefaultsError extends HoldfastError {
     super(
       'INVALID_ARGUMENT',
       'rejected',
-      `The defaults of the queue ${describedValue(queue)} cannot work: ${field} ${problem}. Mend them where the queue is made or registered.`,
+      `The defaults of the queue ${describedValue(queue)} are invalid: ${field} ${problem}. Fix "defaults" in new Queue() or registerQueue().`,
     );
     this.queue = queue;
     this.field = field;
   }
 }
 
-/** A payload or result that JSON would change silently or cannot hold. */
+/** A payload or result contains a value that JSON cannot represent, or would silently change. */
 export class PayloadNotJsonError extends HoldfastError {
   readonly path: string;
-  /** The end of a sentence that begins with the path. */
+  /** What is wrong, worded to follow the path: `is a BigInt`. */
   readonly problem: string;
 
   constructor(path: string, problem: string) {
     super(
       'PAYLOAD_NOT_JSON',
       'rejected',
-      `${path} ${problem}. Convert it first, or give the queue a codec that can hold it.`,
+      `${path} ${problem}. Convert it first, or give the queue a codec that supports it.`,
     );
     this.path = path;
     this.problem = problem;
   }
 }
 
-/** A payload or a result holds a part that the codec cannot keep. */
+/** A payload or result contains a value that the queue's codec cannot encode. */
 export class PayloadUnsupportedError extends HoldfastError {
   readonly path: string;
 
   constructor(path: string, problem: string, options?: { cause?: unknown }) {
-    super('PAYLOAD_UNSUPPORTED', 'rejected', `${path} cannot be kept: ${problem}. Convert it first.`, options);
+    super('PAYLOAD_UNSUPPORTED', 'rejected', `${path} cannot be encoded: ${problem}. Convert it first.`, options);
     this.path = path;
   }
 }
 
-/** One thing that a schema has to say against a payload. */
+/** One schema violation in a payload. */
 export interface PayloadIssue {
-  /** From the payload inwards: `.items[2].price`; empty for the payload itself. */
+  /** The path within the payload, such as `.items[2].price`. Empty for the payload itself. */
   readonly path: string;
   readonly message: string;
 }
 
-/** A payload does not fit the schema of its job name. Thrown by `enqueue`, and the last error of a job whose payload no longer fits. */
+/**
+ * A payload does not match the schema for its job name. Thrown by `enqueue`, and recorded as the last error of a job
+ * whose stored payload no longer matches.
+ */
 export class InvalidPayloadError extends HoldfastError {
   readonly jobName: string;
   readonly issues: readonly PayloadIssue[];
 
-  /** @param at How the payload is called: `payload`, `jobs[3].payload`. */
+  /** @param at The name of the payload in the message: `payload` or `jobs[3].payload`. */
   constructor(jobName: string, at: string, issues: readonly PayloadIssue[]) {
     const list = issues.map(({ path, message }) => `${at}${path}: ${message}`).join('; ');
-    super('INVALID_PAYLOAD', 'rejected', `The payload does not fit the schema of ${JSON.stringify(jobName)}. ${list}`);
+    super(
+      'INVALID_PAYLOAD',
+      'rejected',
+      `The payload does not match the schema of ${JSON.stringify(jobName)}. ${list}`,
+    );
     this.jobName = jobName;
     this.issues = issues;
   }
 }
 
+/** The store was closed before it could apply the call. */
 export class StoreClosedError extends HoldfastError {
-  constructor(message = 'The store is closed. Open a new one to go on.') {
+  constructor(message = 'The store is closed. Open a new one to continue.') {
     super('STORE_CLOSED', 'rejected', message);
   }
 }
 
 /**
- * The store failed while the call was under way, or cannot be reached. An `enqueue` whose outcome is `unknown` is safe to repeat if it had a
- * `requestId`: repeat it under the same one. Without one, repeating may store the jobs twice.
+ * The store failed during the call, or is unreachable. If `outcome` is `unknown`, an `enqueue` is safe to retry with
+ * the same `requestId`. Without a `requestId`, a retry may store the jobs twice.
  */
 export class StoreFailedError extends HoldfastError {
-  /** What happened, in plain words, without what it means for the call. */
+  /** The description of the failure, without the sentence about the call's outcome. */
   readonly detail: string;
 
   constructor(outcome: CallOutcome, detail: string, options?: { cause?: unknown }) {
     const consequence =
       outcome === 'unknown'
-        ? 'The call may or may not have been applied; an enqueue is safe to repeat under the requestId that it had.'
+        ? 'The call may or may not have been applied. An enqueue is safe to retry with the same requestId.'
         : 'The call was not applied.';
     super('STORE_FAILED', outcome, `${detail} ${consequence}`, options);
     this.detail = detail;
   }
 }
 
-/** The disk has no room for more jobs. Nothing of the call was written; jobs that are there can still be worked off. */
+/** The disk is too full to accept new jobs. Nothing was stored. Workers can still process existing jobs. */
 export class StoreFullError extends HoldfastError {
   readonly location: string;
-  /** What the system said last; absent where it does not say. */
+  /** The free space at the last check, or `undefined` if the store cannot measure it. */
   readonly freeBytes: number | undefined;
-  /** What happened and what to do, without what it means for the call. */
+  /** The problem and its remedy, without the sentence about the call's outcome. */
   readonly detail: string;
 
   constructor(location: string, freeBytes: number | undefined) {
-    const left = freeBytes === undefined ? 'no room' : `${freeBytes} bytes`;
-    // A database, which names no figure, gives no room back for the jobs that go.
-    const orElse = freeBytes === undefined ? '' : ', let workers catch up, or remove jobs that nobody needs';
+    const state =
+      freeBytes === undefined ? 'full' : `nearly full: the remaining ${freeBytes} bytes are reserved for existing jobs`;
+    // Only databases report no free space, and removing jobs does not shrink their files.
+    const orElse = freeBytes === undefined ? '' : ', let workers catch up, or remove jobs that are no longer needed';
     const detail =
-      `The disk of ${location} has ${left} left, which is kept for working off the jobs that are there. ` +
-      `Free some space on it (or raise its quota)${orElse}: then new jobs are taken again without a restart.`;
-    super('STORE_FULL', 'rejected', `${detail} Nothing of the call was stored.`);
+      `The disk of ${location} is ${state}. ` +
+      `Free some space (or raise the quota)${orElse}. New jobs are then accepted again without a restart.`;
+    super('STORE_FULL', 'rejected', `${detail} Nothing was stored.`);
     this.detail = detail;
     this.location = location;
     this.freeBytes = freeBytes;
   }
 }
 
-/** Another owner has the directory open. */
+/** Another store already has the log directory open. */
 export class StoreLockedError extends HoldfastError {
   readonly directory: string;
   readonly holderPid: number | undefined;
@@ -221,22 +232,23 @@ export class StoreLockedError extends HoldfastError {
     super(
       'STORE_LOCKED',
       'rejected',
-      `${directory} is in use by ${holder}. One process owns a log directory: stop that one, or choose another directory.`,
+      `${directory} is in use by ${holder}. Only one process can open a log directory: stop that one, or choose another directory.`,
     );
     this.directory = directory;
     this.holderPid = holderPid;
   }
 }
 
-/** The store only shows jobs, and this call would change something. */
+/** The call would change data, but the store is read-only. */
 export class StoreReadOnlyError extends HoldfastError {
-  /** @param because A sentence: why it only shows them, and where to act instead. */
+  /** @param because A sentence that says why the store is read-only and where to make changes instead. */
   constructor(because = '') {
     const why = because === '' ? '' : ` ${because}`;
-    super('STORE_READ_ONLY', 'rejected', `This store only shows jobs.${why} Nothing was changed.`);
+    super('STORE_READ_ONLY', 'rejected', `This store is read-only.${why} Nothing was changed.`);
   }
 }
 
+/** The store at `location` could not be opened. */
 export class StoreOpenError extends HoldfastError {
   readonly location: string;
 
@@ -246,35 +258,38 @@ export class StoreOpenError extends HoldfastError {
   }
 }
 
-/** A backup could not be made. The store is not concerned; what was copied of it is removed as far as possible, and never opens. */
+/**
+ * A snapshot (backup) failed. The store is unaffected. The partial copy is removed if possible, and can never be
+ * opened.
+ */
 export class SnapshotFailedError extends HoldfastError {
-  /** Where it was to be made. */
+  /** The destination directory. */
   readonly target: string;
 
   constructor(target: string, problem: string, options?: { cause?: unknown }) {
     super(
       'SNAPSHOT_FAILED',
       'rejected',
-      `No snapshot was made in ${target}: ${problem}. Give it a directory that is absent or empty, on a disk with room.`,
+      `Could not create a snapshot in ${target}: ${problem}. Use a new or empty directory on a disk with enough free space.`,
       options,
     );
     this.target = target;
   }
 }
 
-/** Damage that a crash cannot explain. The files were not touched. */
+/** The log is damaged in a way that a crash cannot explain. No file was modified. */
 export class LogCorruptError extends HoldfastError {
   readonly file: string;
   readonly offset: number;
-  /** What is wrong there, in plain words. */
+  /** What is wrong at that offset. */
   readonly problem: string;
 
   constructor(file: string, offset: number, problem: string) {
     super(
       'LOG_CORRUPT',
       'rejected',
-      `${file} is damaged at byte ${offset}: ${problem}. Nothing was changed. Keep a copy of the directory and restore it ` +
-        'from a backup, or salvage what is whole into a new one: npx holdfast repair <directory> --to <new directory>.',
+      `${file} is damaged at byte ${offset}: ${problem}. Nothing was changed. Keep a copy of the directory, then restore ` +
+        'a backup or salvage the intact data with: npx holdfast repair <directory> --to <new directory>.',
     );
     this.file = file;
     this.offset = offset;
@@ -282,7 +297,7 @@ export class LogCorruptError extends HoldfastError {
   }
 }
 
-/** Written by a newer Holdfast, or not by Holdfast. */
+/** A log file was written by a newer version of Holdfast, or is not a Holdfast file. */
 export class LogVersionError extends HoldfastError {
   readonly file: string;
   readonly problem: string;
@@ -294,17 +309,14 @@ export class LogVersionError extends HoldfastError {
   }
 }
 
+/** A cursor is malformed or was not issued by this store. */
 export class CursorInvalidError extends HoldfastError {
   constructor() {
-    super(
-      'CURSOR_INVALID',
-      'rejected',
-      'The page cursor is not one that this store gave out. Start from the first page.',
-    );
+    super('CURSOR_INVALID', 'rejected', 'The page cursor was not issued by this store. Start from the first page.');
   }
 }
 
-/** An attempt took longer than its `timeoutMs` and was given up. */
+/** An attempt exceeded its `timeoutMs` and was abandoned. */
 export class JobTimeoutError extends HoldfastError {
   readonly timeoutMs: number;
 
@@ -312,18 +324,18 @@ export class JobTimeoutError extends HoldfastError {
     super(
       'JOB_TIMEOUT',
       'rejected',
-      `Job ${jobId} took longer than ${timeoutMs} ms. If its handler is still at work nothing that it answers will be kept; ` +
-        'let it listen to its signal, or allow more time.',
+      `Job ${jobId} took longer than ${timeoutMs} ms. If its handler is still running, its result will be discarded. ` +
+        'Make the handler observe its abort signal, or increase timeoutMs.',
     );
     this.timeoutMs = timeoutMs;
   }
 }
 
-/** The job that somebody waited for did not complete. `state` is where it is; `missing`: the store does not know it (any more). */
+/** An awaited job did not complete. `state` is the job's state, or `missing` if the queue has no such job. */
 export class JobNotCompletedError extends HoldfastError {
   readonly jobId: string;
   readonly state: JobState | 'missing';
-  /** Class and message of its last error, where there was one. */
+  /** The class and message of the job's last error, if any. */
   readonly lastError: { readonly class: string; readonly message: string } | undefined;
 
   constructor(
@@ -331,11 +343,11 @@ export class JobNotCompletedError extends HoldfastError {
     state: JobState | 'missing',
     lastError?: { readonly class: string; readonly message: string },
   ) {
-    const why = lastError === undefined ? '' : ` Its last error: ${lastError.class}: ${lastError.message}`;
-    const remedy = state === 'cancelled' ? '. A clone of it would run.' : ' unless somebody redrives it.';
+    const why = lastError === undefined ? '' : ` Last error: ${lastError.class}: ${lastError.message}`;
+    const remedy = state === 'cancelled' ? '. Clone it to run it again.' : ' unless it is redriven.';
     const what =
       state === 'missing'
-        ? 'is not known to this queue: it was never there, was transferred or removed, or ended so long ago that it is forgotten.'
+        ? 'was not found in this queue. It never existed, was transferred or removed, or is no longer retained.'
         : `is ${state} and will not complete${remedy}`;
     super('JOB_NOT_COMPLETED', 'rejected', `Job ${jobId} ${what}${why}`);
     this.jobId = jobId;
@@ -344,31 +356,33 @@ export class JobNotCompletedError extends HoldfastError {
   }
 }
 
-/** The job is completed, but what its handler returned was not kept. */
+/** The job completed, but its result was not stored. */
 export class ResultLostError extends HoldfastError {
   readonly jobId: string;
 
-  /** @param why only the worker knows: a job keeps the loss, not its cause */
+  /** @param why Known only to the worker: the store records that a result was lost, but not why. */
   constructor(jobId: string, why: 'diskFull' | 'unknown' = 'unknown') {
-    const full = 'the disk was too full for its result. Make room, so that later results are kept.';
-    const unknown = 'its result was refused by the codec, too large, or without room. Its worker has reported which.';
+    const full = 'the disk was too full for its result. Free some space so that later results are stored.';
+    const unknown =
+      'its result was not stored: the codec rejected it, it was too large, or the disk was full. The worker reported the cause.';
     const what = why === 'diskFull' ? full : unknown;
     super('RESULT_LOST', 'rejected', `Job ${jobId} is completed and will not run again, but ${what}`);
     this.jobId = jobId;
   }
 }
 
-/** Why a running handler is asked to stop. */
+/** Why the signal of a running handler was aborted. */
 export type AbortReason = 'shutdown' | 'leaseLost' | 'timeout' | 'cancelled';
 
 const ABORTS: Record<AbortReason, string> = {
-  shutdown: 'its worker is closing. It is handed back, uncounted, if it does not finish now.',
-  leaseLost: 'its lease was lost. Another worker may run it already, and nothing this attempt answers will be kept.',
-  timeout: 'its time is over. The attempt fails if it does not finish now.',
-  cancelled: 'it was cancelled. Nothing this attempt answers will be kept.',
+  shutdown: 'its worker is closing. Unless it finishes now, it returns to the queue and this attempt is not counted.',
+  leaseLost:
+    'its lease was lost. Another worker may already be running it, and the result of this attempt will be discarded.',
+  timeout: 'it has timed out. The attempt fails unless it finishes now.',
+  cancelled: 'it was cancelled. The result of this attempt will be discarded.',
 };
 
-/** The `reason` of a handler's aborted signal, and what `extend` throws after that. */
+/** The `reason` of a handler's aborted signal. `extend` also throws it once the signal is aborted. */
 export class JobAbortedError extends HoldfastError {
   readonly reason: AbortReason;
 
@@ -378,8 +392,9 @@ export class JobAbortedError extends HoldfastError {
   }
 }
 
+/** The worker is closed and cannot be used again. */
 export class WorkerClosedError extends HoldfastError {
   constructor(worker: string) {
-    super('WORKER_CLOSED', 'rejected', `The worker ${worker} is closed. Make a new one to go on.`);
+    super('WORKER_CLOSED', 'rejected', `The worker ${worker} is closed. Create a new one to continue.`);
   }
 }

@@ -1,38 +1,44 @@
 import { HoldfastError, InvalidArgumentError } from './errors.js';
 import { STORE_LIMITS as LIMITS } from './rules/limits.js';
 
-/** Thrown by a handler: no further attempt can help, the job is dead at once. */
+/** Throw this from a handler to mark the job dead immediately, without further attempts. */
 export class UnrecoverableError extends HoldfastError {
   constructor(message: string, options?: { cause?: unknown }) {
     super('UNRECOVERABLE', 'rejected', message, options);
   }
 }
 
-/** Thrown by a handler: try again after this time, whatever the backoff of the job says. The attempt counts. */
+/** Throw this from a handler to retry after `delayMs` instead of the job's backoff. The attempt counts as failed. */
 export class RetryAfter extends HoldfastError {
   readonly delayMs: number;
 
-  /** A negative delay means now. @throws InvalidArgumentError unless `delayMs` is a number of at most ten years. */
+  /**
+   * A negative delay is treated as 0.
+   * @throws InvalidArgumentError unless `delayMs` is a finite number of at most ten years
+   */
   constructor(delayMs: number, message = `Try again in ${Math.max(0, delayMs)} ms.`, options?: { cause?: unknown }) {
     super('RETRY_AFTER', 'rejected', message, options);
     this.delayMs = checkedDelay(delayMs);
   }
 }
 
-/**
- * Thrown by a handler: it is too early for this job. It runs again after this time, and this attempt is not counted.
- */
+/** Throw this from a handler to run the job again after `delayMs` without counting this attempt. */
 export class Snooze extends HoldfastError {
   readonly delayMs: number;
 
-  /** A negative delay means now. @throws InvalidArgumentError unless `delayMs` is a number of at most ten years. */
+  /**
+   * A negative delay is treated as 0.
+   * @throws InvalidArgumentError unless `delayMs` is a finite number of at most ten years
+   */
   constructor(delayMs: number, message = `Wait for another ${Math.max(0, delayMs)} ms.`) {
     super('SNOOZE', 'rejected', message);
     this.delayMs = checkedDelay(delayMs);
   }
 }
 
-/** Thrown by a handler: the job is not needed any more. It is cancelled, which is no failure. The message is kept. */
+/**
+ * Throw this from a handler to cancel the job. This does not count as a failure. The message is stored with the job.
+ */
 export class CancelJob extends HoldfastError {
   constructor(message = 'Not needed any more.', options?: { cause?: unknown }) {
     super('CANCEL_JOB', 'rejected', message, options);
@@ -40,7 +46,8 @@ export class CancelJob extends HoldfastError {
 }
 
 function checkedDelay(delayMs: number): number {
-  // Not what only looks like a number, such as the text of a Retry-After header: no store takes it, and then the attempt would not end.
+  // Reject numeric strings, such as a Retry-After header, here. The store would reject them later, leaving the attempt
+  // unsettled.
   if (Number.isFinite(delayMs) && delayMs <= LIMITS.delayMsMax) return Math.max(0, delayMs);
   throw new InvalidArgumentError('delayMs', delayMs, `a number of milliseconds, at most ${LIMITS.delayMsMax}`);
 }

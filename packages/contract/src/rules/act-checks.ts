@@ -6,14 +6,14 @@ import { checkedActor, checkedMs, checkInteger, checkText } from './call-checks.
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { payloadProblem, storablePayload } from './text-problem.js';
 
-/** Checks of what operators do, beside those of selections and actors. */
+/** Validation of the arguments of operator actions. Selections are validated in selection.ts. */
 
 export function checkedPriority(priority: number): number {
   checkInteger('priority', priority, 0, LIMITS.priorityMax);
   return priority;
 }
 
-/** Where jobs are to go. */
+/** Validates the destination queue of a transfer. */
 export function checkedTarget(queue: string): string {
   checkText('queue', queue, LIMITS.queueNameBytesMax);
   return queue;
@@ -30,7 +30,7 @@ export function checkedClone(id: JobId, by: ActionOrigin, payload: Payload | und
   if (payload !== undefined && payloadProblem(payload) !== undefined) {
     throw new InvalidArgumentError('clone.payload', payload, storablePayload(LIMITS.payloadBytesMax));
   }
-  // A store reads it later, when the caller may have changed its bytes or given them away.
+  // Copy the bytes: the store reads them later, when the caller may have modified or transferred the buffer.
   const own = payload instanceof Uint8Array ? new Uint8Array(payload) : payload;
   return { id, by: checkedActor(by), ...(own === undefined ? {} : { payload: own }) };
 }

@@ -22,14 +22,14 @@ describe('backoffMs', () => {
     expect(backoffMs({ ...backoff, jitter: 'full' }, attempt, fixedRandom(0.25))).toBe(wanted / 4);
   });
 
-  it('is capped also where it is fixed, and may be 0', () => {
+  it('caps a fixed backoff too, and can return 0', () => {
     const backoff = { kind: 'fixed' as const, baseMs: 5000, maxMs: 100, jitter: 'none' as const };
     expect(backoffMs(backoff, 1, fixedRandom(0))).toBe(100);
     expect(backoffMs({ ...backoff, jitter: 'full' }, 1, fixedRandom(0))).toBe(0);
     expect(backoffMs({ ...backoff, kind: 'exponential', baseMs: 0 }, 60, fixedRandom(0.5))).toBe(0);
   });
 
-  it('walks with decorrelated jitter: from the base to three times the step before, at most the maximum', () => {
+  it('draws decorrelated jitter between the base and three times the previous step, up to the maximum', () => {
     const backoff = { kind: 'exponential' as const, baseMs: 100, maxMs: 1000, jitter: 'decorrelated' as const };
     const waits = (fraction: number) =>
       [1, 2, 3, 4, 5, 4_000_000_000].map((attempt) => backoffMs(backoff, attempt, fixedRandom(fraction)));
@@ -40,7 +40,7 @@ describe('backoffMs', () => {
     expect(backoffMs({ ...backoff, baseMs: 0 }, 3, fixedRandom(0.5))).toBe(0);
   });
 
-  it('of a named one is that of an exponential one', () => {
+  it('treats a named backoff as exponential', () => {
     const backoff = { kind: 'named' as const, name: 'webhook', baseMs: 1000, maxMs: 3000, jitter: 'none' as const };
     expect([1, 2, 3].map((attempt) => backoffMs(backoff, attempt, fixedRandom(0)))).toEqual([1000, 2000, 3000]);
   });

@@ -1,13 +1,13 @@
 import type { Random } from '../clock.js';
 import type { Backoff } from '../job.js';
 
-/** Beyond this power every base has passed every maximum. */
+/** At this exponent, any non-zero base exceeds any allowed maximum. */
 const EXPONENT_MAX = 53;
 
-/** Long after this many steps a walk has forgotten where it began. */
+/** Bounds the random walk, whose distribution has converged long before this many steps. */
 const STEPS_MAX = 1000;
 
-/** Whole milliseconds to wait after attempt number `attempt` failed. */
+/** Returns the delay, in whole milliseconds, before the retry that follows failed attempt number `attempt`. */
 export function backoffMs(backoff: Backoff, attempt: number, random: Random): number {
   if (backoff.jitter === 'decorrelated') return decorrelatedMs(backoff, attempt, random);
   const growth = backoff.kind !== 'fixed' ? 2 ** Math.min(attempt - 1, EXPONENT_MAX) : 1;
@@ -15,7 +15,9 @@ export function backoffMs(backoff: Backoff, attempt: number, random: Random): nu
   return backoff.jitter === 'full' ? Math.round(random.fraction() * delayMs) : delayMs;
 }
 
-/** Nothing is kept of former walks: each wait is the end of a new one, and spread as widely as if they went on. */
+/**
+ * Previous delays are not stored, so each call simulates the random walk from the start. The distribution is the same.
+ */
 function decorrelatedMs({ baseMs, maxMs }: Backoff, attempt: number, random: Random): number {
   let delayMs = baseMs;
   for (let step = 0; step < Math.min(attempt, STEPS_MAX); step++) {

@@ -7,13 +7,13 @@ import { checkedFilter, checkedPage, checkedSelection } from './selection-checks
 
 const CLAIM = { queues: ['mail'], limit: 1, leaseMs: 1000, worker: 'w' };
 
-/** What a program without types may pass. */
+/** Simulates an argument from a caller without type checking. */
 function untyped<Value>(value: unknown): Value {
   return value as Value;
 }
 
-describe('a claim', () => {
-  it('is passed on with whole milliseconds and without its signal', () => {
+describe('claim validation', () => {
+  it('rounds durations up and omits the signal', () => {
     const signal = new AbortController().signal;
     expect(checkedClaim({ ...CLAIM, names: ['send'], leaseMs: 1000.2, waitMs: 0.5, signal })).toEqual({
       ...CLAIM,
@@ -39,14 +39,14 @@ describe('a claim', () => {
     ['claim.waitMs', { waitMs: Number.POSITIVE_INFINITY }],
     ['claim.worker', { worker: '' }],
     ['claim.signal', { signal: untyped({ aborted: false }) }],
-  ])('is refused for its %s', (argument, change) => {
+  ])('rejects an invalid %s', (argument, change) => {
     expect(() => checkedClaim({ ...CLAIM, ...untyped<object>(change) })).toThrow(InvalidArgumentError);
     expect(() => checkedClaim({ ...CLAIM, ...untyped<object>(change) })).toThrow(`${argument} is `);
   });
 });
 
-describe('what operators ask', () => {
-  it('is passed on without what does not belong to it', () => {
+describe('validation of operator requests', () => {
+  it('drops unknown and empty fields', () => {
     expect(checkedPage(untyped({ limit: 200, cursor: 'c', more: 1 }))).toEqual({ limit: 200, cursor: 'c' });
     expect(checkedFilter({ state: 'dead', queue: 'mail' })).toEqual({ state: 'dead', queue: 'mail' });
     expect(checkedSelection({ ids: ['a'] })).toEqual({ ids: ['a'] });
@@ -56,11 +56,11 @@ describe('what operators ask', () => {
     expect(checkedActor({ actor: 'me', reason: '' })).toEqual({ actor: 'me' });
   });
 
-  it('is refused when it cannot be answered', () => {
+  it('rejects invalid arguments', () => {
     expect(() => checkedPage({ limit: 201 })).toThrow(/^page\.limit is 201/);
     expect(() => checkedPage(untyped({ limit: 1, cursor: 7 }))).toThrow(/^page\.cursor is 7/);
     expect(() => checkedFilter({ state: untyped('lost') })).toThrow(/^filter\.state is "lost"/);
-    // A field that nobody looks at would show, or change, more jobs than were meant.
+    // Ignoring an unknown field would list or change more jobs than intended.
     expect(() => checkedFilter(untyped({ state: 'dead', names: 'a' }))).toThrow(/^filter\.names is "a"/);
     expect(() => checkedSelection(untyped({ all: { state: 'dead', names: 'a' } }))).toThrow(
       /^selection\.all\.names is "a"/,
@@ -74,7 +74,7 @@ describe('what operators ask', () => {
   });
 });
 
-it('copies the bytes of a clone, so that the caller may use its buffer again at once', () => {
+it('copies the payload of a clone, so the caller can reuse its buffer immediately', () => {
   const bytes = Buffer.of(1, 2);
   const { payload } = checkedClone('abcde-1', { actor: 'ada' }, bytes);
   bytes.fill(9);

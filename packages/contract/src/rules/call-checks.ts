@@ -4,16 +4,16 @@ import type { ClaimRequest, WorkerName } from '../job-store.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { textProblem } from './text-problem.js';
 
-/** Checks of what applications pass in, before anything is sent: each throws an InvalidArgumentError that names the argument. */
+/** Validation of call arguments. Each function throws an InvalidArgumentError that names the argument. */
 
-/** A claim with its defaults filled in; who calls keeps the signal. */
+/** A validated claim with defaults applied. The caller handles the signal. */
 export interface CheckedClaim {
   readonly queues: readonly string[];
   readonly names: readonly string[] | undefined;
   readonly limit: number;
   readonly leaseMs: number;
   readonly waitMs: number;
-  /** Absent if the claim does not state it. */
+  /** Absent if the claim did not specify it. */
   readonly concurrency?: number;
   readonly worker: WorkerName;
 }
@@ -39,7 +39,7 @@ export function checkedClaim(request: ClaimRequest): CheckedClaim {
   };
 }
 
-/** At most as many items as one call may settle. */
+/** Requires an array of at most `settleItemsMax` items. */
 export function checkItems(argument: string, items: readonly unknown[]): void {
   if (!Array.isArray(items)) throw new InvalidArgumentError(argument, items, 'an array');
   if (items.length > LIMITS.settleItemsMax) {
@@ -55,25 +55,28 @@ export function checkedMs(argument: string, ms: number, min: number, max: number
   return Math.ceil(ms);
 }
 
-/** A misspelt name means nothing, and nobody would say so. @throws InvalidArgumentError */
+/**
+ * Requires an object and, if `allowed` is given, rejects other keys, so that a misspelt option is not silently ignored.
+ * @throws InvalidArgumentError
+ */
 export function checkKeys(argument: string, given: object, allowed?: readonly string[]): void {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     throw new InvalidArgumentError(argument, given, 'an object');
   }
   for (const name of Object.keys(given)) {
     if (allowed === undefined || allowed.includes(name)) continue;
-    throw new InvalidArgumentError(`A name in ${argument}`, name, `one of ${allowed.join(', ')}`);
+    throw new InvalidArgumentError(`An option name in ${argument}`, name, `one of ${allowed.join(', ')}`);
   }
 }
 
 export function checkInteger(argument: string, value: number, min: number, max: number): void {
   if (!Number.isInteger(value) || value < min || value > max) {
-    throw new InvalidArgumentError(argument, value, `a whole number from ${min} to ${max}`);
+    throw new InvalidArgumentError(argument, value, `an integer from ${min} to ${max}`);
   }
 }
 
 export function checkText(argument: string, text: string, bytesMax: number): void {
-  const allowed = `a text of 1 to ${bytesMax} bytes in UTF-8 without lone surrogates`;
+  const allowed = `a string of 1 to ${bytesMax} bytes in UTF-8 without lone surrogates`;
   if (typeof text !== 'string' || text === '' || textProblem(text, bytesMax) !== undefined) {
     throw new InvalidArgumentError(argument, text, allowed);
   }
@@ -87,10 +90,10 @@ export function checkedActor(by: ActionOrigin): ActionOrigin {
   return { actor: by.actor, reason: by.reason };
 }
 
-/** Which queues to show: each once, by name; `undefined` for all of them. */
+/** Returns the queue names sorted and without duplicates. `undefined` means all queues. */
 export function checkedQueueNames(names: readonly string[] | undefined): readonly string[] | undefined {
   if (names === undefined) return undefined;
-  if (!Array.isArray(names)) throw new InvalidArgumentError('names', names, 'an array of names of queues');
+  if (!Array.isArray(names)) throw new InvalidArgumentError('names', names, 'an array of queue names');
   for (const [index, name] of names.entries()) checkText(`names[${index}]`, name, LIMITS.queueNameBytesMax);
   return [...new Set<string>(names)].sort();
 }

@@ -11,11 +11,11 @@ describe('cutBytes', () => {
     ['😀😀', 7, '😀'],
     ['😀', 3, ''],
     ['', 0, ''],
-  ])('cuts %j to %i bytes between characters', (text, bytesMax, wanted) => {
+  ])('truncates %j to %i bytes at a character boundary', (text, bytesMax, wanted) => {
     expect(Buffer.from(cutBytes(text, bytesMax)).toString()).toBe(wanted);
   });
 
-  it('keeps the longest beginning that fits', () => {
+  it('keeps the longest prefix that fits', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 40 }), fc.nat({ max: 60 }), (text, bytesMax) => {
         const cut = Buffer.from(cutBytes(text, bytesMax)).toString();
@@ -37,7 +37,7 @@ describe('cutText', () => {
     ['abcd', 3, 'abc'],
     ['aéb', 2, 'a'],
     ['a\ud800', 9, 'a\ufffd'],
-  ])('makes %j of at most %i bytes a text that UTF-8 can hold', (text, bytesMax, wanted) => {
+  ])('truncates %j to at most %i bytes of well-formed text', (text, bytesMax, wanted) => {
     expect(cutText(text, bytesMax)).toBe(wanted);
   });
 });

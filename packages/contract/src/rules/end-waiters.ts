@@ -6,7 +6,7 @@ import { STORE_LIMITS as LIMITS } from './limits.js';
 
 export const MISSING: JobEnd = { state: 'missing' };
 
-/** @throws InvalidArgumentError, or the reason of a signal that is already aborted. */
+/** @throws InvalidArgumentError, or the signal's reason if it is already aborted */
 export function checkEndWait(queue: string, id: JobId, signal: AbortSignal | undefined): void {
   checkText('queue', queue, LIMITS.queueNameBytesMax);
   if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
@@ -16,14 +16,14 @@ export function checkEndWait(queue: string, id: JobId, signal: AbortSignal | und
   signal?.throwIfAborted();
 }
 
-/** The facts of a job that say whether and how it ended. */
+/** The fields of a job that determine whether and how it ended. */
 export interface JobOutcome extends Pick<JobDetail, 'queue' | 'state'> {
   readonly result?: Payload | undefined;
   readonly resultLost?: boolean | undefined;
   readonly attemptLog: readonly Pick<Attempt, 'error'>[];
 }
 
-/** How a job of this queue ended, or `undefined` if it has not. */
+/** Returns how the job ended, or `undefined` if it has not ended. A job in another queue counts as missing. */
 export function endOfJob(queue: string, job: JobOutcome | undefined): JobEnd | undefined {
   if (job?.queue !== queue) return MISSING;
   const { state, result, resultLost } = job;
@@ -49,7 +49,7 @@ export class EndWaiters<Key> {
   readonly #waiters = new Map<Key, Set<Waiter>>();
   readonly #onUnwaited: (key: Key) => void;
 
-  /** @param onUnwaited Called when the last wait for a job is over, for whatever reason. */
+  /** @param onUnwaited Called when a job's last waiter is resolved, rejected or aborted. */
   constructor(onUnwaited: (key: Key) => void = () => {}) {
     this.#onUnwaited = onUnwaited;
   }
@@ -66,7 +66,7 @@ export class EndWaiters<Key> {
     return [...this.#waiters.keys()];
   }
 
-  /** Rejects with the reason of the signal when that is aborted. */
+  /** Waits for the job to end. Rejects with the signal's reason if the signal is aborted. */
   add(key: Key, queue: string, signal: AbortSignal | undefined): Promise<JobEnd> {
     return new Promise((resolve, reject) => {
       const leaving =
@@ -83,7 +83,7 @@ export class EndWaiters<Key> {
     });
   }
 
-  /** Resolves each wait for the job for whose queue `endIn` returns an end. */
+  /** Calls `endIn` with the queue of each of the job's waiters, and resolves those for which it returns a value. */
   resolve(key: Key, endIn: (queue: string) => JobEnd | undefined): void {
     for (const waiter of this.#waiters.get(key) ?? []) {
       const end = endIn(waiter.queue);

@@ -1,10 +1,13 @@
-/** A status or error code, and the word that it is shown with. */
+/** A status or error code, with the label under which it is displayed. */
 export interface ErrorCode {
   readonly label: 'status' | 'code';
   readonly value: string;
 }
 
-/** Starts the last line of the stack of an error that has its codes in properties, which stores do not keep. */
+/**
+ * Stores keep only an error's class, message and stack, so codes from its properties are appended to the stack after
+ * this prefix.
+ */
 const CODES_LINE = '\nerror codes: ';
 const LISTED_CODE = /^(status|code) (\S+)$/;
 /** A name (`ECONNRESET`, `card_declined`), an SQLSTATE (`42P01`) or a small integer. Anything else may be an id. */
@@ -39,12 +42,12 @@ export function isErrorCode(value: string): boolean {
   return CODE_VALUE.test(value);
 }
 
-/** The line to append to a stack so that `errorKind` sees these codes. Empty if there are none. */
+/** Returns the line to append to a stack so that `errorKind` sees these codes, or '' if there are none. */
 export function codesLine(codes: readonly ErrorCode[]): string {
   return codes.length === 0 ? '' : CODES_LINE + listed(codes);
 }
 
-/** The codes that `codesLine` appended to a stack. */
+/** Parses the codes that `codesLine` appended to a stack. */
 export function codesOfStack(stack: string): ErrorCode[] {
   const lastLine = stack.slice(Math.max(0, stack.lastIndexOf('\n')));
   if (!lastLine.startsWith(CODES_LINE)) return [];
@@ -57,7 +60,7 @@ export function codesOfStack(stack: string): ErrorCode[] {
     });
 }
 
-/** The codes among the fields of an object that a message quotes, such as a response body. */
+/** Finds codes in the fields of an object that the message quotes, such as a response body. */
 export function codesOfFields(message: string): ErrorCode[] {
   if (!message.includes('{')) return [];
   return [...message.matchAll(CODE_FIELD)].flatMap(([, key = '', value = '']) => asCode(key, value)).slice(0, 2);
@@ -76,7 +79,7 @@ export function replaceAroundCodes(message: string, replace: (part: string) => s
   return result + replace(message.slice(from));
 }
 
-/** The suffix that names the codes that a message does not contain yet, such as ` (code 23505)`. */
+/** Returns a suffix, such as ` (code 23505)`, with the codes that the message does not already contain. */
 export function codesSuffix(message: string, codes: readonly ErrorCode[]): string {
   if (codes.length === 0) return '';
   const words = new Set(message.split(/[^\w.-]+|\.(?!\w)/));

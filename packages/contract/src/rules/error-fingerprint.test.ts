@@ -13,7 +13,7 @@ const STACK = (line: number, root = '/srv/app') => `Error: x
     at new Run (file://${root}/src/mail/run.js:${line + 7}:1)
     at ${root}/src/main.js:1:1`;
 
-/** Messages of one cause each, and what is left of them. */
+/** Each normalized message, with original messages that must map to it. */
 const ALIKE: readonly (readonly [string, readonly string[]])[] = [
   ['connect ECONNREFUSED <ip>', ['connect ECONNREFUSED 10.0.0.7:5432', 'connect ECONNREFUSED 127.0.0.1:1']],
   ['job <number> failed after <number> ms', ['job 1 failed after 20 ms', 'job 99 failed after 3.5 ms']],
@@ -36,14 +36,14 @@ const ALIKE: readonly (readonly [string, readonly string[]])[] = [
   ['', ['', '   ', '\n\n']],
 ];
 
-describe('what errors have in common', () => {
-  it.each(ALIKE)('is %j', (message, messages) => {
+describe('errorKind', () => {
+  it.each(ALIKE)('normalizes messages to %j', (message, messages) => {
     const kinds = messages.map((one) => errorKind(error(one)));
     expect(kinds.map((kind) => kind.message)).toEqual(messages.map(() => message));
     expect(new Set(kinds.map(({ fingerprint }) => fingerprint)).size).toBe(1);
   });
 
-  it('keeps different causes apart', () => {
+  it('gives different causes different fingerprints', () => {
     const all = ALIKE.map(([, [message]]) => errorKind(error(message ?? '')).fingerprint);
     expect(new Set(all).size).toBe(ALIKE.length);
     expect(errorKind(error('x')).fingerprint).not.toBe(errorKind(error('x', { class: 'TypeError' })).fingerprint);
@@ -64,7 +64,7 @@ describe('what errors have in common', () => {
     ['#: statement failed', 'ORA-00942', 'ORA-00001'],
     ['no mail (caused by {"status":#})', '550', '421'],
     ['{"error":{"code":"#"}}', 'card_declined', 'expired_card'],
-  ])('separates the codes in %j, and shows them', (template, ...codes) => {
+  ])('distinguishes the codes in %j and includes them in the message', (template, ...codes) => {
     const kinds = codes.map((code) => errorKind(error(template.replace('#', code))));
     expect(kinds.map(({ message }) => message)).toEqual(codes.map((code) => expect.stringContaining(code)));
     expect(kinds[0]?.fingerprint).not.toBe(kinds[1]?.fingerprint);
@@ -75,7 +75,7 @@ describe('what errors have in common', () => {
     expect(refinesFingerprint(errorKind(error('HTTP 503')).fingerprint, '1-3fcf32838b928aa1')).toBe(true);
   });
 
-  it('is the place in the application, wherever that is and whatever line it is at', () => {
+  it("uses the application's stack frames, ignoring the install directory and line numbers", () => {
     const one = errorKind(error('', { stack: STACK(3) }));
     expect(one.frame).toBe('send mail/mailer.js');
     expect(errorKind(error('', { stack: STACK(80, '/home/ann/shop') }))).toEqual(one);
@@ -84,11 +84,11 @@ describe('what errors have in common', () => {
     expect(errorKind(error('')).fingerprint).not.toBe(one.fingerprint);
   });
 
-  it('says by which rules it was found', () => {
+  it('prefixes the fingerprint with the algorithm version', () => {
     expect(errorKind(error('x')).fingerprint).toMatch(/^1-[0-9a-f]{16}$/);
   });
 
-  it('takes time that is linear in hostile texts', () => {
+  it('runs in linear time on pathological input', () => {
     for (const text of ['"'.repeat(8192), 'a@'.repeat(4096), '/a'.repeat(4096), '0'.repeat(8192), '\\'.repeat(8192)]) {
       const stack = Array.from({ length: 500 }, () => `    at ${text.slice(0, 400)}`).join('\n');
       expect(errorKind({ class: text, message: text, stack }).fingerprint).toMatch(/^1-/);

@@ -12,13 +12,13 @@ import { withRecentAnswers } from './recent-answers.js';
 const VERSION = 1;
 const HASH_HEX = 16;
 const CODES_HASH_HEX = 8;
-/** Of the message: what differs between causes stands at its beginning. */
+/** Only the start of a message is used, because that is where causes differ. */
 const MESSAGE_LENGTH_MAX = 500;
 const MESSAGE_BYTES_MAX = 300;
 const FRAMES = 3;
 const STACK_LINES_MAX = 100;
 
-/** What errors of one cause have in common. */
+/** What errors with the same cause have in common. */
 export interface ErrorKind {
   readonly fingerprint: string;
   readonly errorClass: string;
@@ -26,7 +26,7 @@ export interface ErrorKind {
   readonly frame?: string;
 }
 
-/** Of all errors beyond those that a store tells apart. */
+/** The catch-all group for errors beyond `deadGroupsMax`. */
 export const OTHER_ERRORS: ErrorKind = {
   fingerprint: `${VERSION}-other`,
   errorClass: 'Other',
@@ -34,8 +34,8 @@ export const OTHER_ERRORS: ErrorKind = {
 };
 
 /**
- * In this order: what is replaced first is not looked at again. Every pattern takes time that is linear in the text. Its `sign` is part of whatever it
- * matches, and is found much sooner.
+ * Applied in order, so later patterns do not see what earlier ones replaced. Every pattern runs in linear time. `sign`
+ * is a cheap pre-check that occurs in every match of its pattern.
  */
 const PLACEHOLDERS: readonly (readonly [pattern: RegExp, placeholder: string, sign?: RegExp])[] = [
   [/"[^"]*"|'[^']*'|`[^`]*`|“[^”]*”|«[^»]*»/g, '<text>'],
@@ -54,7 +54,8 @@ const FRAME_START = /^\s*at /;
 const OUTSIDE_FRAME = /node_modules|\(node:|at node:|<anonymous>|\(native\)|internal\//;
 const FRAME = /^\s*at (?:(?:async )?(?:new )?(.+?) \()?(.+?)(?::\d+)?(?::\d+)?\)?$/;
 
-// Jobs die by the thousand of one cause, with messages that differ in an id. They have the rest of the stack in common, and what is hashed.
+// Thousands of jobs often fail for one cause, with messages that differ only in an id. Their stack frames and hash
+// input are identical, so both steps are memoized.
 const framesBelowTitle = withRecentAnswers((lines) => framesAmong(lines.split('\n', STACK_LINES_MAX - 1)));
 const hashOf = withRecentAnswers((text) => createHash('sha256').update(text).digest('hex'));
 
@@ -73,7 +74,7 @@ export function errorKind(error: JobError): ErrorKind {
   return frame === undefined ? { fingerprint, errorClass, message } : { fingerprint, errorClass, message, frame };
 }
 
-/** Whether `fingerprint` is `base` with codes: a part of the group that `base` names if codes are ignored. */
+/** Whether `fingerprint` is `base` plus a hash of codes, that is, a subgroup of `base`. */
 export function refinesFingerprint(fingerprint: string, base: string): boolean {
   return fingerprint.startsWith(`${base}-`);
 }
@@ -114,7 +115,7 @@ function framesAmong(lines: readonly string[]): readonly string[] {
     if (frames.length === FRAMES) break;
     if (line.length > MESSAGE_LENGTH_MAX || !FRAME_START.test(line) || OUTSIDE_FRAME.test(line)) continue;
     const [, called = '', place = ''] = line.match(FRAME) ?? [];
-    // The directory that holds the application differs from machine to machine; the last two names do not.
+    // Keep only the last two path components, because the install directory differs between machines.
     const file = place
       .replace(/^file:\/\//, '')
       .split(/[\\/]/)

@@ -11,7 +11,7 @@ function filled(count: number, kept = 10, run = 1): EventBuffer {
   return buffer;
 }
 
-/** Numbers of the events, 0 for a gap. */
+/** Returns the numbers of the events read, with 0 for a gap. */
 function seen(buffer: EventBuffer, request: EventsRequest, limit = 100): number[] {
   return buffer.read(request, limit, 0).events.map((event) => ('queue' in event ? Number(event.queue) : 0));
 }
@@ -19,7 +19,7 @@ function seen(buffer: EventBuffer, request: EventsRequest, limit = 100): number[
 const START = '000001.00000000000';
 
 describe('EventBuffer', () => {
-  it('goes on behind a cursor, a page at a time', () => {
+  it('reads from a cursor, one page at a time', () => {
     const buffer = filled(5);
     expect(seen(buffer, {})).toEqual([]);
     const first = buffer.read({ after: START }, 3, 0);
@@ -29,14 +29,14 @@ describe('EventBuffer', () => {
     expect(seen(buffer, { after: buffer.cursor })).toEqual([]);
   });
 
-  it('moves on past the kinds that are not wanted', () => {
+  it('advances the cursor past kinds that were not requested', () => {
     const buffer = filled(5);
     const { events, cursor } = buffer.read({ after: START, kinds: ['paused'] }, 100, 0);
     expect(events.map(({ kind }) => kind)).toEqual(['paused', 'paused']);
     expect(cursor).toBe(buffer.cursor);
   });
 
-  it('tells a gap where events were dropped, once', () => {
+  it('reports dropped events as a single gap', () => {
     const buffer = filled(15);
     expect(seen(buffer, { after: START })).toEqual([0, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
     const { events } = buffer.read({ after: START }, 100, 77);
@@ -44,7 +44,7 @@ describe('EventBuffer', () => {
     expect(seen(buffer, { after: events[0]!.cursor })[0]).toBe(6);
   });
 
-  it('tells a gap to who comes from another run, from what is to come, or from before an interruption', () => {
+  it('reports a gap for a cursor from another run, from the future, or from before an interruption', () => {
     const buffer = filled(3, 10, 2);
     expect(seen(buffer, { after: '000001.00000000002' })).toEqual([0, 1, 2, 3]);
     expect(seen(buffer, { after: '000002.00000000009' })).toEqual([0, 1, 2, 3]);
@@ -55,7 +55,7 @@ describe('EventBuffer', () => {
     expect(seen(buffer, { after: before })).toEqual([0, 9]);
   });
 
-  it('has cursors that grow as text', () => {
+  it('issues cursors that sort in order as strings', () => {
     const buffer = filled(300, 1000);
     const cursors = buffer.read({ after: START }, 1000, 0).events.map(({ cursor }) => cursor);
     expect(cursors).toEqual(cursors.toSorted());
@@ -63,8 +63,8 @@ describe('EventBuffer', () => {
   });
 });
 
-describe('a request for events', () => {
-  it('is refused with a cursor that is none, or a kind that is none', () => {
+describe('checkedEvents', () => {
+  it('rejects an invalid cursor or kind', () => {
     expect(() => checkedEvents({ after: 'x' })).toThrow(CursorInvalidError);
     expect(() => checkedEvents({ kinds: ['done'] as never })).toThrow(InvalidArgumentError);
     expect(() => checkedEvents({ kinds: ['gap'] as never })).toThrow(InvalidArgumentError);

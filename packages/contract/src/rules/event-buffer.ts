@@ -1,7 +1,7 @@
 import { CursorInvalidError, InvalidArgumentError } from '../errors.js';
 import type { EventsRequest, StoreEvent, StoreEventData, StoreEventKind } from '../store-event.js';
 
-/** Without `gap`: every kind that can be asked for. */
+/** The kinds that can be requested: all except `gap`. */
 const KINDS: ReadonlySet<string> = new Set<Exclude<StoreEventKind, 'gap'>>([
   'enqueued',
   'completed',
@@ -33,30 +33,32 @@ export function checkedEvents({ after, kinds, signal }: EventsRequest): CheckedE
   return { ...(after === undefined ? {} : { after }), ...(kinds === undefined ? {} : { kinds: [...kinds] }) };
 }
 
-/** Events of a store and the place behind them. */
+/** A page of store events. */
 export interface EventsPage {
   readonly events: readonly StoreEvent[];
-  /** Where to go on. */
+  /** The cursor for reading the next page. */
   readonly cursor: string;
 }
 
-/** The last events of one run of a store. What a reader has missed is told as a gap. */
+/**
+ * A ring buffer of the latest events since the store was opened. A reader that missed events receives a `gap` event.
+ */
 export class EventBuffer {
   readonly #run: string;
   readonly #kept: number;
   readonly #events: StoreEvent[] = [];
-  /** Of the last event. */
+  /** The sequence number of the latest event. */
   #number = 0;
-  /** Events up to this one are not kept. */
+  /** Events up to and including this sequence number have been dropped. */
   #gone = 0;
 
-  /** @param run greater than that of every run before it */
+  /** @param run Identifies this opening of the store. Must be greater than that of every earlier opening. */
   constructor(run: number, kept: number) {
     this.#run = run.toString(16).padStart(RUN_DIGITS, '0');
     this.#kept = kept;
   }
 
-  /** Of the last event. */
+  /** The cursor of the latest event. */
   get cursor(): string {
     return this.#cursorOf(this.#number);
   }
@@ -67,13 +69,13 @@ export class EventBuffer {
     this.#gone = Math.max(this.#gone, number - this.#kept);
   }
 
-  /** Nothing is recorded for a while from now on: whoever goes on later from before has missed something. */
+  /** Marks a pause in recording. Readers that resume from an earlier cursor receive a gap. */
   interrupt(): void {
     this.#gone = ++this.#number;
     this.#events.length = 0;
   }
 
-  /** At most `limit` events after a place, those of some kinds if wanted. */
+  /** Returns up to `limit` events after the cursor, optionally filtered by kind. */
   read({ after = this.cursor, kinds }: CheckedEvents, limit: number, nowMs: number): EventsPage {
     const events: StoreEvent[] = [];
     let number = after.startsWith(`${this.#run}.`) ? Number.parseInt(after.slice(RUN_DIGITS + 1), 16) : -1;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { isInternalQueue, isSearch, payloadHas } from './filter-rules.js';
 
-describe('a filter', () => {
-  it('is a search where counters do not answer it', () => {
+describe('filter rules', () => {
+  it('treat a filter as a search if counters cannot give its total', () => {
     expect(isSearch({ state: 'dead', queue: 'a', name: 'b' })).toBe(false);
     expect(isSearch({ attemptsMin: 0 })).toBe(true);
   });
 
-  it('knows queues of Holdfast by their name', () => {
+  it('recognize internal queues by their name', () => {
     expect([
       isInternalQueue('holdfast.operations'),
       isInternalQueue('holdfast'),
@@ -27,7 +27,7 @@ describe('a filter', () => {
     ['{"a":{"b":1}}', 'a', '1', false],
     ['"x"', 'length', '1', false],
     ['{"a":"x"', 'a', 'x', false],
-  ])('looks into %s at %s for %s: %s', (payload, path, value, has) => {
+  ])('match payload %s at path %s against %s: %s', (payload, path, value, has) => {
     expect(payloadHas(payload, { path, value })).toBe(has);
   });
 });

@@ -4,12 +4,14 @@ import { composed, TextSearch } from './text-search.js';
 
 const INTERNAL_PREFIX = 'holdfast.';
 
-/** Queues of Holdfast's own, which are shown and acted on only by name. */
+/** Whether Holdfast uses the queue itself. Queries and actions include such a queue only if they name it. */
 export function isInternalQueue(queue: string): boolean {
   return queue.startsWith(INTERNAL_PREFIX);
 }
 
-/** Whether counters of states, queues and names do not say how many jobs match. */
+/**
+ * Whether the filter needs a scan, because the counters per state, queue and name cannot give the number of matches.
+ */
 export function isSearch({ state: _state, queue: _queue, name: _name, ...more }: JobFilter): boolean {
   return Object.values(more).some((value) => value !== undefined);
 }
@@ -19,7 +21,7 @@ export function holdsText(message: string, text: string): boolean {
   return new TextSearch(text).inText(message);
 }
 
-/** Whether a payload that is JSON has a text, number, truth value or null at the path that looks like the value. */
+/** Whether a JSON payload has a string, number, boolean or null at `path` whose string form equals `value`. */
 export function payloadHas(payload: Payload, { path, value }: PayloadField): boolean {
   if (typeof payload !== 'string') return false;
   const wanted = composed(value);

@@ -19,11 +19,11 @@ function histogramOf(values: readonly number[]): Histogram {
   return mergedHistogram(parts);
 }
 
-/** Values over all sizes, always the same ones. */
+/** Deterministic values that cover every order of magnitude. */
 const VALUES = Array.from({ length: 5000 }, (_, index) => Math.floor(2 ** (((index * 7919) % 3200) / 100)));
 
-describe('the buckets of a histogram', () => {
-  it('follow each other without gaps, and hold what belongs to them', () => {
+describe('histogram buckets', () => {
+  it('are contiguous and contain the values in their range', () => {
     let end = 0;
     for (let bucket = 0; bucket < HISTOGRAM_BUCKETS; bucket++) {
       const [from, below] = histogramBucketRange(bucket);
@@ -35,7 +35,7 @@ describe('the buckets of a histogram', () => {
     expect(end).toBe(2 ** 32);
   });
 
-  it('take values beyond their ends', () => {
+  it('clamp values that are out of range', () => {
     expect(histogramBucket(-5)).toBe(0);
     expect(histogramBucket(0.9)).toBe(0);
     expect(histogramBucket(2 ** 40)).toBe(HISTOGRAM_BUCKETS - 1);
@@ -43,7 +43,7 @@ describe('the buckets of a histogram', () => {
 });
 
 describe('a histogram', () => {
-  it('says percentiles within 3.2 percent, or half of one', () => {
+  it('estimates percentiles to within 3.2% or 0.5, whichever is larger', () => {
     const sorted = VALUES.toSorted((one, other) => one - other);
     const histogram = histogramOf(VALUES);
     for (const percentile of [0, 1, 25, 50, 90, 99, 99.9, 100]) {
@@ -54,12 +54,12 @@ describe('a histogram', () => {
     expect(histogramPercentile(histogramOf([]), 50)).toBeUndefined();
   });
 
-  it('of parts together is that of the whole', () => {
+  it('merged from parts equals the histogram of all values', () => {
     const parts = [VALUES.slice(0, 17), VALUES.slice(17, 3000), VALUES.slice(3000)].map(histogramOf);
     expect(mergedHistogram(parts)).toEqual(histogramOf(VALUES));
   });
 
-  it('is asked for by a name and a step that exist', () => {
+  it('request must have a known name and step', () => {
     const request = { name: 'run', stepMs: 1000, fromMs: 5 } as const;
     expect(checkedHistograms(request)).toEqual(request);
     const wrong = [

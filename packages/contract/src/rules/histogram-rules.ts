@@ -1,12 +1,12 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { Histogram, HistogramName, HistogramsRequest } from '../histograms.js';
 
-/** Buckets of one power of two: none is wider than a sixteenth of its values. */
+/** Each power of two is split into 16 buckets, so a bucket spans at most 1/16 of its lower bound. */
 const PARTS_BITS = 4;
 const PARTS = 2 ** PARTS_BITS;
 const VALUE_MAX = 2 ** 32 - 1;
 
-/** Every value has one of so many buckets. */
+/** The total number of buckets. */
 export const HISTOGRAM_BUCKETS = (32 - PARTS_BITS + 1) * PARTS;
 
 export const HISTOGRAM_NAMES: readonly HistogramName[] = [
@@ -34,7 +34,7 @@ export function checkedHistograms({ name, stepMs, fromMs }: HistogramsRequest): 
   return { name, stepMs, ...(fromMs === undefined ? {} : { fromMs }) };
 }
 
-/** Parts of a whole number and those below zero count as less. */
+/** Returns the bucket index of a value. Fractions are rounded down, and values out of range are clamped. */
 export function histogramBucket(value: number): number {
   const whole = value < VALUE_MAX ? Math.max(0, Math.floor(value)) : VALUE_MAX;
   if (whole < PARTS) return whole;
@@ -42,7 +42,7 @@ export function histogramBucket(value: number): number {
   return (shift + 1) * PARTS + ((whole >>> shift) & (PARTS - 1));
 }
 
-/** The smallest value of a bucket, and that of the next one. */
+/** Returns the inclusive lower bound and exclusive upper bound of a bucket. */
 export function histogramBucketRange(bucket: number): readonly [from: number, below: number] {
   if (bucket < PARTS) return [bucket, bucket + 1];
   const width = 2 ** (Math.floor(bucket / PARTS) - 1);
@@ -63,7 +63,10 @@ export function mergedHistogram(parts: readonly Histogram[]): Histogram {
   };
 }
 
-/** The middle of the bucket in which the percentile (0 to 100) lies, never above the maximum; `undefined` without values. */
+/**
+ * Estimates a percentile (0 to 100) as the midpoint of its bucket, capped at the maximum. Returns `undefined` for an
+ * empty histogram.
+ */
 export function histogramPercentile({ count, max, buckets }: Histogram, percentile: number): number | undefined {
   const rank = Math.max(1, Math.ceil((count * percentile) / 100));
   let seen = 0;

@@ -16,6 +16,6 @@ it.each(['ab', 'abcde-', 'abcde-1', 'abcde-z', 'abcde-10', 'abcde-zz', 'abcde-0'
   },
 );
 
-it('selects one job for a whole id', () => {
+it('selects one job for an exact id', () => {
   expect(selected('abcde-1', 'whole')).toEqual([1]);
 });

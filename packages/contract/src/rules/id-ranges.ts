@@ -6,7 +6,7 @@ export interface IdRange {
   readonly below: number;
 }
 
-/** What a text such as `abcde-1` means: that job alone, or also `abcde-10`, `abcde-11` and so on. */
+/** Whether `abcde-1` matches only that job, or also `abcde-10`, `abcde-11` and so on. */
 export type IdMatch = 'whole' | 'prefix';
 
 const RADIX = 36;

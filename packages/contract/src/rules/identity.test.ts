@@ -7,13 +7,13 @@ const epochs = fc.integer({ min: 1, max: 2 ** 21 - 1 });
 const counters = fc.integer({ min: 1, max: 2 ** 32 - 1 });
 
 describe('ids', () => {
-  it('come back as they went', () => {
+  it('survive a round trip through format and parse', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }), (id) => parseId(tag, formatId(tag, id)) === id),
     );
   });
 
-  it('of another store, or of no store, are not known', () => {
+  it('do not parse if they are malformed or belong to another store', () => {
     const other = storeTag(new Uint8Array(16).fill(8));
     expect(other).not.toBe(tag);
     for (const text of [
@@ -33,7 +33,7 @@ describe('ids', () => {
 });
 
 describe('tokens', () => {
-  it('come back as they went', () => {
+  it('survive a round trip through format and parse', () => {
     fc.assert(
       fc.property(epochs, counters, (epoch, counter) => {
         const token = makeToken(epoch, counter);
@@ -42,7 +42,7 @@ describe('tokens', () => {
     );
   });
 
-  it('are ordered as texts as they are as numbers', () => {
+  it('sort the same way as strings and as numbers', () => {
     fc.assert(
       fc.property(epochs, counters, epochs, counters, (epochA, counterA, epochB, counterB) => {
         const a = makeToken(epochA, counterA);
@@ -52,7 +52,7 @@ describe('tokens', () => {
     );
   });
 
-  it('that are no tokens become one that no lease has', () => {
+  it('parse to 0 if they are malformed', () => {
     for (const text of ['', '1.1', '000001.00000001 ', '00000g.00000001', 'ffffff.00000001', '000001,00000001']) {
       expect(parseToken(text), text).toBe(0);
     }

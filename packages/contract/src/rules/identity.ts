@@ -1,9 +1,11 @@
 /**
- * Inside a store a job id and a token are numbers; outside they are texts that nobody should take apart. An id carries a tag of
- * its store, so that ids of two stores are never mixed up. A token is its epoch and its counter in hexadecimal digits of fixed
- * width, so that a later token of a store is also the greater text: whoever fences a write of his own can compare it anywhere. A store on
- * a database counts its leases without epochs, so its tokens begin at epoch 0. All stores that keep jobs on a disk use the same
- * texts: that is what lets a store be moved into another one (docs/operations/moving-stores.md) without a change of any id.
+ * Job ids and lease tokens are numbers inside a store and opaque strings outside it.
+ *
+ * An id includes its store's tag, so ids from two stores cannot be confused. A token is an epoch and a counter in
+ * fixed-width hexadecimal, so later tokens sort higher as strings and applications can use them as fencing tokens. SQL
+ * stores have no epochs: their tokens start at epoch 0.
+ *
+ * All persistent stores use the same formats, so moving a store changes no id (docs/operations/moving-stores.md).
  */
 
 const TAG_LETTERS = 'abcdefghjkmnpqrstvwxyz0123456789';
@@ -18,11 +20,11 @@ const ID_DIGITS_MAX = 11;
 const EPOCH_DIGITS = 6;
 const TOKEN_LENGTH = 15;
 const COUNTERS = 2 ** 32;
-/** 21 bits: with 32 bits of counter a token stays exact in a double. */
+/** 21 bits of epoch plus 32 bits of counter fit exactly in a double. */
 const EPOCH_MAX = 2 ** 21 - 1;
 const HEX_CODES = Uint8Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
 
-/** Five letters that stand for a store, taken from its 16-byte id. */
+/** Derives a store's five-character tag from its 16-byte id. */
 export function storeTag(storeId: Uint8Array): string {
   let tag = '';
   for (let index = 0; index < TAG_LENGTH; index++) tag += TAG_LETTERS[(storeId[index] ?? 0) & 31];
@@ -33,7 +35,10 @@ export function formatId(tag: string, id: number): string {
   return `${tag}-${id.toString(36)}`;
 }
 
-/** The number of an id of this store; `undefined` for any other text. By hand: patterns cost an ack more than all the rest. */
+/**
+ * Returns the job number, or `undefined` if `text` is not an id of this store. Avoids regular expressions, which would
+ * dominate the cost of an ack.
+ */
 export function parseId(tag: string, text: string): number | undefined {
   const from = tag.length + 1;
   if (!text.startsWith(tag) || text.charCodeAt(tag.length) !== DASH) return undefined;
@@ -46,7 +51,9 @@ export function makeToken(epoch: number, counter: number): number {
   return epoch * COUNTERS + counter;
 }
 
-/** In one call: a text that is put together from parts stays a tree of them, which its ack has to copy before it can read it. */
+/**
+ * Builds the string in one call. Concatenation would create a rope, which V8 must flatten before the ack can parse it.
+ */
 export function formatToken(token: number): string {
   const epoch = Math.floor(token / COUNTERS);
   const counter = token | 0;
@@ -58,7 +65,7 @@ export function formatToken(token: number): string {
   );
 }
 
-/** The number of a token; 0, which no lease ever has, for any other text. */
+/** Returns the token's number, or 0 (which no lease has) if `text` is malformed. */
 export function parseToken(text: string): number {
   if (text.length !== TOKEN_LENGTH || text.charCodeAt(EPOCH_DIGITS) !== POINT) return 0;
   const epoch = parseDigits(text, 0, EPOCH_DIGITS, 16);
@@ -66,12 +73,14 @@ export function parseToken(text: string): number {
   return epoch <= EPOCH_MAX && !Number.isNaN(counter) ? makeToken(epoch, counter) : 0;
 }
 
-/** The character code of a hexadecimal digit; the lowest has place 0. */
+/** Returns the character code of one hexadecimal digit. Place 0 is the least significant. */
 function hex(value: number, place: number): number {
   return HEX_CODES[(value >> (4 * place)) & 15]!;
 }
 
-/** The number that a part of a text is; NaN if a character is no digit. Small letters only. */
+/**
+ * Parses a range of `text` as a number. Returns NaN if a character is not a digit or lowercase letter within the radix.
+ */
 function parseDigits(text: string, from: number, to: number, radix: number): number {
   let value = 0;
   for (let index = from; index < to; index++) {

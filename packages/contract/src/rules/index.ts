@@ -1,4 +1,4 @@
-/** For authors of stores: what every store checks, bounds and computes in the same way. Pure; no I/O. */
+/** For store authors: the validation, limits and calculations that all stores share. No I/O. */
 export {
   type CheckedClone,
   type CheckedPause,

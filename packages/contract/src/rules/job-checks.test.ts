@@ -5,15 +5,15 @@ import { checkedShape, DEFAULT_BACKOFF } from './job-checks.js';
 
 const SHAPE = { queue: 'mail', name: 'send', priority: 0, maxAttempts: 5, backoff: DEFAULT_BACKOFF };
 
-describe('a shape', () => {
-  it('fills in what a backoff leaves out', () => {
+describe('checkedShape', () => {
+  it('applies backoff defaults', () => {
     const fixed = checkedShape({ ...SHAPE, backoff: { kind: 'fixed', baseMs: 200 } }, 0);
     expect(fixed.backoff).toEqual({ kind: 'fixed', baseMs: 200, maxMs: 200, jitter: 'full' });
     const growing = checkedShape({ ...SHAPE, backoff: { kind: 'exponential', baseMs: 200, jitter: 'none' } }, 0);
     expect(growing.backoff).toEqual({ kind: 'exponential', baseMs: 200, maxMs: DEFAULT_BACKOFF.maxMs, jitter: 'none' });
   });
 
-  it('names the job, the field and the problem of what it refuses', () => {
+  it('reports the job index, the field and the problem', () => {
     const refused = () => checkedShape({ ...SHAPE, maxAttempts: 0 }, 3);
     expect(refused).toThrow(InvalidJobError);
     expect(refused).toThrow(
@@ -21,9 +21,9 @@ describe('a shape', () => {
     );
   });
 
-  it('names what a backoff may say where it says something else', () => {
+  it('lists the valid backoff options when given an unknown one', () => {
     const refused = () => checkedShape({ ...SHAPE, backoff: { ...DEFAULT_BACKOFF, delay: 1000 } as Backoff }, 3);
-    const problem = 'is not known; there are kind, baseMs, maxMs, jitter, name';
+    const problem = 'is unknown (expected one of kind, baseMs, maxMs, jitter, name)';
     expect(refused).toThrow(expect.objectContaining({ index: 3, field: 'backoff.delay', problem }));
   });
 
@@ -35,10 +35,10 @@ describe('a shape', () => {
   it.each([
     ...[Object.create(null), Symbol('soon'), [], () => 'source', LONG, UNREADABLE],
     ...[Symbol(LONG), 10n ** 5000n, OF_LONG_CLASS, { constructor: { name: {} } }],
-  ])('shows whatever it refuses, and never at length: case %#', (given) => {
+  ])('describes any invalid value briefly (%#)', (given) => {
     for (const field of ['priority', 'maxAttempts'] as const) {
       const refused = () => checkedShape({ ...SHAPE, [field]: given }, 0);
-      const problem = expect.stringMatching(/^is .{6,90}, but must be a whole number from/);
+      const problem = expect.stringMatching(/^is .{6,90}, but must be an integer from/);
       expect(refused).toThrow(expect.objectContaining({ name: 'InvalidJobError', field, problem }));
     }
   });

@@ -4,12 +4,12 @@ import type { Backoff, BackoffOptions, Dedupe, JobHeaders, NewJob, Payload } fro
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { bytesBeyond, payloadProblem, textProblem } from './text-problem.js';
 
-/** What a job gets that does not say otherwise: see NewJob. */
+/** Defaults for the options of `NewJob`. */
 export const DEFAULT_PRIORITY = 0;
 export const DEFAULT_MAX_ATTEMPTS = 5;
 export const DEFAULT_BACKOFF: Backoff = { kind: 'exponential', baseMs: 1000, maxMs: 3_600_000, jitter: 'full' };
 
-/** What jobs of one kind have in common, with the defaults filled in. */
+/** The options that jobs of one kind typically share, with defaults applied. */
 export interface JobShape {
   readonly queue: string;
   readonly name: string;
@@ -18,7 +18,7 @@ export interface JobShape {
   readonly backoff: Backoff;
 }
 
-/** A dedupe with its defaults filled in; `forMs` is 0 without a window. */
+/** Deduplication options with defaults applied. `forMs` is 0 if there is no time window. */
 export interface CheckedDedupe {
   readonly key: string;
   readonly onConflict: 'keep' | 'replace' | 'runOnceMore';
@@ -31,14 +31,14 @@ const BACKOFF_NAMES: readonly string[] = ['kind', 'baseMs', 'maxMs', 'jitter', '
 const DEDUPE_NAMES: readonly string[] = ['key', 'onConflict', 'forMs'] satisfies (keyof Dedupe)[];
 const CONFLICTS: readonly CheckedDedupe['onConflict'][] = ['keep', 'replace', 'runOnceMore'];
 
-/** What few jobs carry beside their payload, for those who work on them. */
+/** Optional job fields that are passed on to the worker with the payload. */
 export type JobExtras = Pick<NewJob, 'timeoutMs' | 'headers'>;
 
-/** A shape whose backoff may still leave out what has a default. */
+/** A `JobShape` before the backoff defaults are applied. */
 export type JobShapeOptions = Omit<JobShape, 'backoff'> & { readonly backoff: BackoffOptions };
 
 /**
- * Looks at an enqueue as a whole.
+ * Checks the limits on the number and total size of the jobs in one enqueue call.
  * @throws InvalidArgumentError
  */
 export function checkEnqueue(jobs: readonly NewJob[]): void {
@@ -51,14 +51,14 @@ export function checkEnqueue(jobs: readonly NewJob[]): void {
   const bytes = bytesBeyond(jobs, (job) => job?.payload, LIMITS.enqueueBytesMax - ofHeaders);
   if (bytes !== undefined) {
     throw new InvalidArgumentError(
-      'enqueue.jobs: bytes of payload and headers',
+      'The total size in bytes of payloads and headers',
       bytes + ofHeaders,
       `at most ${LIMITS.enqueueBytesMax}`,
     );
   }
 }
 
-/** Roughly, and at least: three for each unit, as UTF-8 needs at most. What is no header is refused later. */
+/** Returns an upper bound: three bytes per UTF-16 unit. Invalid headers are rejected later. */
 function headerBytes(jobs: readonly NewJob[]): number {
   let bytes = 0;
   for (const job of jobs) {
@@ -70,8 +70,8 @@ function headerBytes(jobs: readonly NewJob[]): number {
 }
 
 /**
- * A copy of the shape that no caller can change.
- * @throws InvalidJobError naming the job's index and field
+ * Validates the shape and returns a defensive copy.
+ * @throws InvalidJobError with the job's index and the field
  */
 export function checkedShape(shape: JobShapeOptions, index: number): JobShape {
   checkName(index, 'queue', shape.queue, LIMITS.queueNameBytesMax);
@@ -87,10 +87,13 @@ export function checkPayload(payload: Payload, index: number): void {
   if (problem !== undefined) throw new InvalidJobError(index, 'payload', problem);
 }
 
-/** When a job may start: at most one of both. @throws InvalidJobError */
+/**
+ * Validates a job's start time. At most one of `delayMs` and `runAtMs` may be set.
+ * @throws InvalidJobError
+ */
 export function checkStart(delayMs: number | undefined, runAtMs: number | undefined, index: number): void {
   if (delayMs !== undefined && runAtMs !== undefined) {
-    throw new InvalidJobError(index, 'runAtMs', 'is given beside delayMs, but only one of them can hold');
+    throw new InvalidJobError(index, 'runAtMs', 'cannot be combined with delayMs');
   }
   if (delayMs !== undefined && !isWithin(delayMs, 0, LIMITS.delayMsMax)) {
     throw new InvalidJobError(
@@ -108,20 +111,23 @@ export function checkStart(delayMs: number | undefined, runAtMs: number | undefi
   }
 }
 
-/** Until when a job must be started. @throws InvalidJobError */
+/**
+ * Validates the deadline by which a job must start.
+ * @throws InvalidJobError
+ */
 export function checkExpiry(expiresInMs: number, delayMs: number | undefined, index: number): void {
   if (!isWithin(expiresInMs, 1, LIMITS.delayMsMax)) {
     const problem = `is ${describedValue(expiresInMs)}, but must be 1 to ${LIMITS.delayMsMax} milliseconds`;
     throw new InvalidJobError(index, 'expiresInMs', problem);
   }
   if (delayMs !== undefined && delayMs >= expiresInMs) {
-    const problem = `is ${expiresInMs}, but the job may not start before ${delayMs} milliseconds have passed`;
+    const problem = `is ${expiresInMs}, but must be greater than delayMs (${delayMs})`;
     throw new InvalidJobError(index, 'expiresInMs', problem);
   }
 }
 
 /**
- * What a job carries beside its payload, as a copy that no caller can change; `undefined` where there is nothing.
+ * Validates the timeout and headers. Returns a defensive copy, or `undefined` if the job has neither.
  * @throws InvalidJobError
  */
 export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index: number): JobExtras | undefined {
@@ -132,7 +138,10 @@ export function checkedExtras(job: Pick<NewJob, 'timeoutMs' | 'headers'>, index:
   return timeoutMs === undefined ? { headers } : { timeoutMs, headers };
 }
 
-/** A copy with its defaults filled in. @throws InvalidJobError */
+/**
+ * Returns a validated copy with defaults applied.
+ * @throws InvalidJobError
+ */
 export function checkedDedupe(dedupe: Dedupe, index: number): CheckedDedupe {
   if (typeof dedupe !== 'object' || dedupe === null) throw new InvalidJobError(index, 'dedupe', 'must be an object');
   checkKnown(index, 'dedupe', dedupe, DEDUPE_NAMES);
@@ -157,7 +166,7 @@ function checkedTimeout(timeoutMs: number, index: number): number {
 
 function checkedHeaders(headers: JobHeaders, index: number): JobHeaders | undefined {
   if (typeof headers !== 'object' || headers === null || Array.isArray(headers)) {
-    throw new InvalidJobError(index, 'headers', 'must be an object of texts');
+    throw new InvalidJobError(index, 'headers', 'must be an object with string values');
   }
   const entries = Object.entries(headers);
   let bytes = 0;
@@ -165,13 +174,13 @@ function checkedHeaders(headers: JobHeaders, index: number): JobHeaders | undefi
     checkName(index, 'headers: a name', name, LIMITS.headerNameBytesMax);
     const field = `headers.${name}`;
     if (typeof value !== 'string')
-      throw new InvalidJobError(index, field, `is ${describedValue(value)}, but must be a text`);
+      throw new InvalidJobError(index, field, `is ${describedValue(value)}, but must be a string`);
     const problem = textProblem(value, LIMITS.headersBytesMax);
     if (problem !== undefined) throw new InvalidJobError(index, field, problem);
     bytes += Buffer.byteLength(name) + Buffer.byteLength(value);
   }
   if (bytes > LIMITS.headersBytesMax) {
-    throw new InvalidJobError(index, 'headers', `have ${bytes} bytes, but may have at most ${LIMITS.headersBytesMax}`);
+    throw new InvalidJobError(index, 'headers', `total ${bytes} bytes, but the limit is ${LIMITS.headersBytesMax}`);
   }
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
@@ -200,7 +209,7 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
     );
   }
   if (kind === 'fixed' && jitter === 'decorrelated') {
-    throw new InvalidJobError(index, 'backoff.jitter', 'is decorrelated, but a fixed backoff has no steps to draw');
+    throw new InvalidJobError(index, 'backoff.jitter', 'cannot be decorrelated for a fixed backoff');
   }
   const baseMs = kind === 'named' ? (given.baseMs ?? DEFAULT_BACKOFF.baseMs) : (given.baseMs as number);
   const maxMs = given.maxMs ?? (kind === 'fixed' ? baseMs : DEFAULT_BACKOFF.maxMs);
@@ -211,17 +220,17 @@ function checkedBackoff(index: number, backoff: BackoffOptions): Backoff {
   return { kind, baseMs, maxMs, jitter, name: name as string };
 }
 
-/** A name that nobody reads is a mistake in writing, and the job would be stored without what was meant. */
+/** Rejects unknown keys. Otherwise a job with a misspelt option would silently be stored without it. */
 function checkKnown(index: number, field: string, given: object, known: readonly string[]): void {
   for (const name of Object.keys(given)) {
     if (known.includes(name)) continue;
-    throw new InvalidJobError(index, `${field}.${name}`, `is not known; there are ${known.join(', ')}`);
+    throw new InvalidJobError(index, `${field}.${name}`, `is unknown (expected one of ${known.join(', ')})`);
   }
 }
 
 function checkName(index: number, field: string, name: string, bytesMax: number): void {
   if (typeof name !== 'string')
-    throw new InvalidJobError(index, field, `is ${describedValue(name)}, but must be a text`);
+    throw new InvalidJobError(index, field, `is ${describedValue(name)}, but must be a string`);
   if (name === '') throw new InvalidJobError(index, field, 'is empty');
   const problem = textProblem(name, bytesMax);
   if (problem !== undefined) throw new InvalidJobError(index, field, problem);
@@ -232,7 +241,7 @@ function checkInteger(index: number, field: string, value: number, min: number, 
     throw new InvalidJobError(
       index,
       field,
-      `is ${describedValue(value)}, but must be a whole number from ${min} to ${max}`,
+      `is ${describedValue(value)}, but must be an integer from ${min} to ${max}`,
     );
   }
 }

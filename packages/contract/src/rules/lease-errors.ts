@@ -1,6 +1,6 @@
 import type { JobError } from '../job.js';
 
-/** What is kept with a job whose worker did not extend its lease. */
+/** The error recorded when a lease expires. Its wording is part of the fingerprint of stored dead jobs. */
 export function leaseExpiredError(worker: string, leaseMs: number, lateMs: number): JobError {
   return {
     class: 'LeaseExpired',
@@ -10,7 +10,7 @@ export function leaseExpiredError(worker: string, leaseMs: number, lateMs: numbe
   };
 }
 
-/** What is kept with a job whose lease ended because its store was lost. */
+/** The error recorded when a lease is lost to a crash or a reopen. Its wording is part of the fingerprint too. */
 export function processEndedError(worker: string): JobError {
   return {
     class: 'ProcessEnded',

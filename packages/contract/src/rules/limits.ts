@@ -1,4 +1,7 @@
-/** The bounds that every store keeps, with their units, so that what one store takes, all take. A store has further ones of its own. */
+/**
+ * The limits that all stores share, so that input accepted by one store is accepted by all. A store may have additional
+ * limits.
+ */
 export const STORE_LIMITS = {
   queueNameBytesMax: 100,
   jobNameBytesMax: 100,
@@ -10,58 +13,58 @@ export const STORE_LIMITS = {
   errorStackBytesMax: 8 * 1024,
   progressBytesMax: 1024,
   logLineBytesMax: 1024,
-  /** Lines of one job, and their bytes, that are kept: the last ones. */
+  /** Only a job's most recent log lines are retained, up to this many lines and `logBytesMax` bytes. */
   logLinesMax: 100,
   logBytesMax: 16 * 1024,
   dedupeKeyBytesMax: 255,
   headerNameBytesMax: 255,
-  /** Names and values of one job's headers together. */
+  /** Total size of one job's header names and values. */
   headersBytesMax: 8 * 1024,
   enqueueJobsMax: 10_000,
-  /** Payload bytes of one enqueue call. */
+  /** Total size of the payloads and headers in one enqueue call. */
   enqueueBytesMax: 16 * 1024 * 1024,
   requestIdBytesMax: 200,
-  /** For how long a request id stands for its jobs, by the wall clock. */
+  /** How long a request id is remembered, in wall-clock time. */
   requestKeptMs: 24 * 3_600_000,
-  /** The oldest requests beyond these are forgotten before their time. */
+  /** Beyond this many requests, or `requestJobsKept` jobs, the oldest request ids are forgotten early. */
   requestsKept: 100_000,
   requestJobsKept: 1_000_000,
   claimJobsMax: 1000,
   settleItemsMax: 10_000,
-  /** Result bytes of one ack call. */
+  /** Total size of the results in one ack call. */
   settleBytesMax: 16 * 1024 * 1024,
   actorBytesMax: 255,
   reasonBytesMax: 8 * 1024,
   leaseMsMin: 100,
   leaseMsMax: 24 * 3_600_000,
   waitMsMax: 3_600_000,
-  /** An attempt that may take longer needs no limit. */
+  /** About 50 days. Omit the timeout for anything longer. */
   timeoutMsMax: 4_294_967_295,
   delayMsMax: 10 * 366 * 86_400_000,
-  /** The last time that a JavaScript Date can hold. */
+  /** The latest time that a JavaScript Date can represent. */
   runAtMsMax: 8_640_000_000_000_000,
   backoffMsMax: 4_294_967_295,
   backoffNameBytesMax: 100,
   priorityMax: 4_294_967_295,
   maxAttemptsMax: 4_294_967_294,
   pageRowsMax: 200,
-  /** Jobs that one page may look at where counters do not answer. */
+  /** Jobs that a search may scan for one page. */
   pageScanMax: 1_000_000,
   pageScanDefault: 20_000,
-  /** Jobs of one piece of a planned act. */
+  /** Jobs in one batch of a planned action. */
   pieceJobsMax: 1000,
   searchTextBytesMax: 500,
-  /** Errors of dead jobs that are told apart; the others are one group. */
+  /** Distinct error groups of dead jobs. Further errors share one catch-all group. */
   deadGroupsMax: 10_000,
   deadGroupSamples: 5,
-  /** Ready jobs that are counted before one, at most. */
+  /** Counting the ready jobs ahead of a job stops at this number. */
   aheadMax: 1000,
   planQueuesMax: 100,
-  /** Who has not claimed or extended for so long, and holds no lease, is not listed any more. */
+  /** A worker without leases is no longer listed if it has not claimed or extended for this long. */
   workerSeenMs: 600_000,
   workersMax: 1000,
   leaseExpiriesKept: 200,
-  /** Events that a store remembers for those who fall behind or come back. */
+  /** Events buffered for subscribers that fall behind or reconnect. */
   eventsKept: 4096,
   retentionCountMax: 10_000_000,
   retentionAgeMsMax: 100 * 366 * 86_400_000,

@@ -3,7 +3,7 @@ import { Listeners } from './listeners.js';
 
 afterEach(() => void vi.restoreAllMocks());
 
-it('takes one function that is given twice for two listeners, of which each leaves alone', () => {
+it('treats a function added twice as two independent listeners', () => {
   const told: number[] = [];
   const listeners = new Listeners<number>();
   const listener = (event: number) => void told.push(event);
@@ -16,11 +16,11 @@ it('takes one function that is given twice for two listeners, of which each leav
   expect(told).toEqual([1, 1, 2]);
 });
 
-it('tells the others when one throws, and whoever tells hears nothing of that', () => {
+it('calls the remaining listeners when one throws, and rethrows asynchronously', () => {
   const nextTick = vi.spyOn(process, 'nextTick').mockReturnValue();
   const told: number[] = [];
   const listeners = new Listeners<number>();
-  const error = new Error('a mistake of the listener');
+  const error = new Error('listener failed');
   listeners.add(() => {
     throw error;
   });
@@ -32,14 +32,14 @@ it('tells the others when one throws, and whoever tells hears nothing of that', 
   expect(uncaught[0]).toThrow(error);
 });
 
-it('tells a listener once that leaves and comes again at each event', () => {
+it('calls a listener once per event even if it resubscribes each time', () => {
   const told: number[] = [];
   const listeners = new Listeners<number>();
   const listen = () => {
     const stop = listeners.add((event) => {
       stop();
       told.push(event);
-      // Without an end to it, this would be called without end too.
+      // The bound keeps the test from looping forever if it fails.
       if (told.length < 10) listen();
     });
   };

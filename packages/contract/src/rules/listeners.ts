@@ -1,18 +1,18 @@
-/** Those who want to be told of something. */
+/** A set of event listeners. */
 export class Listeners<Event> {
   readonly #listeners = new Set<(event: Event) => void>();
 
-  /** @returns how to stop listening */
+  /** @returns a function that removes the listener */
   add(listener: (event: Event) => void): () => void {
-    // Twice the same function is two listeners.
+    // Wrap the function so that adding it twice creates two listeners.
     const own = (event: Event) => listener(event);
     this.#listeners.add(own);
     return () => void this.#listeners.delete(own);
   }
 
-  /** What a listener throws is its own affair and is reported as an uncaught error, like that of an event listener. */
+  /** Calls every listener. An error thrown by one is rethrown as an uncaught exception, as `EventTarget` does. */
   tell(event: Event): void {
-    // Those of this moment: one that leaves and comes again at each event would be told without end.
+    // Iterate over a copy. Otherwise a listener that resubscribes on each event would be called forever.
     for (const listener of [...this.#listeners]) {
       try {
         listener(event);

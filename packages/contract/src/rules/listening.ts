@@ -1,12 +1,15 @@
 import type { StoreEvent } from '../store-event.js';
 
-/** One who listens to events: until the signal comes or the caller leaves, be it before the first event was asked for. */
+/**
+ * One subscription to store events. It ends when the signal is aborted or the consumer stops iterating, even before the
+ * first event.
+ */
 export class Listening {
   isOver = false;
   readonly #signal: AbortSignal | undefined;
   readonly #ended: () => void;
 
-  /** @param ended told once; has to wake whoever waits for the next event */
+  /** @param ended Called once. It must wake any pending read of the next event. */
   constructor(signal: AbortSignal | undefined, ended: () => void) {
     this.#signal = signal;
     this.#ended = ended;
@@ -21,7 +24,10 @@ export class Listening {
     this.#ended();
   };
 
-  /** What the caller gets. A generator alone would take notice that its caller leaves only with the next event. */
+  /**
+   * Wraps the generator so that `return()` takes effect immediately. A bare generator would notice it only at the next
+   * event.
+   */
   over(events: AsyncGenerator<StoreEvent, undefined>): AsyncIterableIterator<StoreEvent> {
     return {
       [Symbol.asyncIterator]() {

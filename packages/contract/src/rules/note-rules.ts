@@ -6,21 +6,21 @@ import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { storableText, textProblem } from './text-problem.js';
 
-/** What one note adds to what is known of an attempt. */
+/** A validated progress and log update for an attempt. */
 export interface CheckedNote {
-  /** `undefined`: as it was. */
+  /** `undefined` leaves the progress unchanged. */
   readonly progress: string | undefined;
-  /** No more than a job may keep. */
+  /** Limited to what one job may retain. */
   readonly lines: readonly LogLine[];
-  /** Those that came with this note but are not among its lines. */
+  /** The number of lines that belong to this update but were dropped from `lines`. */
   readonly droppedLines: number;
 }
 
-/** More cannot be counted, and is told as that many. */
+/** The count of dropped lines saturates at this value. */
 const DROPPED_MAX = 0xffff_ffff;
 
 /**
- * A copy that no caller can change. A line is cut, never refused: it only tells of the work, and must not end it.
+ * Returns a validated copy. Long lines are truncated rather than rejected, because logging must not fail a job.
  * @throws InvalidArgumentError
  */
 export function checkedNote(index: number, { progress, lines = [], droppedLines = 0 }: NoteItem): CheckedNote {
@@ -34,7 +34,7 @@ export function checkedNote(index: number, { progress, lines = [], droppedLines 
   return { progress, lines: kept, droppedLines: Math.min(dropped, DROPPED_MAX) };
 }
 
-/** How much is kept of the lines of one job. They are taken from the newest to the oldest; behind one that does not fit, none does. */
+/** The budget of log lines and bytes for one job. Lines are taken from newest to oldest, until one does not fit. */
 export class LineAllowance {
   #lines: number = LIMITS.logLinesMax;
   #bytes: number = LIMITS.logBytesMax;
@@ -43,7 +43,7 @@ export class LineAllowance {
     return this.#lines === 0;
   }
 
-  /** The last of the lines that still fit. */
+  /** Returns the newest lines that fit in the remaining budget. */
   take(lines: readonly LogLine[]): readonly LogLine[] {
     let from = lines.length;
     while (from > 0 && this.#fits(lines[from - 1]!)) from--;
@@ -59,20 +59,20 @@ export class LineAllowance {
 }
 
 function checkProgress(argument: string, progress: string): void {
-  if (typeof progress !== 'string') throw new InvalidArgumentError(argument, progress, 'a JSON text');
+  if (typeof progress !== 'string') throw new InvalidArgumentError(argument, progress, 'a JSON string');
   if (textProblem(progress, LIMITS.progressBytesMax) !== undefined) {
     throw new InvalidArgumentError(argument, progress, storableText(LIMITS.progressBytesMax));
   }
   try {
     JSON.parse(progress);
   } catch {
-    throw new InvalidArgumentError(argument, progress, 'a JSON text');
+    throw new InvalidArgumentError(argument, progress, 'a JSON string');
   }
 }
 
 function checkedLine(argument: string, line: LogLine): LogLine {
   const { atMs, text } = line ?? {};
-  if (typeof text !== 'string') throw new InvalidArgumentError(`${argument}.text`, text, 'a text');
+  if (typeof text !== 'string') throw new InvalidArgumentError(`${argument}.text`, text, 'a string');
   if (!(typeof atMs === 'number' && atMs >= 0 && atMs <= LIMITS.runAtMsMax)) {
     throw new InvalidArgumentError(`${argument}.atMs`, atMs, 'a time in epoch milliseconds');
   }

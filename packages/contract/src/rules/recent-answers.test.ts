@@ -4,7 +4,7 @@ import { withRecentAnswers } from './recent-answers.js';
 it.each([
   { texts: 10, calls: 10 },
   { texts: 100, calls: 200 },
-])('answers $texts texts twice over with $calls calls', ({ texts, calls }) => {
+])('calls the function $calls times for two passes over $texts strings', ({ texts, calls }) => {
   const parse = vi.fn((text: string) => Number(text));
   const numbers = Array.from({ length: 2 * texts }, (_, index) => index % texts);
   expect(numbers.map(String).map(withRecentAnswers(parse))).toEqual(numbers);

@@ -1,7 +1,7 @@
-/** So few that comparing a text with each takes less time than hashing it. */
+/** Small enough that a linear search is faster than hashing the string. */
 const KEPT = 32;
 
-/** A pure function of a text, which is not called again for one of the last texts that it was called for. */
+/** Memoizes a pure function of a string for its most recent distinct arguments. */
 export function withRecentAnswers<Answer>(answerTo: (text: string) => Answer): (text: string) => Answer {
   const texts: string[] = [];
   const answers: Answer[] = [];

@@ -4,8 +4,8 @@ import { requestFingerprint } from './request-rules.js';
 
 const JOB: NewJob = { queue: 'mail', name: 'send', payload: '{}' };
 
-describe('the fingerprint of a request', () => {
-  it('is that of the released versions', () => {
+describe('requestFingerprint', () => {
+  it('matches the fingerprints of released versions', () => {
     const whole: NewJob = {
       ...{ ...JOB, priority: 3, maxAttempts: null, backoff: { kind: 'fixed', baseMs: 5 } },
       ...{ delayMs: 7, expiresInMs: 9000, timeoutMs: 11, headers: { b: '2', a: '1' } },
@@ -16,7 +16,7 @@ describe('the fingerprint of a request', () => {
     expect(requestFingerprint([whole])).toMatchInlineSnapshot(`"4a1a055cfe4dcc75954f24bc01188cf3"`);
   });
 
-  it('is the same for jobs that say the same', () => {
+  it('ignores explicit defaults and header order', () => {
     const said: NewJob = {
       ...{ ...JOB, priority: 0, maxAttempts: 5, headers: {} },
       backoff: { kind: 'exponential', baseMs: 1000, maxMs: 3_600_000, jitter: 'full' },
@@ -27,7 +27,7 @@ describe('the fingerprint of a request', () => {
     expect(headers(['a', '1'], ['b', '2'])).toBe(headers(['b', '2'], ['a', '1']));
   });
 
-  it('is the same in another trace', () => {
+  it('ignores trace headers', () => {
     const trace = { traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01', baggage: 'a=1', B3: '0' };
     expect(requestFingerprint([{ ...JOB, headers: trace }])).toBe(requestFingerprint([JOB]));
     expect(requestFingerprint([{ ...JOB, headers: { ...trace, a: '1' } }])).toBe(
@@ -39,7 +39,7 @@ describe('the fingerprint of a request', () => {
     ['queue', { queue: 'mai' }],
     ['name', { name: 'lsend' }],
     ['payload', { payload: '{ }' }],
-    ['kind of payload', { payload: Buffer.from('{}') }],
+    ['payload type', { payload: Buffer.from('{}') }],
     ['priority', { priority: 1 }],
     ['maxAttempts', { maxAttempts: null }],
     ['backoff', { backoff: { kind: 'fixed', baseMs: 1000 } }],
@@ -49,11 +49,11 @@ describe('the fingerprint of a request', () => {
     ['timeoutMs', { timeoutMs: 1 }],
     ['headers', { headers: { a: '' } }],
     ['dedupe', { dedupe: { key: 'a' } }],
-  ])('is another for another %s', (_, change) => {
+  ])('changes with the %s', (_, change) => {
     expect(requestFingerprint([{ ...JOB, ...change }])).not.toBe(requestFingerprint([JOB]));
   });
 
-  it('is another for other places of the same bytes', () => {
+  it('changes when the same bytes are split differently between payloads', () => {
     const split = (one: string, other: string) =>
       requestFingerprint([
         { ...JOB, payload: one },

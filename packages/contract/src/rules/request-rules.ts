@@ -8,18 +8,21 @@ import { STORE_LIMITS as LIMITS } from './limits.js';
 
 const FINGERPRINT_HEX = 32;
 
-/** The same call has another trace each time that it is repeated: these headers are not what it asks for. */
+/** Trace headers differ each time a call is retried, so they are not part of its fingerprint. */
 const TRACE_HEADER =
   /^(traceparent|tracestate|baggage|b3|x-b3-.+|uber-trace-id|uberctx-.+|x-amzn-trace-id|sentry-trace)$/i;
 
-/** For stores that share no database with their callers. @throws InvalidArgumentError */
+/**
+ * Rejects the `transaction` option. For stores that do not share a database with the application.
+ * @throws InvalidArgumentError
+ */
 export function rejectTransaction(call: 'enqueue' | 'ack', options: AckOptions<unknown> | undefined): void {
   if (options?.transaction === undefined) return;
   throw new InvalidArgumentError(
     `${call}.transaction`,
     options.transaction,
-    'absent: this store takes part in no transaction',
-    'A store in the database of the transaction does (postgresStore, mysqlStore). Over any other store, write the job into an outbox there.',
+    'omitted, because this store does not support transactions',
+    'Use postgresStore or mysqlStore on the same database, or write the job to an outbox table.',
   );
 }
 
@@ -35,13 +38,14 @@ export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): 
 }
 
 /**
- * Tells the jobs of one call from those of another: 16 bytes in hexadecimal digits. What a job leaves to a default counts as said; its trace
- * context does not count. It is
- * kept on the disk, so an option of a later version must leave it as it is where it is not given. The jobs were checked before.
+ * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. An omitted option hashes like its default,
+ * and trace headers are ignored.
+ *
+ * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
  */
 export function requestFingerprint(jobs: readonly NewJob[]): string {
   const [first] = jobs;
-  // Most calls have one job with a text, and to make and collect a Hash takes longer than to hash that.
+  // Fast path for one job with a string payload: creating and collecting a Hash object costs more than the hashing.
   if (jobs.length === 1 && typeof first?.payload === 'string') {
     return hash('sha256', headOf(first, 0) + first.payload).slice(0, FINGERPRINT_HEX);
   }
@@ -50,7 +54,7 @@ export function requestFingerprint(jobs: readonly NewJob[]): string {
   return all.digest('hex').slice(0, FINGERPRINT_HEX);
 }
 
-/** What is hashed before the payload of a job. */
+/** The prefix that is hashed before a job's payload. */
 function headOf(job: NewJob, index: number): string {
   const { payload } = job;
   const terms = JSON.stringify(termsOf(job, index));
@@ -58,7 +62,7 @@ function headOf(job: NewJob, index: number): string {
   return `${Buffer.byteLength(terms)} ${Buffer.byteLength(payload)} ${kind} ${terms}`;
 }
 
-/** In a fixed order. What is undefined is left out of the JSON. */
+/** The key order is part of the hash. `JSON.stringify` omits undefined values. */
 function termsOf(job: NewJob, index: number) {
   const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
   const { delayMs, runAtMs, expiresInMs, timeoutMs, headers = {} } = job;

@@ -20,10 +20,10 @@ export const DEFAULT_RETENTION: Retention = {
   queues: {},
 };
 
-/** Jobs are forgotten at whole multiples of a hundredth of their age, at most of this, so that one wake-up serves many. */
+/** Deletion times are rounded up to 1% of the age limit, but at most to this, so that one timer serves many jobs. */
 const GRAIN_MS_MAX = 60_000;
 
-/** @throws InvalidArgumentError, also for a name that means nothing, such as a misspelt state */
+/** @throws InvalidArgumentError for an invalid value or an unknown key, such as a misspelt state */
 export function checkedRetention(options: RetentionOptions | undefined, argument = 'retention'): Retention {
   if (options === undefined) return DEFAULT_RETENTION;
   checkKeys(argument, options, [...STATES, 'queues']);
@@ -34,26 +34,26 @@ export function checkedRetention(options: RetentionOptions | undefined, argument
     checkText(`${argument}.queues`, name, LIMITS.queueNameBytesMax);
     const place = `${argument}.queues[${JSON.stringify(name)}]`;
     checkKeys(place, given, STATES);
-    // Not by assignment: a queue may be called __proto__.
+    // Plain assignment would fail for a queue named __proto__.
     const value = checkedQueue(place, given, others);
     Object.defineProperty(queues, name, { value, enumerable: true });
   }
   return { ...others, queues };
 }
 
-/** What is kept of one queue. */
+/** Returns the retention settings that apply to a queue. */
 export function retentionOf(retention: Retention, queue: string): QueueRetention {
   return Object.hasOwn(retention.queues, queue) ? retention.queues[queue]! : retention;
 }
 
-/** What is kept of a queue in this state; `undefined` for states in which every job is kept. */
+/** Returns the retention limits for a state, or `undefined` if jobs in that state are never deleted. */
 export function boundsOf(retention: QueueRetention, state: JobState): RetentionBounds | undefined {
   return state === 'completed' || state === 'cancelled' || state === 'dead' ? retention[state] : undefined;
 }
 
 /**
- * The wall-clock time at which a job that ended then is forgotten for its age: its age later, rounded up to a whole multiple of a
- * hundredth of the age or of a minute, whichever is less. Every store keeps to it.
+ * Returns the wall-clock time at which a finished job is deleted: `endedAtMs + ageMs`, rounded up to a multiple of 1%
+ * of `ageMs` or one minute, whichever is smaller. All stores use this rule.
  */
 export function keptUntilMs(endedAtMs: number, ageMs: number): number {
   const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));

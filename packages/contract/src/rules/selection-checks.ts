@@ -13,7 +13,9 @@ import type {
 import { checkInteger, checkItems, checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 
-/** Checks of what operators look for and select: each throws an InvalidArgumentError that names the argument. */
+/**
+ * Validation of filters, pages and selections. Each function throws an InvalidArgumentError that names the argument.
+ */
 
 const TEXTS = {
   queue: LIMITS.queueNameBytesMax,
@@ -30,7 +32,7 @@ const TIMES = ['enqueuedFromMs', 'enqueuedBeforeMs', 'updatedFromMs', 'updatedBe
 export function checkedPage(page: PageRequest): PageRequest {
   checkInteger('page.limit', page.limit, 1, LIMITS.pageRowsMax);
   if (page.cursor !== undefined && typeof page.cursor !== 'string') {
-    throw new InvalidArgumentError('page.cursor', page.cursor, 'a cursor of a page');
+    throw new InvalidArgumentError('page.cursor', page.cursor, 'a page cursor');
   }
   if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
   if (page.withPayload !== undefined && typeof page.withPayload !== 'boolean') {
@@ -44,7 +46,7 @@ export function checkedPage(page: PageRequest): PageRequest {
   };
 }
 
-/** @param argument what it is called in an error */
+/** @param argument The name of the filter in error messages. */
 export function checkedFilter(filter: JobFilter, argument = 'filter'): JobFilter {
   const given = Object.entries(filter).filter(([, value]) => value !== undefined);
   for (const [field, value] of given) checkField(`${argument}.${field}`, field, value);
@@ -61,8 +63,8 @@ function checkField(argument: string, field: string, value: unknown): void {
   else if (field === 'state') checkState(argument, value);
   else if (field === 'attemptsMin') checkInteger(argument, value as number, 0, LIMITS.maxAttemptsMax);
   else if (field === 'payload') checkPayloadField(argument, value as PayloadField);
-  // A field that nobody looks at would show, or change, more jobs than were meant.
-  else throw new InvalidArgumentError(argument, value, 'absent: no store knows it');
+  // Ignoring an unknown field would list or change more jobs than intended.
+  else throw new InvalidArgumentError(argument, value, 'omitted, because there is no such filter field');
 }
 
 function checkState(argument: string, value: unknown): void {
@@ -89,7 +91,11 @@ export function checkedSelection(selection: Selection): Selection {
   if ('asOf' in selection) return checkedPiece(selection);
   const { state, queue, name, ...more } = checkedFilter(all, 'selection.all');
   for (const [field, value] of Object.entries(more)) {
-    throw new InvalidArgumentError(`selection.all.${field}`, value, 'absent, or in a selection as of a plan');
+    throw new InvalidArgumentError(
+      `selection.all.${field}`,
+      value,
+      'omitted, unless the selection has the asOf of a plan',
+    );
   }
   return {
     all: {
@@ -127,7 +133,7 @@ function checkedIds(ids: readonly string[]): string[] {
   return [...ids];
 }
 
-/** What is planned: jobs by id, or all that match. */
+/** Validates the argument of `plan`: job ids or a filter. */
 export function checkedPlanned(planned: PlanRequest): PlanRequest {
   if (typeof planned !== 'object' || planned === null) {
     throw new InvalidArgumentError('plan', planned, '{ ids } or { all }');

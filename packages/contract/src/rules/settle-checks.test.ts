@@ -5,7 +5,7 @@ import { checkedNote } from './note-rules.js';
 import { checkResult } from './settle-checks.js';
 
 const LEASE = { id: 'a-1', token: 't' };
-const TEXT = 'a text of at most \\d+ bytes in UTF-8 without lone surrogates';
+const TEXT = 'a string of at most \\d+ bytes in UTF-8 without lone surrogates';
 
 it.each([
   ['ack\\[2\\].result', () => checkResult(2, { result: 'half \ud83d' })],
@@ -14,11 +14,11 @@ it.each([
   ['ack\\[2\\].result', () => checkResult(2, { result: 7 as never })],
   ['note\\[1\\].progress', () => checkedNote(1, { ...LEASE, progress: JSON.stringify('x'.repeat(2000)) })],
   ['clone.payload', () => checkedClone('a-1', { actor: 'olga' }, 'x'.repeat(STORE_LIMITS.payloadBytesMax + 1))],
-])('what cannot be stored is refused with a sentence: %s', (argument, check) => {
+])('explains why a value cannot be stored: %s', (argument, check) => {
   expect(check).toThrow(new RegExp(`^${argument} is (".*"|7|an object of class Uint8Array), but must be ${TEXT}`));
 });
 
-it('takes results up to the limit', () => {
+it('accepts results up to the size limit', () => {
   const { resultBytesMax } = STORE_LIMITS;
   for (const result of [undefined, '', '€', 'x'.repeat(resultBytesMax), new Uint8Array(resultBytesMax)]) {
     expect(() => checkResult(0, result === undefined ? {} : { result })).not.toThrow();

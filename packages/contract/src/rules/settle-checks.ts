@@ -7,13 +7,17 @@ import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { bytesBeyond, isDetached, storablePayload, textProblem } from './text-problem.js';
 
-/** Looks at an ack as a whole: how much its results are together. */
+/** Checks the limits on the number of items and the total size of the results in one ack call. */
 export function checkAck(items: readonly AckItem[]): void {
   checkItems('ack', items);
   if (items.length === 1) return;
   const bytes = bytesBeyond(items, (item) => item?.result, LIMITS.settleBytesMax);
   if (bytes !== undefined) {
-    throw new InvalidArgumentError('ack: bytes of results', bytes, `at most ${LIMITS.settleBytesMax}`);
+    throw new InvalidArgumentError(
+      'The total size in bytes of the results in one ack',
+      bytes,
+      `at most ${LIMITS.settleBytesMax}`,
+    );
   }
 }
 
@@ -26,7 +30,11 @@ export function checkLease(argument: string, index: number, item: LeaseRef): voi
 
 export function checkResult(index: number, { result, resultLost }: Omit<AckItem, keyof LeaseRef>): void {
   if (resultLost !== undefined && (resultLost !== true || result !== undefined)) {
-    throw new InvalidArgumentError(`ack[${index}].resultLost`, resultLost, 'true, and only without a result');
+    throw new InvalidArgumentError(
+      `ack[${index}].resultLost`,
+      resultLost,
+      'true or omitted, and omitted if there is a result',
+    );
   }
   if (result === undefined) return;
   if (typeof result === 'string' && textProblem(result, LIMITS.resultBytesMax) === undefined) return;
@@ -34,7 +42,7 @@ export function checkResult(index: number, { result, resultLost }: Omit<AckItem,
   throw new InvalidArgumentError(`ack[${index}].result`, result, storablePayload(LIMITS.resultBytesMax));
 }
 
-/** A failure must always be recorded, so an error text is never refused: it is cut to what can be kept. */
+/** Truncates an error to the storable size. A failure must always be recorded, so errors are never rejected. */
 export function shortened(error: JobError): JobError {
   const stack = error?.stack;
   return {

@@ -7,8 +7,8 @@ import { bytesBeyond } from './text-problem.js';
 const beyond = (payloads: readonly (string | Uint8Array | undefined)[], bytesMax: number) =>
   bytesBeyond(payloads, (payload) => payload, bytesMax);
 
-it('counts the bytes of many payloads exactly where they come near the limit', () => {
-  // Three bytes of UTF-8 each, the most that a UTF-16 unit needs.
+it('counts the total size of payloads exactly near the limit', () => {
+  // Each € takes three bytes in UTF-8, the maximum for one UTF-16 unit.
   expect(beyond(['€€', '€'], 9)).toBeUndefined();
   expect(beyond(['€€', '€'], 8)).toBe(9);
   expect(beyond(['abc', '😀', new Uint8Array(5), undefined], 12)).toBeUndefined();
@@ -16,7 +16,7 @@ it('counts the bytes of many payloads exactly where they come near the limit', (
   expect(beyond([], 0)).toBeUndefined();
 });
 
-it('tells bytes that were given away from empty ones', () => {
+it('distinguishes a detached buffer from an empty one', () => {
   const gone = Uint8Array.of(1);
   structuredClone(gone, { transfer: [gone.buffer] });
   expect(() => checkPayload(gone, 0)).toThrow(InvalidJobError);

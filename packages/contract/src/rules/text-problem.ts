@@ -2,26 +2,30 @@ import type { Payload } from '../job.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 
 /**
- * Why a text cannot be stored as UTF-8, if so. A lone surrogate has no bytes in UTF-8: writing it would silently change it.
+ * Returns why a string cannot be stored, or `undefined` if it can. UTF-8 cannot encode a lone surrogate, so storing one
+ * would silently change it.
  */
 export function textProblem(text: string, bytesMax: number): string | undefined {
-  // No UTF-16 unit needs more than three bytes, so most texts need not be counted.
+  // A UTF-16 unit takes at most three bytes, so short strings need no exact count.
   if (text.length * 3 > bytesMax && Buffer.byteLength(text) > bytesMax) {
     return `is ${Buffer.byteLength(text)} bytes long in UTF-8, but must be at most ${bytesMax}`;
   }
-  return text.isWellFormed() ? undefined : 'holds a lone surrogate, which UTF-8 cannot hold';
+  return text.isWellFormed() ? undefined : 'contains a lone surrogate, which UTF-8 cannot encode';
 }
 
-/** Why a payload cannot be stored, if so. */
+/** Returns why a payload cannot be stored, or `undefined` if it can. */
 export function payloadProblem(payload: Payload): string | undefined {
   if (typeof payload === 'string') return textProblem(payload, LIMITS.payloadBytesMax);
   if (!(payload instanceof Uint8Array)) return 'must be a string or a Uint8Array';
-  if (isDetached(payload)) return 'has no bytes any more: its buffer is detached';
+  if (isDetached(payload)) return 'has a detached buffer';
   if (payload.length <= LIMITS.payloadBytesMax) return undefined;
   return `is ${payload.length} bytes long, but must be at most ${LIMITS.payloadBytesMax}`;
 }
 
-/** Bytes that were given to another thread look empty. On Node 20 only a copy tells the difference. */
+/**
+ * Whether the buffer was transferred to another thread. It then looks empty, and on Node 20 only a copy reveals the
+ * difference.
+ */
 export function isDetached(bytes: Uint8Array): boolean {
   if (bytes.length > 0) return false;
   try {
@@ -32,16 +36,16 @@ export function isDetached(bytes: Uint8Array): boolean {
   }
 }
 
-/** What can be stored, for an argument that cannot: the end of a sentence. */
+/** Describes the valid values, worded to follow "must be". */
 export function storableText(bytesMax: number): string {
-  return `a text of at most ${bytesMax} bytes in UTF-8 without lone surrogates`;
+  return `a string of at most ${bytesMax} bytes in UTF-8 without lone surrogates`;
 }
 
 export function storablePayload(bytesMax: number): string {
-  return `${storableText(bytesMax)}, or a Uint8Array of at most as many`;
+  return `${storableText(bytesMax)}, or a Uint8Array within the same limit`;
 }
 
-/** How many bytes the payloads of many items have together in UTF-8, where that is more than `bytesMax`. */
+/** Returns the total UTF-8 size of the items' payloads if it exceeds `bytesMax`, otherwise `undefined`. */
 export function bytesBeyond<Item>(
   items: readonly Item[],
   payloadOf: (item: Item) => Payload | undefined,
@@ -49,13 +53,13 @@ export function bytesBeyond<Item>(
 ): number | undefined {
   let units = 0;
   for (const item of items) units += payloadOf(item)?.length ?? 0;
-  // As for a single text: most need not be counted.
+  // A UTF-16 unit takes at most three bytes, so most calls need no exact count.
   if (units * 3 <= bytesMax) return undefined;
   const bytes = payloadBytes(items.map(payloadOf));
   return bytes > bytesMax ? bytes : undefined;
 }
 
-/** How many bytes payloads have together in UTF-8. Anything that is no payload counts nothing: it is refused later. */
+/** Returns the total size of the payloads in UTF-8. Invalid payloads are rejected later, not here. */
 export function payloadBytes(payloads: readonly (Payload | undefined)[]): number {
   let bytes = 0;
   for (const payload of payloads)

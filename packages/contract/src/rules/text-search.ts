@@ -5,7 +5,7 @@ export interface SearchedJob {
   readonly name: string;
   /** Bytes are not searched. */
   readonly payload: Payload;
-  /** With the whole message, not only its first line. */
+  /** Includes the full message, not only its first line. */
   readonly lastError?: SearchedError | undefined;
 }
 
@@ -29,12 +29,12 @@ export class TextSearch {
     return this.inText(name) || this.inPayload(payload) || this.inError(lastError);
   }
 
-  /** The definition of `JobFilter.errorText`. The error reads as it is displayed: `Class: message`. */
+  /** The definition of `JobFilter.errorText`. Searches the error as it is displayed: `Class: message`. */
   inError(error: SearchedError | undefined): boolean {
     return error !== undefined && this.inText(`${error.class}: ${error.message}`);
   }
 
-  /** JSON is searched with its escapes decoded. A text with a backslash also matches the JSON as it is written. */
+  /** JSON is searched with its escapes decoded. A search term with a backslash also matches the raw JSON. */
   inPayload(payload: Payload): boolean {
     if (typeof payload !== 'string') return false;
     if (!payload.includes('\\') || !JSON_START.test(payload)) return this.inText(payload);
