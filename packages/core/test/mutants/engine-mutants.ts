@@ -440,7 +440,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'Math.max(backoff.baseMs, backoff.baseMs * growth)',
     caughtBy: {
       file: 'packages/contract/src/rules/backoff.test.ts',
-      title: 'is capped also where it is fixed, and may be 0',
+      title: 'caps a fixed backoff too, and can return 0',
     },
   },
   {
@@ -451,7 +451,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '(0.5 + random.fraction()) * delayMs',
     caughtBy: {
       file: 'packages/contract/src/rules/backoff.test.ts',
-      title: 'is capped also where it is fixed, and may be 0',
+      title: 'caps a fixed backoff too, and can return 0',
     },
   },
   {

@@ -147,7 +147,7 @@ describe('a call', () => {
     const many = new Array<NewJob>(LIMITS.enqueueJobsMax + 1).fill(JOB);
     expect(() => batching.begin(many)).toThrow(InvalidArgumentError);
     const large = new Array<NewJob>(17).fill({ ...JOB, payload: 'a'.repeat(1024 * 1024) });
-    expect(() => batching.begin(large)).toThrow(/bytes of payload/);
+    expect(() => batching.begin(large)).toThrow(/total size in bytes of payloads/);
     expect(() => batching.begin(untyped(JOB))).toThrow(/must be an array of jobs/);
   });
 

@@ -65,7 +65,7 @@ describe('settling', () => {
     const batching = new AckBatching(storeTag);
     expect(() => batching.begin(new Array(LIMITS.settleItemsMax + 1).fill(LEASE))).toThrow(/^ack\.length is 10001/);
     const results = new Array(65).fill({ ...LEASE, result: 'a'.repeat(LIMITS.resultBytesMax) });
-    expect(() => batching.begin(results)).toThrow(/^ack: bytes of results is /);
+    expect(() => batching.begin(results)).toThrow(/^The total size in bytes of the results in one ack is /);
   });
 
   it('cuts error texts instead of refusing them', () => {

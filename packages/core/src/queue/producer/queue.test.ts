@@ -97,7 +97,7 @@ it('refuses an option that it does not know, and stores nothing', async () => {
 
 it('refuses defaults with which no job could be stored, when it is made', () => {
   const made = (defaults: object) => () => new Queue('receipts', { store, defaults });
-  expect(made({ maxAttempts: 0 })).toThrow(/^The defaults of the queue "receipts" cannot work: maxAttempts is 0/);
+  expect(made({ maxAttempts: 0 })).toThrow(/^The defaults of the queue "receipts" are invalid: maxAttempts is 0/);
   expect(made({ backoff: { kind: 'linear', baseMs: 1 } })).toThrow(InvalidDefaultsError);
   expect(made({ attempts: 3 })).toThrow(/attempts is not known; there are priority, maxAttempts, backoff/);
   expect(made({ backoff: { kind: 'fixed', baseMs: 200 }, maxAttempts: null, priority: 7 })).not.toThrow();
@@ -169,7 +169,7 @@ it.each([
   [{ codec: { encode: () => '' } }, /^codec is an object/],
   [{ schemas: 5 }, /^schemas is 5, but must be an object/],
   [{ schemas: [] }, /^schemas is .*Array/],
-  [{ defaults: 5 }, /defaults of the queue "mail" cannot work: they must be an object/],
+  [{ defaults: 5 }, /defaults of the queue "mail" are invalid: they must be an object/],
   [{ defaults: [] }, /they must be an object with some of priority/],
 ])('refuses %o where the queue is made, before a payload meets it', (options, message) => {
   expect(() => new Queue('mail', { store, ...(options as object) })).toThrow(message);
@@ -177,6 +177,6 @@ it.each([
 
 it('refuses a name that no store could keep', () => {
   for (const name of ['', 'x'.repeat(101), '\ud800', undefined, 5]) {
-    expect(() => new Queue(name as string, { store })).toThrow(/^queue name is .* must be a text of 1 to 100 bytes/);
+    expect(() => new Queue(name as string, { store })).toThrow(/^queue name is .* must be a string of 1 to 100 bytes/);
   }
 });
