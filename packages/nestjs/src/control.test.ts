@@ -10,7 +10,7 @@ import { Process } from './decorators/process.decorator.js';
 import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken, HOLDFAST_STORE } from './holdfast.tokens.js';
-import { HoldfastWorkers } from './processor/holdfast-workers.js';
+import { HoldfastWorkers } from './worker/holdfast-workers.js';
 
 /** Lets a handler that hears no signal end. */
 @Injectable()

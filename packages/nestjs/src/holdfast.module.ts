@@ -1,7 +1,6 @@
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Module, type Provider } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
-import { checkOptions, TEXT } from './checked-options.js';
 import { connectionProviders, optionsProviders } from './connection/connection.providers.js';
 import { connectionToken, getStoreToken, optionsToken } from './holdfast.tokens.js';
 import {
@@ -11,8 +10,9 @@ import {
   type RegisterQueueAsyncOptions,
   type RegisterQueueOptions,
 } from './holdfast-options.js';
-import { HoldfastWorkersModule } from './processor/holdfast-workers.module.js';
+import { checkOptions, TEXT } from './option-rules.js';
 import { asyncQueueProviders, type QueueProviders, queueProviders } from './queue/queue.providers.js';
+import { HoldfastWorkersModule } from './worker/holdfast-workers.module.js';
 
 type Imports = NonNullable<DynamicModule['imports']>;
 

@@ -57,7 +57,7 @@ export type {
   HoldfastAdminOptions,
   HoldfastAdminSettings,
 } from './admin/admin-options.js';
-export type { AdminUser } from './admin/login/admin-users.js';
+export type { AdminUser } from './admin/auth/admin-users.js';
 export { logStore } from './connection/log-store.js';
 export type { OpenOptions, StoreSource } from './connection/store-source.js';
 export { InjectJob, InjectQueue, InjectStore } from './decorators/inject.decorators.js';
@@ -102,7 +102,6 @@ export type {
   RegisterQueueAsyncOptions,
   RegisterQueueOptions,
 } from './holdfast-options.js';
-export { HoldfastWorkers } from './processor/holdfast-workers.js';
 export { HOLDFAST_CONTEXT, type JobArguments, jobArguments } from './processor/job-arguments.js';
 export { JobRequest } from './processor/job-scope.js';
 export type {
@@ -112,7 +111,8 @@ export type {
   ProcessorSettings,
   UnhandledName,
 } from './processor/processor-metadata.js';
-export type { QueueWorkerReport, RunawayHandler } from './processor/queue-worker.js';
 export { WorkerHost } from './processor/worker-host.js';
 export { type ClassSchemaOptions, classSchema } from './schema/class-schema.js';
 export { HoldfastMetrics, type MetricsOptions, type MetricsRegistry } from './telemetry/holdfast-metrics.js';
+export { HoldfastWorkers } from './worker/holdfast-workers.js';
+export type { QueueWorkerReport, RunawayHandler } from './worker/queue-worker.js';

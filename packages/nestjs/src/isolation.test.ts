@@ -23,8 +23,8 @@ import { Process } from './decorators/process.decorator.js';
 import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken } from './holdfast.tokens.js';
-import { HoldfastWorkers } from './processor/holdfast-workers.js';
 import { jobArguments } from './processor/job-arguments.js';
+import { HoldfastWorkers } from './worker/holdfast-workers.js';
 
 const FILE = new URL('../../core/test/isolation/handlers/all.mjs', import.meta.url);
 

@@ -14,7 +14,7 @@ import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken, getStoreToken, HOLDFAST_OPTIONS } from './holdfast.tokens.js';
 import { type HoldfastOptions, type QueueSettingsFactory } from './holdfast-options.js';
-import { HoldfastWorkers } from './processor/holdfast-workers.js';
+import { HoldfastWorkers } from './worker/holdfast-workers.js';
 
 interface MailJobs {
   send: { to: string };

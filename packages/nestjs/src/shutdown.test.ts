@@ -14,7 +14,7 @@ import { Process } from './decorators/process.decorator.js';
 import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken } from './holdfast.tokens.js';
-import { HoldfastWorkers } from './processor/holdfast-workers.js';
+import { HoldfastWorkers } from './worker/holdfast-workers.js';
 
 @Processor('mail', { leaseMs: 300 })
 class Mailer {

@@ -3,10 +3,10 @@ import { HttpAdapterHost } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { expect, it } from 'vitest';
 import { HoldfastAdminModule } from './admin.module.js';
-import { AdminAccess } from './admin-access.js';
 import { adminClock } from './admin-clock.js';
 import { type HoldfastAdminOptions, mountPath } from './admin-options.js';
-import { PasswordLogin } from './login/password-login.js';
+import { AdminAccess } from './auth/admin-access.js';
+import { PasswordLogin } from './auth/password-login.js';
 
 it.each([
   ['/admin/queues', '/admin/queues'],

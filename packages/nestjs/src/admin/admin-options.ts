@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type AdminRole, InvalidArgumentError, type JobDetail, type MetaResponse } from '@holdfast/contract';
 import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '@nestjs/common';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../checked-options.js';
-import { type AdminUser, checkUsers } from './login/admin-users.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../option-rules.js';
+import { type AdminUser, checkUsers } from './auth/admin-users.js';
 
 /** Injects the options of one mounted dashboard. */
 export const ADMIN_OPTIONS = 'HOLDFAST_ADMIN_OPTIONS';

@@ -7,9 +7,8 @@ import {
   type ValueProvider,
 } from '@nestjs/common';
 import { HttpAdapterHost, RouterModule } from '@nestjs/core';
-import { ActivityController } from './activity.controller.js';
-import { ActivityLog } from './activity-log.js';
-import { AdminAccess } from './admin-access.js';
+import { ActivityController } from './activity/activity.controller.js';
+import { ActivityLog } from './activity/activity-log.js';
 import { ADMIN_CLOCK, adminClock } from './admin-clock.js';
 import {
   ADMIN_OPTIONS,
@@ -20,48 +19,49 @@ import {
   type HoldfastAdminSettings,
   mountPath,
 } from './admin-options.js';
-import { AdminReply } from './admin-reply.js';
-import { AttentionController } from './attention.controller.js';
-import { BodyRefusals } from './body-refusals.js';
-import { BulkController } from './bulk.controller.js';
-import { BulkOperations } from './bulk-operations.js';
-import { BulkRunner } from './bulk-runner.js';
-import { placeCatchAll } from './catch-all.js';
-import { DashboardFiles } from './dashboard-files.js';
-import { DeadGroupsController } from './dead-groups.controller.js';
+import { AdminAccess } from './auth/admin-access.js';
+import { PasswordLogin } from './auth/password-login.js';
+import { RequestBudgetGuard } from './auth/rate-limit.guard.js';
+import { BulkController } from './bulk/bulk.controller.js';
+import { BulkOperations } from './bulk/bulk-operations.js';
+import { BulkRunner } from './bulk/bulk-runner.js';
+import { DashboardFiles } from './dashboard/dashboard-files.js';
+import { StaticAppController } from './dashboard/static-app.controller.js';
 import { EnqueueController } from './enqueue/enqueue.controller.js';
 import { EnqueueTargets } from './enqueue/enqueue-targets.js';
+import { JobValidator } from './enqueue/job-validator.js';
 import { ManualEnqueue } from './enqueue/manual-enqueue.js';
-import { ErrorGroups } from './error-groups.js';
-import { EventStreams } from './event-streams.js';
-import { EventsController } from './events.controller.js';
-import { HalfSentBodies } from './half-sent-bodies.js';
-import { JobActsController } from './job-acts.controller.js';
-import { JobCopies } from './job-copies.js';
+import { AdminReply } from './http/admin-reply.js';
+import { BodyRefusals } from './http/body-parser-errors.js';
+import { placeCatchAll } from './http/catch-all.js';
+import { HalfSentBodies } from './http/incomplete-requests.js';
+import { ProblemFilter } from './http/problem.filter.js';
+import { UnknownRouteController } from './http/unknown-route.controller.js';
 import { ExportsController } from './job-files/exports.controller.js';
 import { ImportsController } from './job-files/imports.controller.js';
-import { JobValidator } from './job-validator.js';
-import { JobsController } from './jobs.controller.js';
-import { LatencyController } from './latency.controller.js';
-import { LeasesController } from './leases.controller.js';
-import { PasswordLogin } from './login/password-login.js';
+import { DeadGroupsController } from './jobs/dead-groups.controller.js';
+import { ErrorGroups } from './jobs/error-groups.js';
+import { JobActsController } from './jobs/job-actions.controller.js';
+import { JobCopies } from './jobs/job-cloner.js';
+import { JobsController } from './jobs/jobs.controller.js';
+import { RedrivesController } from './jobs/redrives.controller.js';
 import { MetaController } from './meta.controller.js';
-import { OpenApiController } from './open-api.controller.js';
-import { OverviewController } from './overview.controller.js';
-import { QueueLooks } from './queue-looks.js';
-import { QueueStatisticsController } from './queue-statistics/queue-statistics.controller.js';
-import { QueuesController } from './queues.controller.js';
-import { Redaction } from './redaction.js';
-import { RedrivesController } from './redrives.controller.js';
-import { ProblemFilter } from './refusal.filter.js';
-import { RequestBudgetGuard } from './request-budget.guard.js';
+import { AttentionController } from './monitoring/attention.controller.js';
+import { EventStreams } from './monitoring/event-streams.js';
+import { EventsController } from './monitoring/events.controller.js';
+import { LatencyController } from './monitoring/latency.controller.js';
+import { LeasesController } from './monitoring/leases.controller.js';
+import { StorageController } from './monitoring/storage.controller.js';
+import { WorkersController } from './monitoring/workers.controller.js';
+import { OpenApiController } from './open-api/open-api.controller.js';
+import { OverviewController } from './queues/overview.controller.js';
+import { QueueLooks } from './queues/queue-snapshots.js';
+import { QueueStatisticsController } from './queues/queue-statistics.controller.js';
+import { QueuesController } from './queues/queues.controller.js';
+import { Redaction } from './redaction/redaction.js';
 import { JobFilters } from './search/job-filters.js';
 import { RedactedRows } from './search/redacted-rows.js';
 import { redactedSearchStoreProvider } from './search/redacted-search-store.js';
-import { StaticAppController } from './static-app.controller.js';
-import { StorageController } from './storage.controller.js';
-import { UnknownRouteController } from './unknown-route.controller.js';
-import { WorkersController } from './workers.controller.js';
 
 export const API_CONTROLLERS = [
   MetaController,

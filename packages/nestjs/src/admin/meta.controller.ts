@@ -1,11 +1,11 @@
 import type { JobStore, MetaResponse } from '@holdfast/contract';
 import { Get, Inject, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../holdfast.tokens.js';
-import { AdminAccess } from './admin-access.js';
-import { ApiController } from './admin-controller.decorator.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions, undoWindowMs } from './admin-options.js';
-import { AdminReply } from './admin-reply.js';
-import type { AdminRequest } from './admin-request.js';
+import { AdminAccess } from './auth/admin-access.js';
+import { AdminReply } from './http/admin-reply.js';
+import type { AdminRequest } from './http/admin-request.js';
+import { ApiController } from './http/api-controller.decorator.js';
 import { PACKAGE_VERSION } from './package-version.js';
 
 /** Who is looking, and at what. Never asks the store. */

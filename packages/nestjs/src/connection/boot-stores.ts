@@ -1,5 +1,5 @@
 import { type JobStore } from '@holdfast/contract';
-import { type StorePlace } from './store-place.js';
+import { type StorePlace } from './store-location.js';
 
 const OF_APPLICATIONS = new WeakMap<object, BootStores>();
 

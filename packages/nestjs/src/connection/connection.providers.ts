@@ -1,23 +1,23 @@
 import { type JobStore } from '@holdfast/contract';
 import { type Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
-import { checkOptions, TEXT } from '../checked-options.js';
-import { FROM_PROVIDERS, providersOf } from '../from-providers.js';
+import { FROM_PROVIDERS, providersOf } from '../async-options.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastAsyncOptions, type HoldfastOptions } from '../holdfast-options.js';
+import { checkOptions, TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
+import { placeOfProvider } from '../queue/importing-modules.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
 import { checkSettings } from '../queue/queue-settings.js';
-import { placeOfProvider } from '../queue/registration-place.js';
-import { SURROUNDINGS, type Surroundings } from '../surroundings.js';
+import { SURROUNDINGS, type Surroundings } from '../runtime-overrides.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
 import { Connection, connectionLogger } from './connection.js';
 import { openStore } from './open-store.js';
 import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
-import { StorePlace } from './store-place.js';
+import { StorePlace } from './store-location.js';
 
 /** What `forRoot` brings: the store, which is opened first and closed last, and the queues in it. */
 export function connectionProviders(name: string | undefined): Provider[] {

@@ -4,7 +4,7 @@ import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import { type PlaceOf } from '../queue/registered-queue.js';
-import { type Surroundings } from '../surroundings.js';
+import { type Surroundings } from '../runtime-overrides.js';
 import { type BootStores } from './boot-stores.js';
 import { GRACE_MS } from './open-store.js';
 

@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { expect, it } from 'vitest';
 import { BootStores } from './boot-stores.js';
 import { openStore } from './open-store.js';
-import { StorePlace } from './store-place.js';
+import { StorePlace } from './store-location.js';
 
 it('takes the longest grace that a worker takes, whatever it waits for the end of another process', async () => {
   const opened = { enqueue: async () => [], close: async () => {} } as unknown as JobStore;

@@ -1,9 +1,9 @@
 import { InvalidArgumentError, type JobStore, StoreOpenError } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule } from '../checked-options.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule } from '../option-rules.js';
 import { openWhenFree } from './open-when-free.js';
-import { type StorePlace } from './store-place.js';
+import { type StorePlace } from './store-location.js';
 import { type StoreSource } from './store-source.js';
 
 const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {

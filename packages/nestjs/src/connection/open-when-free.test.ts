@@ -3,7 +3,7 @@ import { Logger } from '@nestjs/common';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { BootStores } from './boot-stores.js';
 import { openWhenFree } from './open-when-free.js';
-import { StorePlace } from './store-place.js';
+import { StorePlace } from './store-location.js';
 
 const store = {} as JobStore;
 const other = process.pid + 1;

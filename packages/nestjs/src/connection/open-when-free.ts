@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
 import { StoreTakenOverError } from '../holdfast.errors.js';
-import { type StorePlace } from './store-place.js';
+import { type StorePlace } from './store-location.js';
 
 const LOOK_EVERY_MS = 100;
 /** Well within the 5 s that test runners give a hook. */

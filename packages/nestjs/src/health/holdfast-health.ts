@@ -2,8 +2,8 @@ import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
-import { Fleet } from '../processor/fleet.js';
-import { type QueueWorker } from '../processor/queue-worker.js';
+import { type QueueWorker } from '../worker/queue-worker.js';
+import { Fleet } from '../worker/worker-registry.js';
 
 export interface HealthLimits {
   /** A ready job that has waited longer, in a queue that is not paused, is a problem. Milliseconds; default: no limit. */

@@ -1,7 +1,7 @@
 import { type JobId, type JobState, type NewJob } from '@holdfast/contract';
 import type { Connection } from '../connection/connection.js';
-import type { QueueWorker } from '../processor/queue-worker.js';
-import type { Release } from '../processor/worker-instances.js';
+import type { QueueWorker } from '../worker/queue-worker.js';
+import type { Release } from '../worker/worker-instances.js';
 import type { ShutdownHookContext } from './nest-internals.js';
 
 /** This many reads of one unfinished job, or of the counts of one busy queue, are a polling loop. */

@@ -14,8 +14,8 @@ import { Process } from '../decorators/process.decorator.js';
 import { Processor } from '../decorators/processor.decorator.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { getQueueToken } from '../holdfast.tokens.js';
-import { HoldfastWorkers } from '../processor/holdfast-workers.js';
 import { HoldfastTestingModule } from '../testing/holdfast-testing.module.js';
+import { HoldfastWorkers } from '../worker/holdfast-workers.js';
 import { STALLED_HOOK_MS } from './hook-waits.js';
 
 @Processor('mail', { concurrency: 2 })

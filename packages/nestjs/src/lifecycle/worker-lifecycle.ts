@@ -4,11 +4,11 @@ import { Injectable } from '@nestjs/common';
 import { LazyModuleLoader, ModulesContainer } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
-import { Fleet } from '../processor/fleet.js';
 import { ProcessorCalls } from '../processor/processor-calls.js';
-import { type QueueWorker } from '../processor/queue-worker.js';
-import { WorkerFactory } from '../processor/worker-factory.js';
-import { isPlanOf } from '../processor/worker-plans.js';
+import { type QueueWorker } from '../worker/queue-worker.js';
+import { WorkerFactory } from '../worker/worker-factory.js';
+import { isPlanOf } from '../worker/worker-plans.js';
+import { Fleet } from '../worker/worker-registry.js';
 import { HookWaits } from './hook-waits.js';
 import { type NestModule, observeLazyLoads, ShutdownHookContext } from './nest-internals.js';
 

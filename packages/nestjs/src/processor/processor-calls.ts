@@ -3,7 +3,7 @@ import { type Handler, type Job, type JobContext } from '@holdfast/core';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
-import { SURROUNDINGS, type Surroundings } from '../surroundings.js';
+import { SURROUNDINGS, type Surroundings } from '../runtime-overrides.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';

@@ -2,8 +2,8 @@ import { HoldfastError, InvalidArgumentError } from '@holdfast/contract';
 import { checkedRun } from '@holdfast/core';
 import { type FactoryProvider, Inject, Optional, type Type } from '@nestjs/common';
 import { type ModuleRef } from '@nestjs/core';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule, TEXT } from '../checked-options.js';
 import { ProcessorOptionError } from '../holdfast.errors.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule, TEXT } from '../option-rules.js';
 import {
   PROCESSOR_METADATA,
   type ProcessorFactory,

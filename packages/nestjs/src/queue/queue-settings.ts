@@ -1,12 +1,12 @@
 import { checkQueue } from '@holdfast/core';
-import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, TEXT } from '../checked-options.js';
-import { FROM_PROVIDERS } from '../from-providers.js';
+import { FROM_PROVIDERS } from '../async-options.js';
 import {
   type NamedQueue,
   type QueueSettings,
   type RegisterQueueAsyncOptions,
   type RegisterQueueOptions,
 } from '../holdfast-options.js';
+import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, TEXT } from '../option-rules.js';
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
 

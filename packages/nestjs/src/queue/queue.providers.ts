@@ -1,7 +1,7 @@
 import { type Queue } from '@holdfast/core';
 import { type Provider } from '@nestjs/common';
+import { providersOf } from '../async-options.js';
 import { type Connection } from '../connection/connection.js';
-import { providersOf } from '../from-providers.js';
 import { connectionToken, getQueueToken } from '../holdfast.tokens.js';
 import {
   type NamedQueue,

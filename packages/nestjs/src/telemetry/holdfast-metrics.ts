@@ -1,6 +1,6 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
-import { checkOptions, FLAG } from '../checked-options.js';
-import { Fleet } from '../processor/fleet.js';
+import { checkOptions, FLAG } from '../option-rules.js';
+import { Fleet } from '../worker/worker-registry.js';
 import { Instruments, type Measurement } from './measurement.js';
 import { metricText, type Sample } from './metric.js';
 import { METRICS, METRICS_WITH_DEPRECATED, type Metric } from './metrics.js';

@@ -1,6 +1,6 @@
 import { type JobFacts } from '@holdfast/core';
-import { IS_LAST, WORKER_EVENTS } from '../processor/job-scopes.js';
-import { type QueueWorker } from '../processor/queue-worker.js';
+import { IS_LAST, WORKER_EVENTS } from '../worker/job-scopes.js';
+import { type QueueWorker } from '../worker/queue-worker.js';
 import { Histogram } from './histogram.js';
 import { type Labels, type Sample } from './metric.js';
 

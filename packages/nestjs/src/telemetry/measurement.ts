@@ -1,8 +1,8 @@
 import { JOB_STATES, type QueueSummary, type StoreHealth, type StoreMetrics } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { type Connection } from '../connection/connection.js';
-import { type Fleet } from '../processor/fleet.js';
-import { type QueueWorkerReport } from '../processor/queue-worker.js';
+import { type QueueWorkerReport } from '../worker/queue-worker.js';
+import { type Fleet } from '../worker/worker-registry.js';
 import { EventLoopDelay, type Percentiles } from './event-loop-delay.js';
 import { JobMeter } from './job-meter.js';
 import { type Labels, type Sample } from './metric.js';

@@ -1,9 +1,9 @@
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
-import { SURROUNDINGS } from '../surroundings.js';
+import { SURROUNDINGS } from '../runtime-overrides.js';
 import { HoldfastTesting } from './holdfast-testing.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
-import { TestSurroundings } from './test-surroundings.js';
+import { TestSurroundings } from './test-overrides.js';
 
 /**
  * Imported beside the application's modules, it puts stores in memory and a clock that stands still in the place of those that

@@ -14,7 +14,7 @@ import { Processor } from '../decorators/processor.decorator.js';
 import { HoldfastHealth } from '../health/holdfast-health.js';
 import { HoldfastModule } from '../holdfast.module.js';
 import { getQueueToken, getStoreToken } from '../holdfast.tokens.js';
-import { HoldfastWorkers } from '../processor/holdfast-workers.js';
+import { HoldfastWorkers } from '../worker/holdfast-workers.js';
 import { HoldfastTesting, HoldfastTestingModule, StillWorkingError } from './index.js';
 
 const MINUTE_MS = 60_000;

@@ -2,9 +2,9 @@ import { InvalidArgumentError, JOB_STATES, type JobFilter, type JobStore } from 
 import { type AdvanceOptions, type DrainOptions, type EnqueuedJob, type ExpectedJob } from '@holdfast/testing';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { Fleet } from '../processor/fleet.js';
+import { Fleet } from '../worker/worker-registry.js';
 import { type JobRun, JobRuns, type WorkDone } from './job-runs.js';
-import { TestSurroundings } from './test-surroundings.js';
+import { TestSurroundings } from './test-overrides.js';
 
 const ACTOR = { actor: 'HoldfastTesting.reset' };
 const PAGE_JOBS = 200;

@@ -1,6 +1,6 @@
 import { type JobId } from '@holdfast/contract';
 import { type JobFacts } from '@holdfast/core';
-import { type QueueWorker } from '../processor/queue-worker.js';
+import { type QueueWorker } from '../worker/queue-worker.js';
 
 /** How an attempt ended. `failed`: there will be another; `released`: it was not counted. */
 export type RunOutcome = 'completed' | 'failed' | 'dead' | 'cancelled' | 'released';

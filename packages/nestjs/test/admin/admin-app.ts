@@ -17,7 +17,7 @@ import supertest from 'supertest';
 import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
 import { ADMIN_CLOCK } from '../../src/admin/admin-clock.js';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { DashboardFiles } from '../../src/admin/dashboard-files.js';
+import { DashboardFiles } from '../../src/admin/dashboard/dashboard-files.js';
 import { HOLDFAST_STORE } from '../../src/holdfast.tokens.js';
 import { FakeJobStore } from './fake-job-store.js';
 

@@ -1,7 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { API_ROUTES } from '../../src/admin/api-routes.js';
+import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
 import { HoldfastModule } from '../../src/holdfast.module.js';
 import { startRealApp } from './real-app.js';
 

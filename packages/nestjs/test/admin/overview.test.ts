@@ -1,7 +1,7 @@
 import type { AttentionResponse, NewJob, OverviewResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { LOOK_SHARED_MS } from '../../src/admin/queue-looks.js';
+import { LOOK_SHARED_MS } from '../../src/admin/queues/queue-snapshots.js';
 import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';

@@ -1,6 +1,6 @@
 import type { MetaResponse, OverviewResponse } from '@holdfast/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { API_ROUTES } from '../../src/admin/api-routes.js';
+import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
 import { type AdminApp, PLATFORMS, startAdminApp } from './admin-app.js';
 import { deadJob, FakeJobStore } from './fake-job-store.js';
 

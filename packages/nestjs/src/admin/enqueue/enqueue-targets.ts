@@ -3,8 +3,8 @@ import type { Queue } from '@holdfast/core';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { Connection } from '../../connection/connection.js';
 import { connectionToken, DEFAULT_CONNECTION } from '../../holdfast.tokens.js';
-import { HoldfastWorkers } from '../../processor/holdfast-workers.js';
-import { Refusal } from '../refusal.js';
+import { HoldfastWorkers } from '../../worker/holdfast-workers.js';
+import { Refusal } from '../http/api-error.js';
 
 /** The queues that the application registers. Only for these are the schemas, the codec and the defaults known. */
 @Injectable()

@@ -1,15 +1,15 @@
 import type { EnqueueQueuesResponse, EnqueueResponse } from '@holdfast/contract';
 import { Get, Inject, Post, Req, Res } from '@nestjs/common';
-import { actingPerson } from '../acting-person.js';
-import { NeedsRole } from '../admin-access.guard.js';
-import { AdminAccess } from '../admin-access.js';
-import { ApiController } from '../admin-controller.decorator.js';
+import { actingPerson } from '../activity/acting-person.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
-import { AdminReply } from '../admin-reply.js';
-import type { AdminRequest } from '../admin-request.js';
-import { refuseOwnQueue } from '../own-queues.js';
-import { Refusal } from '../refusal.js';
-import { ENQUEUE_BODY, validate } from '../request-schema.js';
+import { NeedsRole } from '../auth/admin-access.guard.js';
+import { AdminAccess } from '../auth/admin-access.js';
+import { AdminReply } from '../http/admin-reply.js';
+import type { AdminRequest } from '../http/admin-request.js';
+import { ApiController } from '../http/api-controller.decorator.js';
+import { Refusal } from '../http/api-error.js';
+import { ENQUEUE_BODY, validate } from '../http/request-schema.js';
+import { refuseOwnQueue } from '../queues/internal-queues.js';
 import { EnqueueTargets } from './enqueue-targets.js';
 import { ManualEnqueue } from './manual-enqueue.js';
 

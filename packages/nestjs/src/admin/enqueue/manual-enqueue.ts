@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { type EnqueueBody, HoldfastError, type JobId } from '@holdfast/contract';
 import { checkText, STORE_LIMITS } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
-import { type ActingPerson, ActivityLog } from '../activity-log.js';
-import { JobValidator } from '../job-validator.js';
-import { requestKey } from '../request-key.js';
+import { type ActingPerson, ActivityLog } from '../activity/activity-log.js';
+import { requestKey } from '../activity/request-key.js';
 import { EnqueueTargets } from './enqueue-targets.js';
+import { JobValidator } from './job-validator.js';
 import { parseTypedPayload } from './typed-payload.js';
 
 /** Enqueues a job for an admin through the application's own `Queue`, and records it in the audit trail. */

@@ -1,5 +1,5 @@
 import { defaultCodec } from '@holdfast/core';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../http/api-error.js';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const INTEGER = /^-?\d+$/;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { FILTER_QUERY } from '../request-schema.js';
+import { FILTER_QUERY } from '../http/request-schema.js';
 
 const REASON_LENGTH_MAX = 500;
 const FLAG = z.enum(['true', 'false'], { error: 'must be true or false' }).exactOptional();

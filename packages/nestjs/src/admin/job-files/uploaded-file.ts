@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
-import type { AdminRequest } from '../admin-request.js';
-import { Refusal } from '../refusal.js';
+import type { AdminRequest } from '../http/admin-request.js';
+import { Refusal } from '../http/api-error.js';
 
 /** A type of Holdfast's own, so that the application's body parsers and their size limits leave the upload alone. */
 export const UPLOAD_TYPE = 'application/vnd.holdfast.jsonl';

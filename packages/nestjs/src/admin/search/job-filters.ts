@@ -5,9 +5,9 @@ import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { EnqueueTargets } from '../enqueue/enqueue-targets.js';
-import { Redaction, refuseHidden } from '../redaction.js';
-import { Refusal, unsupported } from '../refusal.js';
-import type { FilterQuery } from '../request-schema.js';
+import { Refusal, unsupported } from '../http/api-error.js';
+import type { FilterQuery } from '../http/request-schema.js';
+import { Redaction, refuseHidden } from '../redaction/redaction.js';
 
 /** Turns what a request asks for into a checked filter. Run the filter on `REDACTED_SEARCH_STORE`. */
 @Injectable()

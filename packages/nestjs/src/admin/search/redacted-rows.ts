@@ -3,8 +3,8 @@ import { TextSearch } from '@holdfast/contract/rules';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
-import { REDACTED } from '../redact-json.js';
-import { Redaction } from '../redaction.js';
+import { REDACTED } from '../redaction/redact-json.js';
+import { Redaction } from '../redaction/redaction.js';
 
 const PREVIEW_LENGTH_MAX = 200;
 /** A payload is redacted whole before it is cut, which is too slow for a page of large ones. */

@@ -1,0 +1,87 @@
+import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import { refinedFingerprints } from '../jobs/error-groups.js';
+import { NOTE_FORMAT, type OperationNote } from './bulk-operations.js';
+import { eventOf, filterOf, fittingStates } from './bulk-plan.js';
+
+/** The jobs of one store call, and where the operation continues after it. */
+export interface Batch {
+  readonly ids: readonly JobId[];
+  readonly next: OperationNote['at'];
+}
+
+/** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
+export async function nextBatch(store: JobStore, note: OperationNote, limit: number): Promise<Batch | undefined> {
+  const { selection } = note;
+  const batch =
+    'ids' in selection
+      ? batchOfIds(note, selection.ids, limit)
+      : await batchOfFilter(store, note, selection.filter, limit);
+  if (batch === undefined) return undefined;
+  const recovered = new Set(note.recovered);
+  return { ...batch, ids: batch.ids.filter((id) => !recovered.has(id)) };
+}
+
+/** Prepares a stored note for a new runner: counts what an interrupted batch changed, and upgrades an older format. */
+export async function resumedNote(store: JobStore, stored: OperationNote): Promise<OperationNote> {
+  const { inFlight = [], ...note } = stored.format === undefined ? await upgraded(store, stored) : stored;
+  const changed: JobId[] = [];
+  // One at a time, because each job comes with its payload.
+  for (const id of inFlight) if (wasChangedBy(note, await store.job(id))) changed.push(id);
+  return { ...note, done: note.done + changed.length, recovered: [...(note.recovered ?? []), ...changed] };
+}
+
+/** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */
+function wasChangedBy(note: OperationNote, job: JobDetail | undefined): boolean {
+  if (job === undefined) return true;
+  const event = eventOf(note);
+  return job.acts.some(
+    ({ act, atMs, actor, reason }) =>
+      act === event && atMs >= note.startsAtMs && actor === note.actor && reason === note.reason,
+  );
+}
+
+/**
+ * A note without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
+ * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
+ */
+async function upgraded(store: JobStore, note: OperationNote): Promise<OperationNote> {
+  const filter = filterOf(note);
+  if (filter === undefined) return { ...note, format: NOTE_FORMAT };
+  const base = filter.errorFingerprint;
+  const groups = base === undefined ? {} : { fingerprints: [base, ...(await refinedFingerprints(store, base))] };
+  return { ...note, ...groups, format: NOTE_FORMAT, at: { step: 0 } };
+}
+
+function batchOfIds({ at: { step }, missing }: OperationNote, all: readonly JobId[], limit: number): Batch | undefined {
+  const unknown = new Set(missing);
+  const ids = [...new Set(all)].filter((id) => !unknown.has(id)).slice(step, step + limit);
+  return ids.length === 0 ? undefined : { ids, next: { step: step + ids.length } };
+}
+
+async function batchOfFilter(
+  store: JobStore,
+  note: OperationNote,
+  planned: JobFilter,
+  limit: number,
+): Promise<Batch | undefined> {
+  const { step } = note.at;
+  const filter = stepFilters(note, planned)[step];
+  if (filter === undefined) return undefined;
+  const ids: JobId[] = [];
+  let { cursor } = note.at;
+  for (;;) {
+    const wanted = Math.min(limit - ids.length, STORE_LIMITS.pageRowsMax);
+    const page = await store.browse(filter, { limit: wanted, ...(cursor === undefined ? {} : { cursor }) });
+    ids.push(...page.rows.map(({ id }) => id));
+    cursor = page.next;
+    if (cursor === undefined) return { ids, next: { step: step + 1 } };
+    // A short page means a slow search. Ending the batch there lets the runner notice a pause or an abort.
+    if (ids.length === limit || page.rows.length < wanted) return { ids, next: { step, cursor } };
+  }
+}
+
+function stepFilters(note: OperationNote, filter: JobFilter): JobFilter[] {
+  const groups = note.fingerprints?.map((errorFingerprint) => ({ ...filter, errorFingerprint })) ?? [filter];
+  return fittingStates(note).flatMap((state) => groups.map((group) => ({ ...group, state })));
+}

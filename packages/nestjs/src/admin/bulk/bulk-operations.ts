@@ -1,0 +1,337 @@
+import { isDeepStrictEqual } from 'node:util';
+import type {
+  ActivityEntry,
+  AdminRole,
+  BulkOperation,
+  Clock,
+  Enqueued,
+  JobDetail,
+  JobId,
+  JobStore,
+} from '@holdfast/contract';
+import { Inject, Injectable } from '@nestjs/common';
+import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
+import { type ActingPerson, ActivityLog, type BegunEntry } from '../activity/activity-log.js';
+import { requestKey } from '../activity/request-key.js';
+import { ADMIN_CLOCK } from '../admin-clock.js';
+import { Refusal } from '../http/api-error.js';
+import type { Plan } from '../http/request-schema.js';
+import { ErrorGroups } from '../jobs/error-groups.js';
+import { enqueueOwn } from '../queues/enqueue-internal.js';
+import { filterOf } from './bulk-plan.js';
+
+const NOTES_QUEUE = 'holdfast.operations';
+const WISHES_QUEUE = 'holdfast.operation-wishes';
+export const RUNS_QUEUE = 'holdfast.operation-runs';
+/** Of what is known of an operation, since it last changed. */
+const KEPT_MS = 30 * 86_400_000;
+const SPARE_MS = 60_000;
+const LISTED_MAX = 100;
+/** The name of a note until its operation is over: by it the store finds these few among all. */
+const UNFINISHED = 'unfinished';
+
+/** Notes of the first release have no `format`. */
+export const NOTE_FORMAT = 2;
+
+export type Wish = 'run' | 'pause' | 'abort';
+
+/** What the store keeps of an operation. Only its runner writes it; what people want of it stands in a note of its own. */
+export interface OperationNote extends Omit<BulkOperation, 'id'> {
+  readonly format?: number;
+  readonly key: string;
+  readonly asOf: string;
+  /** Ids that named no job when it was begun: a job that has one of them since is left alone. */
+  readonly missing?: readonly JobId[];
+  readonly wishKey: string;
+  readonly wishId: JobId;
+  /** Where the next batch begins: an index into the ids, or into the states together with a cursor of `browse`. */
+  readonly at: { readonly step: number; readonly cursor?: string };
+  readonly activity: BegunEntry;
+  /** The lease of who works on it; one with a later lease has taken over. */
+  readonly runner?: string;
+  /** The batch being applied. It is saved first, so that the next runner can count what a killed one changed. */
+  readonly inFlight?: readonly JobId[];
+  /** Jobs of interrupted batches that are already counted in `done`. */
+  readonly recovered?: readonly JobId[];
+  /** The error groups to process in place of the filter's `errorFingerprint`, in an upgraded note. */
+  readonly fingerprints?: readonly string[];
+  /** Only in notes without a `format`. */
+  readonly resumed?: boolean;
+}
+
+/** How an operation is begun, beside what it does. */
+export interface Start {
+  readonly ratePerSecond: number;
+  /** Until then nothing is touched. */
+  readonly waitMs: number;
+  /** Another one with the same id, of the same person, is this one. */
+  readonly requestId: string;
+  /** Ids of the plan that name no job. */
+  readonly missing: readonly JobId[];
+}
+
+export interface KnownOperation {
+  readonly id: JobId;
+  readonly note: OperationNote;
+  readonly wish: Wish;
+}
+
+/**
+ * Bulk operations as the store keeps them: as jobs of queues of Holdfast's own, so that they survive a restart over every store. A note
+ * (what is done), a wish (what people want), and while there is work a run, which one process at a time has leased.
+ */
+@Injectable()
+export class BulkOperations {
+  readonly #store: JobStore;
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #activity: ActivityLog;
+  readonly #groups: ErrorGroups;
+  #lastWish: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    @Inject(HOLDFAST_STORE) store: JobStore,
+    @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
+    activity: ActivityLog,
+    groups: ErrorGroups,
+  ) {
+    this.#store = store;
+    this.#clock = clock;
+    this.#activity = activity;
+    this.#groups = groups;
+  }
+
+  /**
+   * All that is kept of it has a key of its request, and what is there already stays: so a request that is repeated, at the same time or after
+   * its server ended midway, makes of it what is missing.
+   * @throws Refusal where the request began another operation
+   */
+  async create(
+    plan: Plan,
+    by: ActingPerson,
+    { ratePerSecond, waitMs, requestId, missing }: Start,
+  ): Promise<BulkOperation> {
+    const { target } = plan;
+    const nowMs = this.#clock.now();
+    const key = requestKey(by.actor, requestId);
+    const wish = await this.#keep(WISHES_QUEUE, key, { wish: 'run' }, 'keep');
+    const label = await this.#labelOf(plan);
+    const activity = await this.#activity.begin(
+      by,
+      `bulk ${target.act.kind}`,
+      { ...activityTarget(plan), ...label },
+      key,
+    );
+    const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
+    const note: OperationNote = {
+      ...target,
+      ...by,
+      ...label,
+      ...{ format: NOTE_FORMAT, key, wishKey: key, wishId: wish.id, activity, ratePerSecond, missing },
+      ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
+      ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
+    };
+    const { id, outcome } = await this.#keep(NOTES_QUEUE, key, note, 'keep', UNFINISHED);
+    if (outcome === 'duplicate') return this.#again(id, note);
+    await this.#run(id, waitMs);
+    return shown({ id, note, wish: 'run' });
+  }
+
+  /** Stored with the operation, because a group disappears with its last job. */
+  async #labelOf({ target }: Plan): Promise<Pick<BulkOperation, 'errorLabel'>> {
+    const fingerprint = filterOf(target)?.errorFingerprint;
+    const errorLabel = fingerprint === undefined ? undefined : await this.#groups.label(fingerprint);
+    return errorLabel === undefined ? {} : { errorLabel };
+  }
+
+  /** What the request began before. Its run is missing where the server ended between the two. */
+  async #again(id: JobId, asked: OperationNote): Promise<BulkOperation> {
+    const known = await this.find(id);
+    if (known === undefined) throw noSuchOperation();
+    if (!isSameStart(known.note, asked)) throw startedOtherwise();
+    const { status, startsAtMs } = known.note;
+    if (status === 'waiting') await this.#run(id, Math.max(0, startsAtMs - this.#clock.now()));
+    return shown(known);
+  }
+
+  /** The last ones, and all older ones that are not over. Newest first. */
+  async list(): Promise<BulkOperation[]> {
+    const unfinished = await this.#unfinished();
+    const page = await this.#store.browse({ queue: NOTES_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
+    const ids = new Set([...page.rows.map(({ id }) => id), ...unfinished]);
+    const known = await Promise.all([...ids].map((id) => this.find(id)));
+    return known.flatMap((operation) => (operation === undefined ? [] : [shown(operation)]));
+  }
+
+  async #unfinished(): Promise<JobId[]> {
+    const filter = { queue: NOTES_QUEUE, state: 'scheduled', name: UNFINISHED } as const;
+    const ids: JobId[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await this.#store.browse(filter, { limit: LISTED_MAX, ...(cursor === undefined ? {} : { cursor }) });
+      ids.push(...page.rows.map(({ id }) => id));
+      cursor = page.next;
+    } while (cursor !== undefined);
+    return ids;
+  }
+
+  async find(id: JobId): Promise<KnownOperation | undefined> {
+    const job = await this.#store.job(id);
+    if (job === undefined || job.queue !== NOTES_QUEUE) return undefined;
+    const note = contents<OperationNote>(job);
+    const wish = await this.#store.job(note.wishId);
+    return { id, note, wish: wish === undefined ? 'run' : contents<{ wish: Wish }>(wish).wish };
+  }
+
+  /**
+   * One after the other: a resume that has looked before an abort came would write over it.
+   * @throws Refusal where it is unknown or over
+   */
+  wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
+    const wished = this.#lastWish.then(() => this.#wish(id, wish, by));
+    this.#lastWish = wished.catch(() => undefined);
+    return wished;
+  }
+
+  async #wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
+    const before = await this.find(id);
+    if (before === undefined) throw noSuchOperation();
+    const { status } = shown(before);
+    if (isOver({ status })) throw new Refusal(409, 'OPERATION_OVER', `The operation is ${status} already.`);
+    if (before.wish === 'abort' && wish !== 'abort') {
+      throw new Refusal(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
+    }
+    const act = `bulk ${wish === 'run' ? 'resume' : wish}`;
+    const passOn = () => this.#passOn(before, wish);
+    return this.#activity.record(by, act, { operation: id }, passOn, () => undefined);
+  }
+
+  async #passOn(before: KnownOperation, wish: Wish): Promise<BulkOperation> {
+    const { id } = before;
+    await this.#keep(WISHES_QUEUE, before.note.wishKey, { wish }, 'replace');
+    // Whoever runs it looks at the wish after it has written its last word; so one of the two sees the other.
+    const after = (await this.find(id)) ?? before;
+    if (after.note.status !== 'running') await this.#run(id, Math.max(0, after.note.startsAtMs - this.#clock.now()));
+    return shown(after);
+  }
+
+  async save(id: JobId, note: OperationNote): Promise<OperationNote> {
+    const saved = { ...note, updatedAtMs: this.#clock.now() };
+    const kept = await this.#keep(NOTES_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
+    if (kept.id !== id) throw new Error(`The note of operation ${id} has become ${kept.id}.`);
+    return saved;
+  }
+
+  /** Notes its end, also among the acts of its person. */
+  async end(id: JobId, note: OperationNote, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
+    const counted = Object.values(note.skipped).reduce((sum, count) => sum + count, note.done);
+    const changed = status === 'done' ? Math.max(0, note.planned - counted) : 0;
+    const skipped = changed === 0 ? note.skipped : { ...note.skipped, changed };
+    const ended = { ...note, status, skipped, endedAtMs: this.#clock.now() };
+    await this.save(id, problem === undefined ? ended : { ...ended, problem });
+    const { changed: _changed, ...byState } = skipped;
+    await this.#activity.end(
+      note.activity,
+      { matched: note.planned, done: note.done, skipped: byState },
+      status === 'failed' ? 'OPERATION_FAILED' : undefined,
+    );
+  }
+
+  /** Whether there is work for a runner. */
+  async hasRuns(): Promise<boolean> {
+    const [queue] = await this.#store.queues([RUNS_QUEUE]);
+    if (queue === undefined) return false;
+    const { counts } = queue;
+    return counts.ready + counts.scheduled + counts.leased > 0;
+  }
+
+  /** Once more, if it is running: the one that runs may have seen the wish before this one. */
+  async #run(id: JobId, delayMs: number): Promise<void> {
+    const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
+    const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
+    const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
+    await enqueueOwn(this.#store, { ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) });
+  }
+
+  async #keep(
+    queue: string,
+    key: string,
+    value: object,
+    onConflict: 'keep' | 'replace',
+    name = 'note',
+  ): Promise<Enqueued> {
+    const [kept] = await enqueueOwn(this.#store, {
+      queue,
+      name,
+      payload: JSON.stringify(value),
+      delayMs: KEPT_MS - SPARE_MS,
+      expiresInMs: KEPT_MS,
+      dedupe: { key, onConflict },
+    });
+    if (kept === undefined) throw new Error('The store took a job and did not say which one it is.');
+    return kept;
+  }
+}
+
+function activityTarget({ target }: Plan): ActivityEntry['target'] {
+  const filter = filterOf(target);
+  const ids = 'ids' in target.selection ? target.selection.ids : undefined;
+  return {
+    ...(filter === undefined ? {} : { filter }),
+    ...(ids === undefined ? {} : { ids: ids.slice(0, LISTED_MAX), idsCount: ids.length }),
+    ...(target.act.kind === 'transfer' ? { toQueue: target.act.queue } : {}),
+  };
+}
+
+function isSameStart(one: OperationNote, other: OperationNote): boolean {
+  const started = ({ act, selection, asOf, planned, ratePerSecond, reason }: OperationNote) => ({
+    ...{ act, selection, asOf, planned, ratePerSecond, reason },
+  });
+  return isDeepStrictEqual(started(one), started(other));
+}
+
+function startedOtherwise(): Refusal {
+  const detail =
+    'This request has begun an operation already, with another plan, rate or reason: GET bulk/operations lists it. ' +
+    'Give a new operation a request id of its own. Nothing was changed.';
+  return new Refusal(409, 'REQUEST_MISMATCH', detail, 'requestId');
+}
+
+/** As people see it: what they want of one that nobody runs is so at once. */
+export function shown({ id, note, wish }: KnownOperation): BulkOperation {
+  const {
+    format: _format,
+    key: _key,
+    asOf: _asOf,
+    missing: _missing,
+    wishKey: _wishKey,
+    wishId: _wishId,
+    at: _at,
+    activity: _activity,
+    runner: _runner,
+    inFlight: _inFlight,
+    recovered: _recovered,
+    fingerprints: _fingerprints,
+    resumed: _resumed,
+    ...rest
+  } = note;
+  if (note.status !== 'waiting' && note.status !== 'paused') return { id, ...rest };
+  const wanted = { run: note.status, pause: 'paused', abort: 'aborted' } as const;
+  return { id, ...rest, status: wanted[wish] };
+}
+
+export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {
+  return status === 'done' || status === 'aborted' || status === 'failed';
+}
+
+export function noSuchOperation(): Refusal {
+  return new Refusal(404, 'OPERATION_NOT_FOUND', 'There is no such operation, or not any more.');
+}
+
+/** The role that an act needs. */
+export function roleFor(kind: BulkOperation['act']['kind']): AdminRole {
+  return kind === 'remove' ? 'admin' : 'operator';
+}
+
+function contents<Value>(job: JobDetail): Value {
+  return JSON.parse(String(job.payload)) as Value;
+}

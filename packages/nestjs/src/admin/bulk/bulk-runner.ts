@@ -1,0 +1,201 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import {
+  type ActionOrigin,
+  type ActionOutcome,
+  HoldfastError,
+  type JobId,
+  type JobStore,
+  type Selection,
+  Snooze,
+} from '@holdfast/contract';
+import { type JobContext, startWorker, type Worker } from '@holdfast/core';
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type OnApplicationBootstrap,
+  type OnModuleDestroy,
+  Optional,
+} from '@nestjs/common';
+import { WorkerLifecycle } from '../../lifecycle/worker-lifecycle.js';
+import { actedBy, actingPerson } from '../activity/acting-person.js';
+import { QueueLooks } from '../queues/queue-snapshots.js';
+import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
+import { type Batch, nextBatch, resumedNote } from './bulk-batches.js';
+import { BulkOperations, isOver, type OperationNote, RUNS_QUEUE } from './bulk-operations.js';
+import { eventOf } from './bulk-plan.js';
+
+/** A batch holds what the rate allows in this time, which is also the longest delay of a pause or an abort. */
+const BATCH_MS = 200;
+const BATCH_JOBS_MAX = 1000;
+const CONCURRENCY = 4;
+/** How often an idle process checks for operations that another one left: the length of a lease. */
+const POLL_MS = 30_000;
+const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
+
+/**
+ * Runs bulk operations, including those that another process or an earlier run left unfinished. It runs no handlers of
+ * the application, so `workers: false` does not apply to it.
+ */
+@Injectable()
+export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
+  readonly #store: JobStore;
+  readonly #operations: BulkOperations;
+  readonly #looks: QueueLooks;
+  readonly #hasLifecycle: boolean;
+  readonly #logger = new Logger('HoldfastAdmin');
+  #worker: Worker | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #closed = false;
+
+  /** @param lifecycle absent if the application provides a store without `HoldfastModule` */
+  constructor(
+    @Inject(REDACTED_SEARCH_STORE) store: JobStore,
+    operations: BulkOperations,
+    looks: QueueLooks,
+    @Optional() @Inject(WorkerLifecycle) lifecycle?: WorkerLifecycle,
+  ) {
+    this.#store = store;
+    this.#operations = operations;
+    this.#looks = looks;
+    this.#hasLifecycle = lifecycle !== undefined;
+    lifecycle?.addService({ start: () => this.#start(), stop: () => this.#stop() });
+  }
+
+  async onApplicationBootstrap(): Promise<void> {
+    if (!this.#hasLifecycle) await this.#start();
+  }
+
+  async onModuleDestroy(): Promise<void> {
+    if (!this.#hasLifecycle) await this.#stop();
+  }
+
+  async wakeIfNeeded(): Promise<void> {
+    if (this.#worker === undefined && (await this.#operations.hasRuns())) this.wake();
+  }
+
+  wake(): void {
+    // The operations of a read-only store are run by the process that owns it.
+    if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
+    this.#worker ??= this.#startWorker();
+  }
+
+  /** An unavailable store does not fail the boot: the next poll tries again. */
+  async #start(): Promise<void> {
+    if (this.#closed || this.#store.capabilities.readOnly !== undefined) return;
+    this.#timer ??= setInterval(() => void this.#poll(), POLL_MS).unref();
+    await this.#poll();
+  }
+
+  async #stop(): Promise<void> {
+    this.#closed = true;
+    clearInterval(this.#timer);
+    await this.#worker?.close({ graceMs: 0 });
+  }
+
+  async #poll(): Promise<void> {
+    await this.wakeIfNeeded().catch((error: unknown) =>
+      this.#logger.warn(`Could not check for unfinished bulk operations: ${String(error)}`),
+    );
+  }
+
+  #startWorker(): Worker {
+    // The worker's claims replace polling.
+    clearInterval(this.#timer);
+    const worker = startWorker<{ run: { id: JobId } }>({
+      store: this.#store,
+      queue: RUNS_QUEUE,
+      concurrency: CONCURRENCY,
+      handlers: { run: (job, context) => this.#run(job.payload.id, context) },
+    });
+    worker.on('error', ({ error }) => this.#logger.warn(`Bulk operations: ${String(error)}`));
+    return worker as unknown as Worker; // The runner alone knows its jobs; a worker has no place for their type outside.
+  }
+
+  async #run(id: JobId, context: JobContext): Promise<void> {
+    const known = await this.#operations.find(id);
+    if (known === undefined || isOver(known.note)) return;
+    try {
+      await this.#runBatches(id, known.note, context);
+    } catch (error) {
+      // The store may be back, or another server goes on: the run is tried again.
+      if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
+      if (error.outcome === 'unknown' || error.code === 'STORE_CLOSED') throw error;
+      const note = (await this.#operations.find(id))?.note ?? known.note;
+      await this.#operations.end(id, note, 'failed', `${error.code}: ${error.message}`);
+    }
+  }
+
+  async #runBatches(id: JobId, stored: OperationNote, { signal, token }: JobContext): Promise<void> {
+    const resumed = await resumedNote(this.#store, stored);
+    let note = await this.#operations.save(id, { ...resumed, status: 'running', runner: token });
+    const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((note.ratePerSecond * BATCH_MS) / 1000)));
+    let dueAtMs = performance.now();
+    for (;;) {
+      if (signal.aborted) throw await this.#leave(id, note);
+      const known = await this.#operations.find(id);
+      if (known === undefined || known.note.runner !== token) return;
+      if (known.wish === 'abort') return this.#operations.end(id, note, 'aborted');
+      if (known.wish === 'pause') {
+        await this.#operations.save(id, { ...note, status: 'paused' });
+        // Somebody may have wanted it to go on just then.
+        if ((await this.#operations.find(id))?.wish === 'pause') return;
+        note = await this.#operations.save(id, note);
+        continue;
+      }
+      const batch = await nextBatch(this.#store, note, limit);
+      if (batch === undefined) return this.#operations.end(id, note, 'done');
+      const next = await this.#apply(id, note, batch);
+      // Time lost to a slow store is not made up for.
+      dueAtMs = Math.max(dueAtMs + ((next.done - note.done) * 1000) / note.ratePerSecond, performance.now() - BATCH_MS);
+      note = next;
+      await delay(Math.max(0, dueAtMs - performance.now()), undefined, { signal }).catch(() => {});
+    }
+  }
+
+  /** This server ends: what is done is written down, and the run handed on. */
+  async #leave(id: JobId, note: OperationNote): Promise<Snooze> {
+    await this.#operations.save(id, note);
+    return new Snooze(0);
+  }
+
+  /** @returns the progress after the batch, which is saved with the next one */
+  async #apply(id: JobId, note: OperationNote, { ids, next }: Batch): Promise<OperationNote> {
+    if (ids.length === 0) return { ...note, at: next };
+    await this.#operations.save(id, { ...note, inFlight: ids });
+    const outcome = await this.#actSeen(note, { ids, asOf: note.asOf });
+    // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
+    const skipped = 'ids' in note.selection ? added(note.skipped, outcome.skipped) : note.skipped;
+    return { ...note, at: next, done: note.done + outcome.done, skipped };
+  }
+
+  /** Whoever looks next sees it, also where it failed midway. */
+  async #actSeen(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
+    try {
+      return await this.#act(note, selection);
+    } finally {
+      this.#looks.forget();
+    }
+  }
+
+  #act(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
+    const by: ActionOrigin = actedBy(actingPerson(note, note.reason));
+    if (note.act.kind === 'transfer') return this.#transfer(selection, note.act.queue, by);
+    if (note.act.kind === 'reprioritise') return this.#store.reprioritise(selection, note.act.priority, by);
+    const event = eventOf(note);
+    if (event === 'redrive') return this.#store.redrive(selection, by);
+    if (event === 'runNow') return this.#store.runNow(selection, by);
+    return event === 'cancel' ? this.#store.cancel(selection, by) : this.#store.remove(selection, by);
+  }
+
+  /** A plan for it was only made where the store can. */
+  async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
+    return this.#store.transfer?.(selection, queue, by) ?? NOTHING;
+  }
+}
+
+function added(one: OperationNote['skipped'], other: ActionOutcome['skipped']): OperationNote['skipped'] {
+  const sum: Record<string, number> = { ...one };
+  for (const [why, count] of Object.entries(other)) sum[why] = (sum[why] ?? 0) + count;
+  return sum;
+}

@@ -1,0 +1,161 @@
+import { randomUUID } from 'node:crypto';
+import type {
+  AdminRole,
+  BulkOperationResponse,
+  BulkOperationsResponse,
+  BulkPlanResponse,
+  BulkTarget,
+  Clock,
+  JobStore,
+} from '@holdfast/contract';
+import { StoreFullError } from '@holdfast/contract';
+import { Get, Inject, Post, Req, Res } from '@nestjs/common';
+import { actingPerson } from '../activity/acting-person.js';
+import { ADMIN_CLOCK } from '../admin-clock.js';
+import { ADMIN_OPTIONS, type HoldfastAdminOptions, undoWindowMs } from '../admin-options.js';
+import { NeedsRole } from '../auth/admin-access.guard.js';
+import { AdminAccess } from '../auth/admin-access.js';
+import { AdminReply } from '../http/admin-reply.js';
+import type { AdminRequest } from '../http/admin-request.js';
+import { ApiController } from '../http/api-controller.decorator.js';
+import { Refusal } from '../http/api-error.js';
+import { BULK_OPERATION_BODY, BULK_PLAN_BODY, validate } from '../http/request-schema.js';
+import { refuseOwnQueues } from '../queues/internal-queues.js';
+import { rejectMisspelledQueue } from '../queues/misspelled-queue.js';
+import { JobFilters } from '../search/job-filters.js';
+import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
+import { BulkOperations, noSuchOperation, roleFor, shown, type Wish } from './bulk-operations.js';
+import { filterOf, makePlan, missingIds, planId, planOf } from './bulk-plan.js';
+import { BulkRunner } from './bulk-runner.js';
+
+const RATE_DEFAULT = 50;
+
+/** Acts on many jobs: first a plan with the exact number, then an operation that the server works off. */
+@ApiController('bulk')
+export class BulkController {
+  readonly #store: JobStore;
+  readonly #access: AdminAccess;
+  readonly #operations: BulkOperations;
+  readonly #runner: BulkRunner;
+  readonly #reply: AdminReply;
+  readonly #filters: JobFilters;
+  readonly #options: HoldfastAdminOptions;
+  readonly #clock: Pick<Clock, 'now'>;
+
+  constructor(
+    @Inject(REDACTED_SEARCH_STORE) store: JobStore,
+    access: AdminAccess,
+    operations: BulkOperations,
+    runner: BulkRunner,
+    reply: AdminReply,
+    filters: JobFilters,
+    @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
+    @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
+  ) {
+    this.#store = store;
+    this.#access = access;
+    this.#operations = operations;
+    this.#runner = runner;
+    this.#reply = reply;
+    this.#filters = filters;
+    this.#options = options;
+    this.#clock = clock;
+  }
+
+  @Post('plans')
+  async plan(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const { allowNewQueue, ...target } = validate(BULK_PLAN_BODY, request.body, 'body');
+    await this.#refuseForbidden(target);
+    if (target.act.kind === 'transfer') {
+      await rejectMisspelledQueue(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
+    }
+    const nowMs = this.#clock.now();
+    const { plan, selection, eligible, ineligible } = await makePlan(this.#store, target, nowMs);
+    const { asOf: _asOf, ...counts } = selection;
+    const { expiresAtMs } = plan;
+    const answer = { ...counts, eligible, ineligible, asOfMs: nowMs, expiresAtMs };
+    this.#reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: answer });
+  }
+
+  @Post('operations')
+  @NeedsRole('operator')
+  async create(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const body = validate(BULK_OPERATION_BODY, request.body, 'body');
+    const { planId: id, ratePerSecond = RATE_DEFAULT, reason, requestId = randomUUID() } = body;
+    const plan = planOf(id, this.#clock.now());
+    const by = actingPerson(this.#access.identityOf(request), reason);
+    const removes = plan.target.act.kind === 'remove';
+    this.#needRole(by.role, roleFor(plan.target.act.kind));
+    if (plan.planned === 0) throw new Refusal(422, 'INVALID_REQUEST', 'The plan holds no job. Nothing was changed.');
+    if (removes && by.reason === undefined) {
+      throw new Refusal(400, 'INVALID_REQUEST', 'reason must be given for a removal. Nothing was changed.', 'reason');
+    }
+    // In this order, so that a job that comes between the two is not overlooked by both.
+    const missing = await missingIds(this.#store, plan.target);
+    await this.#refuseForbidden(plan.target);
+    const waitMs = removes ? undoWindowMs(this.#options) : 0;
+    const start = { ratePerSecond, waitMs, requestId, missing };
+    const operation = await this.#operations.create(plan, by, start).catch(explainNoRoom);
+    this.#runner.wake();
+    this.#reply.json<BulkOperationResponse>(response, { operation }, 202);
+  }
+
+  @Get('operations')
+  async list(@Res() response: unknown): Promise<void> {
+    await this.#runner.wakeIfNeeded();
+    this.#reply.json<BulkOperationsResponse>(response, { operations: await this.#operations.list() });
+  }
+
+  @Get('operations/:id')
+  async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const known = await this.#operations.find(String(request.params.id));
+    if (known === undefined) throw noSuchOperation();
+    this.#reply.json<BulkOperationResponse>(response, { operation: shown(known) });
+  }
+
+  @Post('operations/:id/pause')
+  @NeedsRole('operator')
+  pause(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    return this.#wish(request, response, 'pause');
+  }
+
+  @Post('operations/:id/resume')
+  @NeedsRole('operator')
+  async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    const known = await this.#operations.find(String(request.params.id));
+    if (known === undefined) throw noSuchOperation();
+    this.#needRole(this.#access.identityOf(request).role, roleFor(shown(known).act.kind));
+    return this.#wish(request, response, 'run');
+  }
+
+  @Post('operations/:id/abort')
+  @NeedsRole('operator')
+  abort(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
+    return this.#wish(request, response, 'abort');
+  }
+
+  async #wish(request: AdminRequest, response: unknown, wish: Wish): Promise<void> {
+    const by = actingPerson(this.#access.identityOf(request));
+    const operation = await this.#operations.wish(String(request.params.id), wish, by);
+    this.#runner.wake();
+    this.#reply.json<BulkOperationResponse>(response, { operation });
+  }
+
+  /** Also for a plan that is sent back: anybody can write a plan id. */
+  async #refuseForbidden(target: BulkTarget): Promise<void> {
+    this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
+    await refuseOwnQueues(this.#store, target);
+  }
+
+  #needRole(role: AdminRole, needed: AdminRole): void {
+    if (needed !== 'admin' || role === 'admin') return;
+    throw new Refusal(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${role}.`);
+  }
+}
+
+/** The store's own advice is to remove jobs, which may be just what was refused. */
+function explainNoRoom(error: unknown): never {
+  if (!(error instanceof StoreFullError)) throw error;
+  const problem = `The disk of ${error.location} has too little room even to keep this operation, so it has not begun.`;
+  throw new Refusal(507, 'STORE_FULL', `${problem} Enlarge the disk, or free some space on it, and try again.`);
+}

@@ -1,0 +1,184 @@
+import type { AdminRole } from '@holdfast/contract';
+import type { z } from 'zod';
+import {
+  BULK_OPERATION_BODY,
+  BULK_PLAN_BODY,
+  CLONE_BODY,
+  DEAD_GROUPS_QUERY,
+  ENQUEUE_BODY,
+  JOB_ACT_BODY,
+  JOBS_QUERY,
+  LATENCY_QUERY,
+  PAGE_QUERY,
+  QUEUE_PAUSE_BODY,
+  QUEUE_RESUME_BODY,
+  QUEUE_STATISTICS_QUERY,
+  REDRIVES_BODY,
+  REPRIORITISE_BODY,
+  TRANSFER_BODY,
+} from '../http/request-schema.js';
+import { EXPORT_QUERY, IMPORT_QUERY } from '../job-files/job-file-schemas.js';
+import { UPLOAD_TYPE } from '../job-files/uploaded-file.js';
+
+/** One route of the API. The schemas are the ones that its controller checks with. */
+export interface ApiRoute {
+  readonly method: 'get' | 'post';
+  /** With `:name` for a parameter, as Nest writes it. */
+  readonly path: string;
+  readonly role: AdminRole;
+  readonly summary: string;
+  readonly query?: z.ZodObject;
+  readonly body?: z.ZodType;
+  /** The name of the response's type in `@holdfast/contract`. It must end in `Answer` to get a schema. */
+  readonly answer?: string;
+  /** Instead of `answer`: the schema of each media type that the route responds with. */
+  readonly content?: Readonly<Record<string, { readonly schema: object }>>;
+  readonly status?: number;
+}
+
+const act = (
+  name: string,
+  summary: string,
+  role: AdminRole,
+  body: z.ZodType = JOB_ACT_BODY,
+  answer = 'JobActionResponse',
+): ApiRoute => ({
+  method: 'post',
+  path: `jobs/:id/acts/${name}`,
+  role,
+  summary,
+  body,
+  answer,
+});
+
+const control = (name: string, summary: string): ApiRoute => ({
+  method: 'post',
+  path: `bulk/operations/:id/${name}`,
+  role: 'operator',
+  summary,
+  answer: 'BulkOperationResponse',
+});
+
+const TEXT = { schema: { type: 'string' } };
+const FILE = { 'text/plain': TEXT, 'application/octet-stream': { schema: { type: 'string', format: 'binary' } } };
+
+/** A GET route whose response has no type in the contract. */
+const download = (path: string, summary: string, content: NonNullable<ApiRoute['content']>): ApiRoute => ({
+  method: 'get',
+  path,
+  role: 'viewer',
+  summary,
+  content,
+});
+
+const look = (path: string, summary: string, answer: string, query?: z.ZodObject): ApiRoute => ({
+  method: 'get',
+  path,
+  role: 'viewer',
+  summary,
+  answer,
+  ...(query === undefined ? {} : { query }),
+});
+
+/** All routes under `api/v1`, from which the OpenAPI document is made. */
+export const API_ROUTES: readonly ApiRoute[] = [
+  look('meta', 'Get the current user and the available features', 'MetaResponse'),
+  look('overview', 'List queues with their counts and rates', 'OverviewResponse'),
+  look('jobs', 'List jobs that match a filter, newest first', 'JobsResponse', JOBS_QUERY),
+  look('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
+  download('jobs/:id/payload', "Download a job's payload", FILE),
+  download('jobs/:id/result', "Download a job's result", FILE),
+  look('dead/groups', 'List dead jobs grouped by error', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
+  look('attention', 'List problems that need attention, most severe first', 'AttentionResponse'),
+  look(
+    'queues/statistics',
+    "Get a queue's timings, job names and errors",
+    'QueueStatisticsResponse',
+    QUEUE_STATISTICS_QUERY,
+  ),
+  look('leases', 'List current and recently expired leases', 'LeasesResponse'),
+  look('workers', 'List recently active workers', 'WorkersResponse'),
+  look('storage', 'Get storage usage and metrics', 'StorageResponse'),
+  look('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_QUERY),
+  look('activity', 'List the audit trail, newest first', 'ActivityResponse', PAGE_QUERY),
+  download('events', 'Stream changes; each event is a ServerSentEvent', { 'text/event-stream': TEXT }),
+  download('openapi.json', 'Get this document', { 'application/json': { schema: { type: 'object' } } }),
+  {
+    method: 'post',
+    path: 'redrives',
+    role: 'operator',
+    summary: 'Retry dead jobs',
+    body: REDRIVES_BODY,
+    answer: 'RedrivesResponse',
+  },
+  act('redrive', 'Retry a dead job', 'operator'),
+  act('runNow', 'Run a scheduled job now', 'operator'),
+  act('cancel', 'Cancel a job', 'operator'),
+  act('remove', 'Delete a job', 'admin'),
+  act('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
+  act('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
+  act('clone', 'Enqueue a copy of a job', 'admin', CLONE_BODY, 'CloneResponse'),
+  look('enqueue/queues', 'List the queues and job names that can be enqueued', 'EnqueueQueuesResponse'),
+  {
+    method: 'post',
+    path: 'enqueue',
+    role: 'admin',
+    summary: 'Enqueue a job',
+    body: ENQUEUE_BODY,
+    answer: 'EnqueueResponse',
+  },
+  {
+    method: 'post',
+    path: 'queues/pause',
+    role: 'operator',
+    summary: 'Pause a queue',
+    body: QUEUE_PAUSE_BODY,
+    answer: 'QueuePauseResponse',
+  },
+  {
+    method: 'post',
+    path: 'queues/resume',
+    role: 'operator',
+    summary: 'Resume a queue',
+    body: QUEUE_RESUME_BODY,
+    answer: 'QueueResumeResponse',
+  },
+  {
+    method: 'post',
+    path: 'bulk/plans',
+    role: 'viewer',
+    summary: 'Count the jobs that a bulk action would affect',
+    body: BULK_PLAN_BODY,
+    answer: 'BulkPlanResponse',
+  },
+  {
+    method: 'post',
+    path: 'bulk/operations',
+    role: 'operator',
+    summary: 'Start a planned bulk operation; deleting needs the admin role',
+    body: BULK_OPERATION_BODY,
+    answer: 'BulkOperationResponse',
+    status: 202,
+  },
+  look('bulk/operations', 'List recent and unfinished bulk operations', 'BulkOperationsResponse'),
+  look('bulk/operations/:id', 'Get a bulk operation', 'BulkOperationResponse'),
+  control('pause', 'Pause a bulk operation'),
+  control('resume', 'Resume a bulk operation'),
+  control('abort', 'Abort a bulk operation'),
+  {
+    method: 'get',
+    path: 'export',
+    role: 'viewer',
+    summary: 'Export jobs as JSON Lines or CSV',
+    query: EXPORT_QUERY,
+    content: { 'application/jsonl': TEXT, 'text/csv': TEXT },
+  },
+  {
+    method: 'post',
+    path: 'import',
+    role: 'admin',
+    summary: `Preview or import a JSON Lines file, sent as ${UPLOAD_TYPE}`,
+    query: IMPORT_QUERY,
+    answer: 'ImportResponse',
+  },
+];

@@ -1,0 +1,37 @@
+import { Global, Module, Scope } from '@nestjs/common';
+import { DiscoveryModule, REQUEST } from '@nestjs/core';
+import { HoldfastHealth } from '../health/holdfast-health.js';
+import { HOLDFAST_JOB } from '../holdfast.tokens.js';
+import { OutermostHooksModule } from '../lifecycle/outermost-hooks.module.js';
+import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
+import { JobRequest } from '../processor/job-scope.js';
+import { ProcessorCalls } from '../processor/processor-calls.js';
+import { ProcessorExplorer } from '../processor/processor-explorer.js';
+import { HoldfastMetrics } from '../telemetry/holdfast-metrics.js';
+import { HoldfastWorkers } from './holdfast-workers.js';
+import { WorkerFactory } from './worker-factory.js';
+import { Fleet } from './worker-registry.js';
+
+/** One in the application, however many stores it has. */
+@Global()
+@Module({
+  imports: [DiscoveryModule, OutermostHooksModule],
+  providers: [
+    ProcessorExplorer,
+    ProcessorCalls,
+    Fleet,
+    WorkerFactory,
+    WorkerLifecycle,
+    HoldfastWorkers,
+    HoldfastHealth,
+    HoldfastMetrics,
+    {
+      provide: HOLDFAST_JOB,
+      scope: Scope.REQUEST,
+      inject: [REQUEST],
+      useFactory: (request: unknown) => (request instanceof JobRequest ? request.job : undefined),
+    },
+  ],
+  exports: [HoldfastWorkers, HoldfastHealth, HoldfastMetrics, HOLDFAST_JOB, WorkerLifecycle],
+})
+export class HoldfastWorkersModule {}

@@ -1,0 +1,50 @@
+import {
+  type BeforeApplicationShutdown,
+  Injectable,
+  type OnApplicationBootstrap,
+  type OnModuleInit,
+} from '@nestjs/common';
+import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
+import { type QueueWorkerReport } from './queue-worker.js';
+import { Fleet } from './worker-registry.js';
+
+/**
+ * The workers of the application, one for each queue that has processors. They start after the last
+ * `onApplicationBootstrap` hook, unless `autoStart` is false, and stop before the first `onModuleDestroy` hook.
+ */
+@Injectable()
+export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
+  readonly #lifecycle: WorkerLifecycle;
+  readonly #fleet: Fleet;
+
+  constructor(lifecycle: WorkerLifecycle, fleet: Fleet) {
+    this.#lifecycle = lifecycle;
+    this.#fleet = fleet;
+  }
+
+  /**
+   * Starts the worker of a queue, or all workers: for those with `autoStart: false`. Called during the boot, it takes
+   * effect after the last bootstrap hook. It has no effect on running workers or on a connection with `workers: false`.
+   * @throws InvalidArgumentError if the queue has no processor in this application; WorkerClosedError during shutdown.
+   */
+  start(queue?: string, connection?: string): void {
+    this.#lifecycle.start(queue, connection);
+  }
+
+  /** The workers here: which jobs they handle, whether they claim, and how busy they are. */
+  list(): QueueWorkerReport[] {
+    return this.#fleet.workers.map((worker) => worker.report());
+  }
+
+  onModuleInit(): Promise<void> {
+    return this.#lifecycle.createWorkers();
+  }
+
+  onApplicationBootstrap(): void {
+    for (const connection of this.#fleet.connections) connection.up();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.#lifecycle.stop();
+  }
+}

@@ -1,0 +1,104 @@
+import { type Worker } from '@holdfast/core';
+import { type ProcessorCalls } from '../processor/processor-calls.js';
+import { makeWorker } from './make-worker.js';
+import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
+
+/** Ends one use of a temporary worker. After the last use, resolves when the worker has closed. */
+export type Release = () => Promise<void>;
+
+/**
+ * The core workers behind one `QueueWorker`. A core worker can neither restart nor change its handlers, so the main one
+ * is replaced when processors are added, and lifecycle hooks that wait for a job get temporary ones.
+ */
+export class WorkerInstances {
+  readonly #calls: ProcessorCalls;
+  readonly #open = new Set<Worker>();
+  readonly #closing = new Map<Worker, Promise<void>>();
+  /** By job name; `undefined` for all names. */
+  readonly #temporary = new Map<string | undefined, { readonly worker: Worker; uses: number }>();
+  readonly #observers: ((worker: Worker) => void)[] = [];
+  #plan: QueueWorkerPlan;
+  #main: Worker;
+
+  /** @throws ProcessorOptionError */
+  constructor(plan: QueueWorkerPlan, calls: ProcessorCalls) {
+    this.#plan = plan;
+    this.#calls = calls;
+    this.#main = this.#create(plan);
+  }
+
+  get plan(): QueueWorkerPlan {
+    return this.#plan;
+  }
+
+  get name(): string {
+    return this.#main.name;
+  }
+
+  /** All that may have running handlers, and the main one, which may have runaways after it has closed. */
+  get all(): Worker[] {
+    return [...new Set([this.#main, ...this.#open])];
+  }
+
+  /** Calls `observer` for each worker, present or future. */
+  observe(observer: (worker: Worker) => void): void {
+    this.#observers.push(observer);
+    for (const worker of this.#open) observer(worker);
+  }
+
+  /** Starts the main worker once all others have closed, so that `concurrency` holds. */
+  start(): void {
+    const main = this.#main;
+    this.#temporary.clear();
+    const others = [...this.#open].filter((worker) => worker !== main).map((worker) => this.#close(worker));
+    const start = () => this.#open.has(main) && !this.#closing.has(main) && main.start();
+    if (others.length === 0) start();
+    else void Promise.all(others).then(start);
+  }
+
+  /** The new main worker is not started. @throws ProcessorOptionError, and then nothing has changed. */
+  replace(plan: QueueWorkerPlan): void {
+    const previous = this.#main;
+    this.#main = this.#create(plan);
+    this.#plan = plan;
+    void this.#close(previous);
+  }
+
+  /** Processes the jobs of one name, or of all, until released. `undefined` if the name has no handler. */
+  runTemporarily(name: string | undefined): Release | undefined {
+    const plan = planOfName(this.#plan, name);
+    if (plan === undefined) return undefined;
+    const temporary = this.#temporary.get(name) ?? { worker: this.#create(plan).start(), uses: 0 };
+    this.#temporary.set(name, temporary);
+    temporary.uses++;
+    return async () => {
+      if (--temporary.uses > 0 || this.#temporary.get(name) !== temporary) return;
+      this.#temporary.delete(name);
+      await this.#close(temporary.worker);
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#temporary.clear();
+    await Promise.all([...this.#open].map((worker) => this.#close(worker)));
+  }
+
+  #create(plan: QueueWorkerPlan): Worker {
+    const worker = makeWorker(plan, this.#calls);
+    this.#open.add(worker);
+    for (const observe of this.#observers) observe(worker);
+    return worker;
+  }
+
+  #close(worker: Worker): Promise<void> {
+    const known = this.#closing.get(worker);
+    if (known !== undefined) return known;
+    const closed = worker.close();
+    const closing = (this.#plan.connection.surroundings?.letEnd(closed) ?? closed).finally(() => {
+      this.#open.delete(worker);
+      this.#closing.delete(worker);
+    });
+    this.#closing.set(worker, closing);
+    return closing;
+  }
+}
