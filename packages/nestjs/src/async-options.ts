@@ -4,7 +4,7 @@ import { type FromProviders } from './holdfast-options.js';
 import { CHECKED_ELSEWHERE, FUNCTION, LIST, type OptionRule } from './option-rules.js';
 
 /** The options of each call that takes something from other providers. */
-export const FROM_PROVIDERS: Readonly<Record<string, OptionRule>> = {
+export const ASYNC_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
   imports: LIST,
   extraProviders: LIST,
   useFactory: FUNCTION,
@@ -26,7 +26,7 @@ export function providersOf<Made, Create extends string>(
   options: FromProviders<Made, Readonly<Record<Create, () => Made | Promise<Made>>>>,
   create: Create,
 ): Provider[] {
-  checkWay(place, options);
+  checkOneSource(place, options);
   if ('useFactory' in options && options.useFactory !== undefined) {
     return [{ provide: token, useFactory: options.useFactory, inject: options.inject ?? [] }];
   }
@@ -44,7 +44,7 @@ export function providersOf<Made, Create extends string>(
   return isOwn ? [factory, made] : [made];
 }
 
-function checkWay(place: string, options: object): void {
+function checkOneSource(place: string, options: object): void {
   const given = WAYS.filter((way) => Reflect.get(options, way) !== undefined);
   if (given.length === 1) return;
   throw new InvalidArgumentError(

@@ -54,14 +54,12 @@ export type FromProviders<Made, Factory> =
   | { readonly useClass: Type<Factory> }
   | { readonly useExisting: Type<Factory> };
 
-interface ProvidersAround extends Pick<ModuleMetadata, 'imports'> {
+interface AsyncImports extends Pick<ModuleMetadata, 'imports'> {
   /** Only for what makes the options: providers that no imported module has. */
   readonly extraProviders?: readonly Provider[];
 }
 
-export type HoldfastAsyncOptions = OnConnection &
-  ProvidersAround &
-  FromProviders<HoldfastOptions, HoldfastOptionsFactory>;
+export type HoldfastAsyncOptions = OnConnection & AsyncImports & FromProviders<HoldfastOptions, HoldfastOptionsFactory>;
 
 /** What is said about the jobs of a queue, in one place or, the same, in several. */
 export interface QueueSettings {
@@ -89,6 +87,4 @@ export interface QueueSettingsFactory {
   createQueueSettings(): QueueSettings | Promise<QueueSettings>;
 }
 
-export type RegisterQueueAsyncOptions = NamedQueue &
-  ProvidersAround &
-  FromProviders<QueueSettings, QueueSettingsFactory>;
+export type RegisterQueueAsyncOptions = NamedQueue & AsyncImports & FromProviders<QueueSettings, QueueSettingsFactory>;

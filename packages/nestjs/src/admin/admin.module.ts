@@ -21,7 +21,7 @@ import {
 } from './admin-options.js';
 import { AdminAccess } from './auth/admin-access.js';
 import { PasswordLogin } from './auth/password-login.js';
-import { RequestBudgetGuard } from './auth/rate-limit.guard.js';
+import { RateLimitGuard } from './auth/rate-limit.guard.js';
 import { BulkController } from './bulk/bulk.controller.js';
 import { BulkOperations } from './bulk/bulk-operations.js';
 import { BulkRunner } from './bulk/bulk-runner.js';
@@ -32,17 +32,17 @@ import { EnqueueTargets } from './enqueue/enqueue-targets.js';
 import { JobValidator } from './enqueue/job-validator.js';
 import { ManualEnqueue } from './enqueue/manual-enqueue.js';
 import { AdminReply } from './http/admin-reply.js';
-import { BodyRefusals } from './http/body-parser-errors.js';
+import { BodyParserErrors } from './http/body-parser-errors.js';
 import { placeCatchAll } from './http/catch-all.js';
-import { HalfSentBodies } from './http/incomplete-requests.js';
+import { IncompleteRequests } from './http/incomplete-requests.js';
 import { ProblemFilter } from './http/problem.filter.js';
 import { UnknownRouteController } from './http/unknown-route.controller.js';
 import { ExportsController } from './job-files/exports.controller.js';
 import { ImportsController } from './job-files/imports.controller.js';
 import { DeadGroupsController } from './jobs/dead-groups.controller.js';
 import { ErrorGroups } from './jobs/error-groups.js';
-import { JobActsController } from './jobs/job-actions.controller.js';
-import { JobCopies } from './jobs/job-cloner.js';
+import { JobActionsController } from './jobs/job-actions.controller.js';
+import { JobCloner } from './jobs/job-cloner.js';
 import { JobsController } from './jobs/jobs.controller.js';
 import { RedrivesController } from './jobs/redrives.controller.js';
 import { MetaController } from './meta.controller.js';
@@ -55,7 +55,7 @@ import { StorageController } from './monitoring/storage.controller.js';
 import { WorkersController } from './monitoring/workers.controller.js';
 import { OpenApiController } from './open-api/open-api.controller.js';
 import { OverviewController } from './queues/overview.controller.js';
-import { QueueLooks } from './queues/queue-snapshots.js';
+import { QueueSnapshots } from './queues/queue-snapshots.js';
 import { QueueStatisticsController } from './queues/queue-statistics.controller.js';
 import { QueuesController } from './queues/queues.controller.js';
 import { Redaction } from './redaction/redaction.js';
@@ -74,7 +74,7 @@ export const API_CONTROLLERS = [
   DeadGroupsController,
   WorkersController,
   LatencyController,
-  JobActsController,
+  JobActionsController,
   EnqueueController,
   ExportsController,
   ImportsController,
@@ -93,7 +93,7 @@ const PROVIDERS = [
   PasswordLogin,
   AdminReply,
   ActivityLog,
-  JobCopies,
+  JobCloner,
   JobValidator,
   EnqueueTargets,
   ManualEnqueue,
@@ -104,10 +104,10 @@ const PROVIDERS = [
   redactedSearchStoreProvider,
   ErrorGroups,
   EventStreams,
-  HalfSentBodies,
-  QueueLooks,
+  IncompleteRequests,
+  QueueSnapshots,
   Redaction,
-  RequestBudgetGuard,
+  RateLimitGuard,
 ];
 
 /**
@@ -150,7 +150,7 @@ function mount(
   class HoldfastAdminMount implements NestModule, OnModuleInit {
     readonly #adapterHost: HttpAdapterHost;
     readonly #reply: AdminReply;
-    #bodyRefusals: BodyRefusals | undefined;
+    #bodyRefusals: BodyParserErrors | undefined;
 
     constructor(adapterHost: HttpAdapterHost, reply: AdminReply) {
       this.#adapterHost = adapterHost;
@@ -163,7 +163,7 @@ function mount(
       const framework = httpAdapter.getType();
       placeCatchAll(UnknownRoutes, 'api', framework);
       placeCatchAll(StaticApp, '', framework);
-      this.#bodyRefusals = new BodyRefusals(httpAdapter, path, new ProblemFilter(this.#reply));
+      this.#bodyRefusals = new BodyParserErrors(httpAdapter, path, new ProblemFilter(this.#reply));
       this.#bodyRefusals.watchRoutes();
     }
 

@@ -1,32 +1,32 @@
 import { type JobStore } from '@holdfast/contract';
-import { type StorePlace } from './store-location.js';
+import { type StoreLocation } from './store-location.js';
 
-const OF_APPLICATIONS = new WeakMap<object, BootStores>();
+const BY_APPLICATION = new WeakMap<object, BootStores>();
 
 /**
  * The stores of an application that boots. A boot that fails leaves none of them open: their threads would keep the process alive and
  * their directories locked.
  *
  * Nest tells nobody that it failed by itself (a provider that it does not know, a hook that throws). Then the stores stay open until the
- * process ends, or until another application of it needs a place of theirs: see `giveWay`.
+ * process ends, or until another application of it needs a place of theirs: see `releaseIfNotStarted`.
  */
 export class BootStores {
-  readonly #open = new Map<JobStore, StorePlace | undefined>();
+  readonly #open = new Map<JobStore, StoreLocation | undefined>();
   #failure: { readonly error: unknown } | undefined;
   #isOver = false;
   #isUp = false;
 
   /** @param application which is the same object for all modules of it */
   static of(application: object): BootStores {
-    const known = OF_APPLICATIONS.get(application);
+    const known = BY_APPLICATION.get(application);
     if (known !== undefined) return known;
     const stores = new BootStores();
-    OF_APPLICATIONS.set(application, stores);
+    BY_APPLICATION.set(application, stores);
     return stores;
   }
 
   /** @throws what `opening` throws, or what has made the boot fail in the meantime: then what opens is closed again */
-  async add(opening: Promise<JobStore>, place?: StorePlace): Promise<JobStore> {
+  async add(opening: Promise<JobStore>, place?: StoreLocation): Promise<JobStore> {
     let store: JobStore;
     try {
       store = await opening;
@@ -71,7 +71,7 @@ export class BootStores {
    * Another application of this process needs a place that this one has. If this one never came up, it is taken for one whose boot failed:
    * its stores are closed, and should it boot all the same, it fails with the error. Answers whether that happened.
    */
-  async giveWay(error: Error): Promise<boolean> {
+  async releaseIfNotStarted(error: Error): Promise<boolean> {
     if (this.#isUp || this.#failure !== undefined) return false;
     this.#failure = { error };
     await this.#closeAll();

@@ -1,23 +1,23 @@
 import { type JobStore } from '@holdfast/contract';
 import { type Provider } from '@nestjs/common';
 import { DiscoveryService, ModulesContainer } from '@nestjs/core';
-import { FROM_PROVIDERS, providersOf } from '../async-options.js';
+import { ASYNC_OPTION_RULES, providersOf } from '../async-options.js';
 import { SeveralRootsError } from '../holdfast.errors.js';
 import { connectionToken, DEFAULT_CONNECTION, getStoreToken, optionsToken } from '../holdfast.tokens.js';
 import { type HoldfastAsyncOptions, type HoldfastOptions } from '../holdfast-options.js';
 import { checkOptions, TEXT } from '../option-rules.js';
 import { checkProcessorClass } from '../processor/processor-settings.js';
-import { placeOfProvider } from '../queue/importing-modules.js';
+import { importingModules } from '../queue/importing-modules.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
 import { checkSettings } from '../queue/queue-settings.js';
-import { SURROUNDINGS, type Surroundings } from '../runtime-overrides.js';
+import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../runtime-overrides.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
 import { Connection, connectionLogger } from './connection.js';
 import { openStore } from './open-store.js';
 import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
-import { StorePlace } from './store-location.js';
+import { StoreLocation } from './store-location.js';
 
 /** What `forRoot` brings: the store, which is opened first and closed last, and the queues in it. */
 export function connectionProviders(name: string | undefined): Provider[] {
@@ -28,16 +28,16 @@ export function connectionProviders(name: string | undefined): Provider[] {
         options: HoldfastOptions,
         discovery: DiscoveryService,
         modules: ModulesContainer,
-        surroundings?: Surroundings,
+        overrides?: RuntimeOverrides,
       ) => {
         checkOnly(name, discovery);
         checkBeforeOpening(discovery);
         const stores = BootStores.of(modules);
-        if (surroundings !== undefined) return stores.add(surroundings.openStore(name ?? DEFAULT_CONNECTION));
-        const place = new StorePlace(options?.store?.location, stores);
+        if (overrides !== undefined) return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
+        const place = new StoreLocation(options?.store?.location, stores);
         return stores.add(openStore(options, place, connectionLogger(name)), place);
       },
-      inject: [optionsToken(name), DiscoveryService, ModulesContainer, { token: SURROUNDINGS, optional: true }],
+      inject: [optionsToken(name), DiscoveryService, ModulesContainer, { token: RUNTIME_OVERRIDES, optional: true }],
     },
     {
       provide: connectionToken(name),
@@ -46,10 +46,10 @@ export function connectionProviders(name: string | undefined): Provider[] {
         options: HoldfastOptions,
         discovery: DiscoveryService,
         modules: ModulesContainer,
-        surroundings?: Surroundings,
+        overrides?: RuntimeOverrides,
       ): Promise<Connection> => {
-        const placeOf = (registration: QueueRegistration) => placeOfProvider(modules, registration);
-        const connection = new Connection(name, store, options, BootStores.of(modules), placeOf, surroundings);
+        const placeOf = (registration: QueueRegistration) => importingModules(modules, registration);
+        const connection = new Connection(name, store, options, BootStores.of(modules), placeOf, overrides);
         return fill(connection, registrations(discovery, name));
       },
       inject: [
@@ -57,7 +57,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
         optionsToken(name),
         DiscoveryService,
         ModulesContainer,
-        { token: SURROUNDINGS, optional: true },
+        { token: RUNTIME_OVERRIDES, optional: true },
       ],
     },
     { provide: StoreAnnouncer, useFactory: StoreAnnouncer.of, inject: [connectionToken(name)] },
@@ -67,7 +67,7 @@ export function connectionProviders(name: string | undefined): Provider[] {
 
 export function optionsProviders(options: HoldfastAsyncOptions): Provider[] {
   const place = 'HoldfastModule.forRootAsync';
-  checkOptions(place, options, { connection: TEXT, ...FROM_PROVIDERS });
+  checkOptions(place, options, { connection: TEXT, ...ASYNC_OPTION_RULES });
   return providersOf(place, optionsToken(options.connection), options, 'createHoldfastOptions');
 }
 
@@ -89,7 +89,7 @@ function checkBeforeOpening(discovery: DiscoveryService): void {
 async function fill(connection: Connection, registered: readonly QueueRegistration[]): Promise<Connection> {
   try {
     for (const registration of registered) connection.queues.expect(registration);
-    connection.surroundings?.meet(connection);
+    connection.overrides?.meet(connection);
     if (connection.options.tracing) await trace(connection);
     return connection;
   } catch (error) {
@@ -100,7 +100,7 @@ async function fill(connection: Connection, registered: readonly QueueRegistrati
 async function trace(connection: Connection): Promise<void> {
   const { onEnqueue, around } = await startTracing();
   connection.interceptEnqueue(onEnqueue);
-  connection.putAround(around);
+  connection.addAround(around);
 }
 
 function registrations(discovery: DiscoveryService, connection: string | undefined): QueueRegistration[] {

@@ -3,8 +3,8 @@ import { Logger } from '@nestjs/common';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
-import { type PlaceOf } from '../queue/registered-queue.js';
-import { type Surroundings } from '../runtime-overrides.js';
+import { type DescribeRegistration } from '../queue/registered-queue.js';
+import { type RuntimeOverrides } from '../runtime-overrides.js';
 import { type BootStores } from './boot-stores.js';
 import { GRACE_MS } from './open-store.js';
 
@@ -31,7 +31,7 @@ export class Connection {
   readonly options: HoldfastOptions;
   readonly queues: QueueRegistry;
   /** Absent in the real world. */
-  readonly surroundings: Surroundings | undefined;
+  readonly overrides: RuntimeOverrides | undefined;
   /** For the application's log. */
   readonly logger: Logger;
   readonly #bootStores: BootStores;
@@ -46,15 +46,15 @@ export class Connection {
     store: JobStore,
     options: HoldfastOptions,
     bootStores: BootStores,
-    placeOf: PlaceOf,
-    surroundings?: Surroundings,
+    placeOf: DescribeRegistration,
+    overrides?: RuntimeOverrides,
   ) {
     this.#bootStores = bootStores;
     this.name = name ?? DEFAULT_CONNECTION;
     this.logger = connectionLogger(name);
     this.store = store;
     this.options = options;
-    this.surroundings = surroundings;
+    this.overrides = overrides;
     this.queues = new QueueRegistry(withEnqueue(store, this.#enqueue), placeOf);
   }
 
@@ -77,7 +77,7 @@ export class Connection {
   }
 
   /** Outside of what the options put around each job, and inside of what was put there before. */
-  putAround(around: Around): void {
+  addAround(around: Around): void {
     this.#arounds.push(around);
   }
 

@@ -3,7 +3,7 @@ import { type Logger } from '@nestjs/common';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, type OptionRule } from '../option-rules.js';
 import { openWhenFree } from './open-when-free.js';
-import { type StorePlace } from './store-location.js';
+import { type StoreLocation } from './store-location.js';
 import { type StoreSource } from './store-source.js';
 
 const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
@@ -32,7 +32,7 @@ const MS_MAX = 24 * 3_600_000;
  */
 export async function openStore(
   options: Partial<HoldfastOptions> | undefined,
-  place: StorePlace,
+  place: StoreLocation,
   logger: Logger,
 ): Promise<JobStore> {
   const source = options?.store;

@@ -3,11 +3,11 @@ import { Logger } from '@nestjs/common';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { BootStores } from './boot-stores.js';
 import { openWhenFree } from './open-when-free.js';
-import { StorePlace } from './store-location.js';
+import { StoreLocation } from './store-location.js';
 
 const store = {} as JobStore;
 const other = process.pid + 1;
-const place = new StorePlace('/data/queue', BootStores.of({}));
+const place = new StoreLocation('/data/queue', BootStores.of({}));
 
 function heldBy(pid: number): StoreLockedError {
   return new StoreLockedError('/data/queue', pid);

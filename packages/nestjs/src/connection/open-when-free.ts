@@ -2,9 +2,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type JobStore, StoreLockedError } from '@holdfast/contract';
 import { type Logger } from '@nestjs/common';
 import { StoreTakenOverError } from '../holdfast.errors.js';
-import { type StorePlace } from './store-location.js';
+import { type StoreLocation } from './store-location.js';
 
-const LOOK_EVERY_MS = 100;
+const POLL_INTERVAL_MS = 100;
 /** Well within the 5 s that test runners give a hook. */
 const PROCESS_WARNING_AFTER_MS = 1000;
 
@@ -16,7 +16,7 @@ const PROCESS_WARNING_AFTER_MS = 1000;
  */
 export async function openWhenFree(
   open: () => Promise<JobStore>,
-  place: StorePlace,
+  place: StoreLocation,
   lockWaitMs: number,
   logger: Logger,
 ): Promise<JobStore> {
@@ -35,7 +35,7 @@ export async function openWhenFree(
       const isOurs = error.holderPid === process.pid;
       const holder = isOurs ? (before ?? place.holder) : undefined;
       if (isOurs && holder === undefined) throw error;
-      if (await holder?.giveWay(new StoreTakenOverError(error.directory))) {
+      if (await holder?.releaseIfNotStarted(new StoreTakenOverError(error.directory))) {
         logger.warn(
           `${error.directory} was still open in an application of this process that never came up. It was closed.`,
         );
@@ -43,7 +43,7 @@ export async function openWhenFree(
       }
       if (performance.now() >= giveUpAtMs) throw error;
       report(describeWait(error, isOurs, lockWaitMs));
-      await pause(LOOK_EVERY_MS);
+      await pause(POLL_INTERVAL_MS);
     }
   }
 }

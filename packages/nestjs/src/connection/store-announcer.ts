@@ -36,10 +36,12 @@ export function describeOpening({ location, recovery }: StorageReport): string {
   const read = `${recordsReplayed} records read in ${Math.round(tookMs)} ms`;
   if (kind === 'read') return `Jobs in ${location} are shown as they are: ${read}.`;
   if (kind === 'clean') return `Jobs are kept in ${location}: ${read}.`;
-  return [`Jobs are kept in ${location}, whose last owner was cut off: ${read}.`, ...whatWasCutOff(recovery)].join(' ');
+  return [`Jobs are kept in ${location}, whose last owner was cut off: ${read}.`, ...describeRecovery(recovery)].join(
+    ' ',
+  );
 }
 
-function whatWasCutOff({ leasesEnded, tornTail, ambiguousTail }: StorageReport['recovery']): string[] {
+function describeRecovery({ leasesEnded, tornTail, ambiguousTail }: StorageReport['recovery']): string[] {
   const { retried, dead } = leasesEnded;
   const sentences: string[] = [];
   if (retried + dead > 0) sentences.push(`Of the jobs it was at, ${retried} will be tried again and ${dead} are dead.`);

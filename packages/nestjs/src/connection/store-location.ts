@@ -6,7 +6,7 @@ import { type BootStores } from './boot-stores.js';
 const HOLDERS = new Map<string, BootStores>();
 
 /** Where a store of an application is, as far as its source tells. */
-export class StorePlace {
+export class StoreLocation {
   readonly #path: string | undefined;
   readonly #mine: BootStores;
 

@@ -3,7 +3,7 @@ import { isInternalQueue } from '@holdfast/contract/rules';
 import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
-import { Fleet } from '../worker/worker-registry.js';
+import { WorkerRegistry } from '../worker/worker-registry.js';
 
 export interface HealthLimits {
   /** A ready job that has waited longer, in a queue that is not paused, is a problem. Milliseconds; default: no limit. */
@@ -29,9 +29,9 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
  */
 @Injectable()
 export class HoldfastHealth {
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
 
-  constructor(fleet: Fleet) {
+  constructor(fleet: WorkerRegistry) {
     this.#fleet = fleet;
   }
 
@@ -59,12 +59,12 @@ function stateOf(worker: QueueWorker): HealthReport['workers'][string] {
   return worker.problem === undefined ? worker.report().state : 'failing';
 }
 
-async function problemsOf({ name, store, surroundings }: Connection, oldestReadyMsMax: number): Promise<string[]> {
+async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsMax: number): Promise<string[]> {
   const { status, detail } = store.health();
   if (status !== 'open') return [`the store "${name}" is ${status}${detail === undefined ? '' : `: ${detail}`}`];
   if (oldestReadyMsMax === Number.POSITIVE_INFINITY) return [];
   try {
-    const nowMs = surroundings?.clock.now() ?? Date.now();
+    const nowMs = overrides?.clock.now() ?? Date.now();
     const queues = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
     return queues.flatMap((queue) => tooOld(queue, nowMs, oldestReadyMsMax));
   } catch (error) {

@@ -115,8 +115,8 @@ export class HookWaits {
   #run({ queue, name }: Awaited): Release | undefined {
     const release = this.#workerOf(queue)?.runTemporarily(name);
     if (release === undefined) return undefined;
-    const { surroundings, logger } = this.#connection!;
-    surroundings?.afterWorkersStart().catch((error: unknown) => logger.error(String(error)));
+    const { overrides, logger } = this.#connection!;
+    overrides?.afterWorkersStart().catch((error: unknown) => logger.error(String(error)));
     return release;
   }
 }

@@ -8,7 +8,7 @@ import { ProcessorCalls } from '../processor/processor-calls.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerFactory } from '../worker/worker-factory.js';
 import { isPlanOf } from '../worker/worker-plans.js';
-import { Fleet } from '../worker/worker-registry.js';
+import { WorkerRegistry } from '../worker/worker-registry.js';
 import { HookWaits } from './hook-waits.js';
 import { type NestModule, observeLazyLoads, ShutdownHookContext } from './nest-internals.js';
 
@@ -31,7 +31,7 @@ interface BackgroundService {
  */
 @Injectable()
 export class WorkerLifecycle {
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
   readonly #factory: WorkerFactory;
   readonly #calls: ProcessorCalls;
   /** The modules to search at boot. */
@@ -44,7 +44,7 @@ export class WorkerLifecycle {
   #stopped: Promise<void> | undefined;
 
   constructor(
-    fleet: Fleet,
+    fleet: WorkerRegistry,
     factory: WorkerFactory,
     calls: ProcessorCalls,
     modules: ModulesContainer,
@@ -96,7 +96,7 @@ export class WorkerLifecycle {
     for (const request of this.#startRequests) this.#check(request);
     this.#phase = 'running';
     this.#startWorkers();
-    await this.#fleet.connections[0]?.surroundings?.afterWorkersStart();
+    await this.#fleet.connections[0]?.overrides?.afterWorkersStart();
     await Promise.all(this.#services.map((service) => service.start()));
   }
 

@@ -3,7 +3,7 @@ import { type ArgumentsHost } from '@nestjs/common';
 import { lastValueOf } from './last-value.js';
 
 /** Errors that tell the worker what is to become of the job. */
-const VERDICTS = [Snooze, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
+const CONTROL_ERRORS = [Snooze, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
 
 /** The filters around one method, as Nest holds them. */
 interface Filters {
@@ -23,19 +23,21 @@ export function awaitedFilters(creator: FiltersCreator): FiltersCreator {
   return {
     create(...method) {
       const filters = creator.create(...method);
-      return Object.assign(filters, { next: (error: unknown, host: ArgumentsHost) => answerTo(error, host, filters) });
+      return Object.assign(filters, {
+        next: (error: unknown, host: ArgumentsHost) => runFilters(error, host, filters),
+      });
     },
   };
 }
 
 /** @throws the error where no filter has an answer; what the filter throws. */
-async function answerTo(error: unknown, host: ArgumentsHost, filters: Filters): Promise<unknown> {
+async function runFilters(error: unknown, host: ArgumentsHost, filters: Filters): Promise<unknown> {
   let answer: unknown;
   try {
     answer = await lastValueOf(await filters.invokeCustomFilters(error, host));
   } catch (thrown) {
     // A filter that is written for requests stumbles over a job. That must not undo what the handler decided, or hide why it failed.
-    if (isVerdict(error) && !isVerdict(thrown)) throw error;
+    if (isControlError(error) && !isControlError(thrown)) throw error;
     if (thrown instanceof TypeError && thrown !== error) thrown.cause ??= error;
     throw thrown;
   }
@@ -43,6 +45,6 @@ async function answerTo(error: unknown, host: ArgumentsHost, filters: Filters): 
   return answer;
 }
 
-function isVerdict(thrown: unknown): boolean {
-  return VERDICTS.some((kind) => thrown instanceof kind);
+function isControlError(thrown: unknown): boolean {
+  return CONTROL_ERRORS.some((kind) => thrown instanceof kind);
 }

@@ -3,7 +3,7 @@ import { type Handler, type Job, type JobContext } from '@holdfast/core';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
-import { SURROUNDINGS, type Surroundings } from '../runtime-overrides.js';
+import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../runtime-overrides.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
@@ -22,16 +22,16 @@ export class ProcessorCalls {
   readonly runningHooks = new RunningHooks();
   readonly #modules: ModulesContainer;
   readonly #withGlobals: ExternalContextCreator;
-  readonly #surroundings: Surroundings | undefined;
+  readonly #overrides: RuntimeOverrides | undefined;
 
   constructor(
     modules: ModulesContainer,
     withGlobals: ExternalContextCreator,
-    @Optional() @Inject(SURROUNDINGS) surroundings?: Surroundings,
+    overrides@Inject(RUNTIME_OVERRIDES) surroundings?: RuntimeOverrides,
   ) {
     this.#modules = modules;
     this.#withGlobals = withGlobals;
-    this.#surroundings = surroundings;
+    this.#overrides = overrides;
   }
 
   /**
@@ -49,9 +49,9 @@ export class ProcessorCalls {
   /** The hook, in the scope of the attempt that it is told of. */
   hook(method: ProcessorMethod): ScopedHook {
     const call = this.#scopedHook(method);
-    const surroundings = this.#surroundings;
-    if (surroundings === undefined) return call;
-    return (event, scope) => surroundings.runHook(`${method.processor.name}.${method.name}`, () => call(event, scope));
+    const overrides = this.#overrides;
+    if (overrides === undefined) return call;
+    return (event, scope) => overrides.runHook(`${method.processor.name}.${method.name}`, () => call(event, scope));
   }
 
   #scopedHook({ processor, name }: ProcessorMethod): ScopedHook {

@@ -1,7 +1,7 @@
 import { type JobId, StoreClosedError } from '@holdfast/contract';
 import { Queue, type QueueOptions } from '@holdfast/core';
 import { isUnfinished } from '../lifecycle/hook-waits.js';
-import { type JobWaits, WAITS_OVER } from './job-waits.js';
+import { type JobWaits, SHUTTING_DOWN } from './job-waits.js';
 
 type WaitOptions = NonNullable<Parameters<Queue['waitFor']>[1]>;
 
@@ -43,7 +43,7 @@ export class ApplicationQueue extends Queue {
     try {
       return await this.#waits.during(options.signal, (signal) => super.waitFor(id, { ...options, signal }));
     } catch (error) {
-      if (error !== WAITS_OVER) throw error;
+      if (error !== SHUTTING_DOWN) throw error;
     }
     // It may have been among the last that the workers finished.
     if (!isUnfinished((await this.store.job(id))?.state)) return super.waitFor(id, options);

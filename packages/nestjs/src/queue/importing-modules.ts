@@ -1,7 +1,7 @@
 import { type ModulesContainer } from '@nestjs/core';
 
 /** The modules that import what brings this provider, for messages: `OrdersModule`, or `OrdersModule and MailModule`. */
-export function placeOfProvider(modules: ModulesContainer, provided: unknown): string {
+export function importingModules(modules: ModulesContainer, provided: unknown): string {
   const all = [...modules.values()];
   const homes = new Set(all.filter(({ providers }) => [...providers.values()].some(is(provided))));
   const importers = all.filter(({ imports }) => [...imports].some((imported) => homes.has(imported)));

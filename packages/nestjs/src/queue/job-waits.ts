@@ -17,13 +17,13 @@ export class JobWaits {
     this.ofHooks = undefined;
   }
 
-  /** The signal that `wait` gets is aborted with that of the caller, and with `WAITS_OVER` at the end. */
+  /** The signal that `wait` gets is aborted with that of the caller, and with `SHUTTING_DOWN` at the end. */
   async during(signal: AbortSignal | undefined, wait: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
     signal?.throwIfAborted();
     // Not AbortSignal.any: in Node 20 a signal that lives as long as the application keeps something of each that was made of it.
     const own = new AbortController();
     const abort = () => own.abort(signal?.reason);
-    if (this.#isOver) own.abort(WAITS_OVER);
+    if (this.#isOver) own.abort(SHUTTING_DOWN);
     signal?.addEventListener('abort', abort);
     this.#open.add(own);
     try {
@@ -37,8 +37,8 @@ export class JobWaits {
   /** Those that are open, and all that come later. */
   end(): void {
     this.#isOver = true;
-    for (const wait of this.#open) wait.abort(WAITS_OVER);
+    for (const wait of this.#open) wait.abort(SHUTTING_DOWN);
   }
 }
 
-export const WAITS_OVER = Symbol('the application waits for no job any more');
+export const SHUTTING_DOWN = Symbol('the application waits for no job any more');

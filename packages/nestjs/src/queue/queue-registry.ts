@@ -3,16 +3,16 @@ import { type Queue } from '@holdfast/core';
 import { type QueueSettings } from '../holdfast-options.js';
 import { JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
-import { type PlaceOf, RegisteredQueue } from './registered-queue.js';
+import { type DescribeRegistration, RegisteredQueue } from './registered-queue.js';
 
 /** The queues of one store: one `Queue` a name, however many modules register it. */
 export class QueueRegistry {
   readonly waits = new JobWaits();
   readonly #store: JobStore;
-  readonly #placeOf: PlaceOf;
+  readonly #placeOf: DescribeRegistration;
   readonly #queues = new Map<string, RegisteredQueue>();
 
-  constructor(store: JobStore, placeOf: PlaceOf) {
+  constructor(store: JobStore, placeOf: DescribeRegistration) {
     this.#store = store;
     this.#placeOf = placeOf;
   }

@@ -1,5 +1,5 @@
 import { checkQueue } from '@holdfast/core';
-import { FROM_PROVIDERS } from '../async-options.js';
+import { ASYNC_OPTION_RULES } from '../async-options.js';
 import {
   type NamedQueue,
   type QueueSettings,
@@ -25,7 +25,7 @@ export function checkRegistered(options: RegisterQueueOptions): void {
 
 /** @throws InvalidArgumentError, also for settings that stand beside what makes them */
 export function checkRegisteredAsync(options: RegisterQueueAsyncOptions): void {
-  checkOptions('registerQueueAsync', options, { ...NAMED, ...FROM_PROVIDERS });
+  checkOptions('registerQueueAsync', options, { ...NAMED, ...ASYNC_OPTION_RULES });
 }
 
 /** What is said of a queue, wherever it comes from. @throws InvalidArgumentError, InvalidDefaultsError */

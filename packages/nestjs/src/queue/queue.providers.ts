@@ -47,7 +47,7 @@ function registered(
       ...settingsProviders,
       {
         // Beside the queue, which a test may override: its worker has to know them all the same.
-        provide: `HoldfastQueueSettingsHeard(${token})`,
+        provide: `HoldfastQueueSettingsApplied(${token})`,
         useFactory: (connection: Connection, made: QueueSettings): Promise<void> =>
           connection.queues.hear(registration, made).catch((error: unknown) => connection.refuse(error)),
         inject: [connectionToken(named.connection), settingsToken(named)],

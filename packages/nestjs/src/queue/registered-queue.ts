@@ -9,7 +9,7 @@ import { type QueueRegistration } from './queue-registration.js';
 import { checkSettings } from './queue-settings.js';
 
 /** Names the modules behind a registration, for messages. */
-export type PlaceOf = (registration: QueueRegistration) => string;
+export type DescribeRegistration = (registration: QueueRegistration) => string;
 
 /** A factory that waits for the queue that waits for it would hang the boot without a word. */
 const FACTORIES_MS = 30_000;
@@ -18,7 +18,7 @@ const FACTORIES_MS = 30_000;
 export class RegisteredQueue {
   readonly #name: string;
   readonly #store: JobStore;
-  readonly #placeOf: PlaceOf;
+  readonly #placeOf: DescribeRegistration;
   readonly #waits: JobWaits;
   readonly #silent = new Set<QueueRegistration>();
   readonly #heard = new Set<QueueRegistration>();
@@ -26,7 +26,7 @@ export class RegisteredQueue {
   #waiting: (() => void)[] = [];
   #queue: Queue | undefined;
 
-  constructor(name: string, store: JobStore, placeOf: PlaceOf, waits: JobWaits) {
+  constructor(name: string, store: JobStore, placeOf: DescribeRegistration, waits: JobWaits) {
     this.#name = name;
     this.#store = store;
     this.#placeOf = placeOf;

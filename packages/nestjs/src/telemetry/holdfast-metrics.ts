@@ -1,6 +1,6 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { checkOptions, FLAG } from '../option-rules.js';
-import { Fleet } from '../worker/worker-registry.js';
+import { WorkerRegistry } from '../worker/worker-registry.js';
 import { Instruments, type Measurement } from './measurement.js';
 import { metricText, type Sample } from './metric.js';
 import { METRICS, METRICS_WITH_DEPRECATED, type Metric } from './metrics.js';
@@ -24,10 +24,10 @@ export interface MetricsOptions {
  */
 @Injectable()
 export class HoldfastMetrics implements OnApplicationShutdown {
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
   #instruments: Instruments | undefined;
 
-  constructor(fleet: Fleet) {
+  constructor(fleet: WorkerRegistry) {
     this.#fleet = fleet;
   }
 

@@ -1,5 +1,5 @@
 import { type JobFacts } from '@holdfast/core';
-import { IS_LAST, WORKER_EVENTS } from '../worker/job-scopes.js';
+import { ENDS_ATTEMPT, WORKER_EVENTS } from '../worker/job-scopes.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { Histogram } from './histogram.js';
 import { type Labels, type Sample } from './metric.js';
@@ -38,7 +38,7 @@ export class JobMeter {
     for (const outcome of WORKER_EVENTS) {
       if (outcome === 'error' || outcome === 'blocked') continue;
       worker.on(outcome, (event) => {
-        if (IS_LAST[outcome](event as never)) this.#count(worker, outcome, event);
+        if (ENDS_ATTEMPT[outcome](event as never)) this.#count(worker, outcome, event);
       });
     }
     worker.on('error', ({ during }) => count(this.#errors, { ...labelsOf(worker), during }));

@@ -2,7 +2,7 @@ import { JOB_STATES, type QueueSummary, type StoreHealth, type StoreMetrics } fr
 import { isInternalQueue } from '@holdfast/contract/rules';
 import { type Connection } from '../connection/connection.js';
 import { type QueueWorkerReport } from '../worker/queue-worker.js';
-import { type Fleet } from '../worker/worker-registry.js';
+import { type WorkerRegistry } from '../worker/worker-registry.js';
 import { EventLoopDelay, type Percentiles } from './event-loop-delay.js';
 import { JobMeter } from './job-meter.js';
 import { type Labels, type Sample } from './metric.js';
@@ -26,20 +26,20 @@ interface StoreMeasurement {
 export interface Measurement {
   readonly nowMs: number;
   readonly stores: readonly StoreMeasurement[];
-  readonly fleet: Fleet;
+  readonly fleet: WorkerRegistry;
   readonly meter: JobMeter;
   readonly loopDelay: Percentiles;
 }
 
 /** Counts from construction on, and takes measurements. */
 export class Instruments {
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
   readonly #meter = new JobMeter();
   readonly #loopDelay = new EventLoopDelay();
   readonly #syncs = new Map<Connection, SyncDurations>();
   #measuring: Promise<Measurement> | undefined;
 
-  constructor(fleet: Fleet) {
+  constructor(fleet: WorkerRegistry) {
     this.#fleet = fleet;
     fleet.forEachWorker((worker) => this.#meter.listen(worker));
   }

@@ -1,9 +1,9 @@
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
-import { SURROUNDINGS } from '../runtime-overrides.js';
+import { RUNTIME_OVERRIDES } from '../runtime-overrides.js';
 import { HoldfastTesting } from './holdfast-testing.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
-import { TestSurroundings } from './test-overrides.js';
+import { TestOverrides } from './test-overrides.js';
 
 /**
  * Imported beside the application's modules, it puts stores in memory and a clock that stands still in the place of those that
@@ -12,8 +12,8 @@ import { TestSurroundings } from './test-overrides.js';
  */
 @Global()
 @Module({
-  providers: [TestSurroundings, HoldfastTesting, { provide: SURROUNDINGS, useExisting: TestSurroundings }],
-  exports: [HoldfastTesting, SURROUNDINGS],
+  providers: [TestOverrides, HoldfastTesting, { provide: RUNTIME_OVERRIDES, useExisting: TestOverrides }],
+  exports: [HoldfastTesting, RUNTIME_OVERRIDES],
 })
 export class HoldfastTestingModule {
   static forRoot(options: HoldfastTestingOptions): DynamicModule {

@@ -2,9 +2,9 @@ import { InvalidArgumentError, JOB_STATES, type JobFilter, type JobStore } from 
 import { type AdvanceOptions, type DrainOptions, type EnqueuedJob, type ExpectedJob } from '@holdfast/testing';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { Fleet } from '../worker/worker-registry.js';
+import { WorkerRegistry } from '../worker/worker-registry.js';
 import { type JobRun, JobRuns, type WorkDone } from './job-runs.js';
-import { TestSurroundings } from './test-overrides.js';
+import { TestOverrides } from './test-overrides.js';
 
 const ACTOR = { actor: 'HoldfastTesting.reset' };
 const PAGE_JOBS = 200;
@@ -12,19 +12,19 @@ const PAGE_JOBS = 200;
 /** Works on jobs when a test says so, and answers what was enqueued and done. */
 @Injectable()
 export class HoldfastTesting implements OnApplicationBootstrap {
-  readonly #surroundings: TestSurroundings;
+  readonly #overrides: TestOverrides;
   readonly #modules: ModuleRef;
   readonly #runs = new JobRuns();
   #up = false;
 
-  constructor(surroundings: TestSurroundings, modules: ModuleRef) {
-    this.#surroundings = surroundings;
+  constructor(overrides: TestOverrides, modules: ModuleRef) {
+    this.#overrides = overrides;
     this.#modules = modules;
   }
 
   /** What the clock of stores and workers shows, in epoch milliseconds. `advance` moves it, nothing else does. */
   get now(): number {
-    return this.#surroundings.clock.now();
+    return this.#overrides.clock.now();
   }
 
   /** Every attempt that has ended, in order, and how. */
@@ -38,44 +38,44 @@ export class HoldfastTesting implements OnApplicationBootstrap {
    * @throws StillWorkingError if they do not end in time; EndlessWorkError if there is always another job.
    */
   async drain(options?: DrainOptions): Promise<WorkDone> {
-    return this.#work(() => this.#surroundings.workers.drain(options));
+    return this.#work(() => this.#overrides.workers.drain(options));
   }
 
   /** Lets time pass for stores and workers, and works on what comes due on the way. Answers what was done. */
   async advance(ms: number, options?: AdvanceOptions): Promise<WorkDone> {
     if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new InvalidArgumentError('ms', ms, 'a time from 0 on');
-    return this.#work(() => this.#surroundings.workers.advance(ms, options));
+    return this.#work(() => this.#overrides.workers.advance(ms, options));
   }
 
   /** The jobs that the queues of the application stored, in order: all, or those that match. */
   enqueued(expected?: ExpectedJob): EnqueuedJob[] {
-    return this.#surroundings.enqueued.all(expected);
+    return this.#overrides.enqueued.all(expected);
   }
 
   /** Answers the jobs that match: at least one, or as many as `times` says. @throws AssertionError with all that was enqueued. */
   expectEnqueued(expected: ExpectedJob, { times }: { readonly times?: number } = {}): EnqueuedJob[] {
-    return this.#surroundings.enqueued.expect(expected, times);
+    return this.#overrides.enqueued.expect(expected, times);
   }
 
   /** @throws AssertionError with all that was enqueued. */
   expectNotEnqueued(expected: ExpectedJob = {}): void {
-    this.#surroundings.enqueued.expect(expected, 0);
+    this.#overrides.enqueued.expect(expected, 0);
   }
 
   /** For tests that share an application: no job is left, no queue paused, no request id or dedupe key known, and nothing was enqueued or done. Time stays where it is. */
   async reset(): Promise<void> {
-    for (const store of this.#surroundings.stores) {
+    for (const store of this.#overrides.stores) {
       await empty(store);
       store.forgetRequestsAndWindows();
     }
-    this.#surroundings.enqueued.clear();
+    this.#overrides.enqueued.clear();
     this.#runs.clear();
   }
 
   onApplicationBootstrap(): void {
     if (this.#up) return;
-    this.#modules.get(Fleet, { strict: false }).forEachWorker((worker) => this.#runs.listen(worker));
-    this.#surroundings.afterEnqueue = () => this.#surroundings.workers.drain(this.#surroundings.inlineDrain);
+    this.#modules.get(WorkerRegistry, { strict: false }).forEachWorker((worker) => this.#runs.listen(worker));
+    this.#overrides.afterEnqueue = () => this.#overrides.workers.drain(this.#overrides.inlineDrain);
     this.#up = true;
   }
 

@@ -12,7 +12,7 @@ import {
 } from '@holdfast/testing';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
-import { type Surroundings } from '../runtime-overrides.js';
+import { type RuntimeOverrides } from '../runtime-overrides.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 
 /** The same chance in each run: retries come at the same moments. */
@@ -20,7 +20,7 @@ const SEED = 1;
 
 /** Stores in memory, a clock that tests move, and workers that are held back. */
 @Injectable()
-export class TestSurroundings implements Surroundings {
+export class TestOverrides implements RuntimeOverrides {
   readonly clock: VirtualClock;
   readonly workers: HeldWorkers;
   readonly enqueued = new EnqueuedJobs();
@@ -48,7 +48,7 @@ export class TestSurroundings implements Surroundings {
     return store;
   }
 
-  storeOfWorkers(store: JobStore): JobStore {
+  storeForWorkers(store: JobStore): JobStore {
     return this.workers.hold(store);
   }
 
@@ -61,12 +61,12 @@ export class TestSurroundings implements Surroundings {
     return this.#drainIfInline();
   }
 
-  letEnd(closing: Promise<void>): Promise<void> {
+  awaitWorkerClose(closing: Promise<void>): Promise<void> {
     return this.workers.during(closing);
   }
 
   meet(connection: Connection): void {
-    if (this.#inline) connection.putAround((_job, _context, work) => this.#inHandler.run(true, work));
+    if (this.#inline) connection.addAround((_job, _context, work) => this.#inHandler.run(true, work));
     connection.interceptEnqueue(async (jobs, enqueue) => {
       const answers = await enqueue(jobs);
       for (const [index, job] of jobs.entries()) this.#note(job, answers[index]!, connection);

@@ -10,7 +10,7 @@ import { ProcessorExplorer } from '../processor/processor-explorer.js';
 import { HoldfastMetrics } from '../telemetry/holdfast-metrics.js';
 import { HoldfastWorkers } from './holdfast-workers.js';
 import { WorkerFactory } from './worker-factory.js';
-import { Fleet } from './worker-registry.js';
+import { WorkerRegistry } from './worker-registry.js';
 
 /** One in the application, however many stores it has. */
 @Global()
@@ -19,7 +19,7 @@ import { Fleet } from './worker-registry.js';
   providers: [
     ProcessorExplorer,
     ProcessorCalls,
-    Fleet,
+    WorkerRegistry,
     WorkerFactory,
     WorkerLifecycle,
     HoldfastWorkers,

@@ -6,7 +6,7 @@ import {
 } from '@nestjs/common';
 import { WorkerLifecycle } from '../lifecycle/worker-lifecycle.js';
 import { type QueueWorkerReport } from './queue-worker.js';
-import { Fleet } from './worker-registry.js';
+import { WorkerRegistry } from './worker-registry.js';
 
 /**
  * The workers of the application, one for each queue that has processors. They start after the last
@@ -15,9 +15,9 @@ import { Fleet } from './worker-registry.js';
 @Injectable()
 export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
   readonly #lifecycle: WorkerLifecycle;
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
 
-  constructor(lifecycle: WorkerLifecycle, fleet: Fleet) {
+  constructor(lifecycle: WorkerLifecycle, fleet: WorkerRegistry) {
     this.#lifecycle = lifecycle;
     this.#fleet = fleet;
   }

@@ -10,7 +10,7 @@ export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('failed', (event) => logger.warn(retryLine(event)));
   worker.on('dead', ({ job, error, durationMs }) => {
     logger.error(
-      `${nameOf(job)} failed after ${Math.round(durationMs)} ms and is dead: ${whatOf(error)}`,
+      `${nameOf(job)} failed after ${Math.round(durationMs)} ms and is dead: ${summaryOf(error)}`,
       stackOf(error),
     );
   });
@@ -52,8 +52,8 @@ export function errorEntry(
   { error, during, job }: WorkerEvents['error'],
 ): [line: string, stack?: string | undefined] {
   const who = job === undefined ? `Worker ${worker}` : nameOf(job);
-  if (during !== 'result') return [`${who} met an error during ${during}: ${whatOf(error)}`, stackOf(error)];
-  const line = `${who} has done its work, but its result is not kept: ${whatOf(error)}`;
+  if (during !== 'result') return [`${who} met an error during ${during}: ${summaryOf(error)}`, stackOf(error)];
+  const line = `${who} has done its work, but its result is not kept: ${summaryOf(error)}`;
   // A full disk brings one for each job, and the stacks of our own errors show nothing of the application.
   return error instanceof HoldfastError ? [line] : [line, stackOf(error)];
 }
@@ -69,7 +69,7 @@ function nameOf({ id, queue, name, attempt, maxAttempts }: JobFacts): string {
 }
 
 /** The class and the first line of the message, as the job stores them, with the innermost cause. */
-function whatOf(error: unknown): string {
+function summaryOf(error: unknown): string {
   const { class: name, message, stack } = toJobError(error);
   const summary = message.replace(/\n[\s\S]*?(?= \(caused by [^\n]*\)$|$)/, '');
   if (stack === undefined) return summary;
@@ -78,7 +78,7 @@ function whatOf(error: unknown): string {
 
 /** What is said of an attempt that failed and will be followed by another. */
 export function retryLine({ job, error, durationMs }: WorkerEvents['failed']): string {
-  const what = `${whatOf(error)}${placeOf(error)}`;
+  const what = `${summaryOf(error)}${placeOf(error)}`;
   return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be tried again: ${what}`;
 }
 

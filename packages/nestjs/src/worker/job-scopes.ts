@@ -5,7 +5,7 @@ import { JobScope } from '../processor/job-scope.js';
  * Which events are the last of an attempt. `leaseLost` and `cancelled` are, but the handler may still be at work. Complete because the
  * compiler says so: an attempt whose last event is not known here would never be forgotten.
  */
-export const IS_LAST: Record<keyof WorkerEvents, (event: never) => boolean> = {
+export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean> = {
   completed: () => true,
   failed: () => true,
   dead: () => true,
@@ -20,7 +20,7 @@ export const IS_LAST: Record<keyof WorkerEvents, (event: never) => boolean> = {
   error: ({ during }: WorkerEvents['error']) => during === 'settle',
 };
 
-export const WORKER_EVENTS = Object.keys(IS_LAST) as (keyof WorkerEvents)[];
+export const WORKER_EVENTS = Object.keys(ENDS_ATTEMPT) as (keyof WorkerEvents)[];
 
 /** The scopes of attempts under way in one worker, for hooks that share them. */
 export class JobScopes {
@@ -49,7 +49,7 @@ export class JobScopes {
     for (const name of WORKER_EVENTS) {
       worker.on(name, (event) => {
         const token = event.job?.token;
-        if (token !== undefined && IS_LAST[name](event as never) && !this.#runaways.has(token))
+        if (token !== undefined && ENDS_ATTEMPT[name](event as never) && !this.#runaways.has(token))
           this.#open.delete(token);
       });
     }

@@ -41,9 +41,9 @@ function created({ queue, places }: QueueWorkerPlan, options: Parameters<typeof 
   }
 }
 
-function timeAndStore({ store, surroundings }: Connection): Pick<WorkerOptions, 'store'> & { readonly clock?: Clock } {
-  if (surroundings === undefined) return { store };
-  return { store: surroundings.storeOfWorkers(store), clock: surroundings.clock };
+function timeAndStore({ store, overrides }: Connection): Pick<WorkerOptions, 'store'> & { readonly clock?: Clock } {
+  if (overrides === undefined) return { store };
+  return { store: overrides.storeForWorkers(store), clock: overrides.clock };
 }
 
 /** Hooks of singletons need nothing of the attempt that they are told of. */

@@ -2,8 +2,8 @@ import { type JobStore } from '@holdfast/contract';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
 /** For jobs that others enqueued. */
-const LOOK_EVERY_MS = 60_000;
-const LOOK_JOBS = 200;
+const POLL_INTERVAL_MS = 60_000;
+const POLL_JOBS_MAX = 200;
 /** Names are few; where they are not, somebody makes them up, and hears of the first ones. */
 const NAMES_MAX = 100;
 
@@ -37,7 +37,7 @@ export class UnhandledNames {
 
   start(): void {
     if (this.#timer !== undefined) return;
-    this.#timer = setInterval(() => void this.look(), LOOK_EVERY_MS).unref();
+    this.#timer = setInterval(() => void this.look(), POLL_INTERVAL_MS).unref();
     void this.look();
   }
 
@@ -55,7 +55,7 @@ export class UnhandledNames {
   /** Never rejects: a store that fails is told of by its worker. */
   async look(): Promise<void> {
     try {
-      const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: LOOK_JOBS });
+      const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
       for (const { name } of rows) this.note(name);
     } catch {
       // The next look may find it open again.

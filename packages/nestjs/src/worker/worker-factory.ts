@@ -6,19 +6,19 @@ import { ProcessorExplorer } from '../processor/processor-explorer.js';
 import { type FoundProcessor } from '../processor/processor-metadata.js';
 import { QueueWorker } from './queue-worker.js';
 import { isPlanOf, planWorkers, type QueueWorkerPlan } from './worker-plans.js';
-import { Fleet } from './worker-registry.js';
+import { WorkerRegistry } from './worker-registry.js';
 
 /** Fills the `Fleet` with the connections and processors of modules: at boot, and after each lazy load. */
 @Injectable()
 export class WorkerFactory {
   readonly #explorer: ProcessorExplorer;
   readonly #calls: ProcessorCalls;
-  readonly #fleet: Fleet;
+  readonly #fleet: WorkerRegistry;
   readonly #searched = new WeakSet<NestModule>();
   #processors: readonly FoundProcessor[] = [];
   #plans: readonly QueueWorkerPlan[] = [];
 
-  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, fleet: Fleet) {
+  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, fleet: WorkerRegistry) {
     this.#explorer = explorer;
     this.#calls = calls;
     this.#fleet = fleet;

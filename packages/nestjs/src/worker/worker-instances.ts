@@ -94,7 +94,7 @@ export class WorkerInstances {
     const known = this.#closing.get(worker);
     if (known !== undefined) return known;
     const closed = worker.close();
-    const closing = (this.#plan.connection.surroundings?.letEnd(closed) ?? closed).finally(() => {
+    const closing = (this.#plan.connection.overrides?.awaitWorkerClose(closed) ?? closed).finally(() => {
       this.#open.delete(worker);
       this.#closing.delete(worker);
     });

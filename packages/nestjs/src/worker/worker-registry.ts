@@ -4,7 +4,7 @@ import { type QueueWorker } from './queue-worker.js';
 
 /** What this application runs: its stores, and the workers of their queues. Known once modules are initialized. */
 @Injectable()
-export class Fleet {
+export class WorkerRegistry {
   connections: readonly Connection[] = [];
   readonly #meetWorkers: ((worker: QueueWorker) => void)[] = [];
   #workers: readonly QueueWorker[] = [];

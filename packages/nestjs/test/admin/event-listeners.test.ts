@@ -7,7 +7,7 @@ import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
 import { PLATFORMS, startAdminApp, viewer } from './admin-app.js';
 
 const EVENTS = '/admin/queues/api/v1/events';
-const STREAMS_OF_ONE_MAX = 10;
+const STREAMS_PER_ACTOR_MAX = 10;
 
 class Gate {
   open: () => void = () => {};
@@ -37,14 +37,14 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
       settings: {
         authorize: async ({ request }) => {
           const { socket } = request as IncomingMessage;
-          if (sockets.push(socket) === STREAMS_OF_ONE_MAX) allCame.open();
+          if (sockets.push(socket) === STREAMS_PER_ACTOR_MAX) allCame.open();
           await known.opened;
           return { role: 'viewer', actor: 'victor@example.org' };
         },
       },
     });
     onTestFinished(() => app.close());
-    const leavers = Array.from({ length: STREAMS_OF_ONE_MAX }, () => get(`${app.origin}${EVENTS}`));
+    const leavers = Array.from({ length: STREAMS_PER_ACTOR_MAX }, () => get(`${app.origin}${EVENTS}`));
     for (const leaver of leavers) leaver.on('error', () => {});
     await allCame.opened;
     for (const leaver of leavers) leaver.destroy();

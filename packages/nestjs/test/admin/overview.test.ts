@@ -1,7 +1,7 @@
 import type { AttentionResponse, NewJob, OverviewResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { LOOK_SHARED_MS } from '../../src/admin/queues/queue-snapshots.js';
+import { SNAPSHOT_MAX_AGE_MS } from '../../src/admin/queues/queue-snapshots.js';
 import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
@@ -65,7 +65,7 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
     const names = async () => (await overview()).queues.map(({ name }) => name);
     expect(await names()).toEqual([]);
     await enqueue();
-    nowMs += LOOK_SHARED_MS - 1;
+    nowMs += SNAPSHOT_MAX_AGE_MS - 1;
     expect(await names()).toEqual([]);
     nowMs += 1;
     expect(await names()).toEqual(['mail']);

@@ -8,6 +8,6 @@ export function actingPerson({ actor, role }: AdminIdentity, reason = ''): Actin
 }
 
 /** As the store notes it. */
-export function actedBy({ actor, reason }: ActingPerson): ActionOrigin {
+export function actionOrigin({ actor, reason }: ActingPerson): ActionOrigin {
   return reason === undefined ? { actor } : { actor, reason };
 }

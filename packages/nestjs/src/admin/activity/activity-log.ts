@@ -4,12 +4,12 @@ import { HoldfastError } from '@holdfast/contract';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
-import { enqueueOwn } from '../queues/enqueue-internal.js';
-import { QueueLooks } from '../queues/queue-snapshots.js';
+import { enqueueInternal } from '../queues/enqueue-internal.js';
+import { QueueSnapshots } from '../queues/queue-snapshots.js';
 import { fullPage } from './full-page.js';
 
 export const ACTIVITY_QUEUE = 'holdfast.activity';
-export const ACTIVITY_KEPT = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
+export const ACTIVITY_RETENTION = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
 
 /** An entry waits until shortly before it is too old; nobody claims jobs of this queue. */
 const SPARE_MS = 60_000;
@@ -18,13 +18,13 @@ const PAGE_ROWS = 200;
 const ENTRIES = { queue: ACTIVITY_QUEUE, state: 'scheduled' } as const;
 
 /** An entry that is under way: the same key writes it anew. */
-export interface BegunEntry {
+export interface PendingEntry {
   readonly key: string;
-  readonly entry: KeptEntry;
+  readonly entry: StoredEntry;
 }
 
 /** As the store keeps it. */
-export type KeptEntry = Omit<ActivityEntry, 'id'>;
+export type StoredEntry = Omit<ActivityEntry, 'id'>;
 
 type Ended = Pick<ActivityEntry, 'status' | 'outcome' | 'cloned' | 'error' | 'uncertain'>;
 
@@ -42,14 +42,14 @@ export interface ActingPerson {
 @Injectable()
 export class ActivityLog {
   readonly #store: JobStore;
-  readonly #looks: QueueLooks;
+  readonly #looks: QueueSnapshots;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #logger = new Logger('HoldfastAdmin');
   #written = 0;
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueLooks,
+    looks: QueueSnapshots,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
@@ -66,15 +66,15 @@ export class ActivityLog {
     outcomeOf: (answer: Answer) => ActionOutcome | undefined,
   ): Promise<Answer> {
     const begun = await this.begin(by, act, target);
-    return this.carryOut(begun, run, (answer) => {
+    return this.execute(begun, run, (answer) => {
       const outcome = outcomeOf(answer);
       return outcome === undefined ? {} : { outcome };
     });
   }
 
   /** Does an act that has begun, and notes how it ended. */
-  async carryOut<Answer>(
-    begun: BegunEntry,
+  async execute<Answer>(
+    begun: PendingEntry,
     run: () => Promise<Answer>,
     notedOf: (answer: Answer) => Pick<ActivityEntry, 'outcome' | 'cloned'>,
   ): Promise<Answer> {
@@ -93,7 +93,7 @@ export class ActivityLog {
     act: string,
     target: ActivityEntry['target'],
     key: string = randomUUID(),
-  ): Promise<BegunEntry> {
+  ): Promise<PendingEntry> {
     return (await this.beginOnce(by, act, target, key)).begun;
   }
 
@@ -103,7 +103,7 @@ export class ActivityLog {
     act: string,
     target: ActivityEntry['target'],
     key: string,
-  ): Promise<{ begun: BegunEntry; before?: KeptEntry }> {
+  ): Promise<{ begun: PendingEntry; before?: StoredEntry }> {
     const entry = { atMs: this.#clock.now(), ...by, act, target, status: 'begun' as const };
     const begun = { key, entry };
     const written = await this.#write(begun, 'keep');
@@ -113,12 +113,12 @@ export class ActivityLog {
     return before === undefined ? { begun } : { begun, before: contents(before) };
   }
 
-  async end(begun: BegunEntry, outcome: ActionOutcome | undefined, error?: string): Promise<void> {
+  async end(begun: PendingEntry, outcome: ActionOutcome | undefined, error?: string): Promise<void> {
     const ended = error === undefined ? { status: 'done' as const } : { status: 'failed' as const, error };
     await this.#end(begun, { ...ended, ...(outcome === undefined ? {} : { outcome }) });
   }
 
-  async #end({ key, entry }: BegunEntry, ended: Ended): Promise<void> {
+  async #end({ key, entry }: PendingEntry, ended: Ended): Promise<void> {
     // Also after an error: a part may have been done.
     this.#looks.forget();
     await this.#write({ key, entry: { ...entry, ...ended } }, 'replace');
@@ -136,17 +136,17 @@ export class ActivityLog {
    * A store that takes no jobs, because its disk is full, must still let operators make room: the act goes on, and its record in the log
    * has actor and reason all the same.
    */
-  async #write({ key, entry }: BegunEntry, onConflict: 'keep' | 'replace'): Promise<Enqueued | undefined> {
+  async #write({ key, entry }: PendingEntry, onConflict: 'keep' | 'replace'): Promise<Enqueued | undefined> {
     const job = {
       queue: ACTIVITY_QUEUE,
       name: entry.act,
       payload: JSON.stringify(entry),
-      delayMs: ACTIVITY_KEPT.ageMs - SPARE_MS,
-      expiresInMs: ACTIVITY_KEPT.ageMs,
+      delayMs: ACTIVITY_RETENTION.ageMs - SPARE_MS,
+      expiresInMs: ACTIVITY_RETENTION.ageMs,
       dedupe: { key, onConflict },
     };
     try {
-      const [written] = await enqueueOwn(this.#store, job);
+      const [written] = await enqueueInternal(this.#store, job);
       return written;
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.code !== 'STORE_FULL') throw error;
@@ -159,7 +159,7 @@ export class ActivityLog {
   async #trim(): Promise<void> {
     try {
       const [queue] = await this.#store.queues([ACTIVITY_QUEUE]);
-      if ((queue?.counts.scheduled ?? 0) > ACTIVITY_KEPT.count) await this.#removeOld();
+      if ((queue?.counts.scheduled ?? 0) > ACTIVITY_RETENTION.count) await this.#removeOld();
     } catch (error) {
       this.#logger.warn(`Old entries of activity were not removed: ${String(error)}`);
     }
@@ -169,7 +169,7 @@ export class ActivityLog {
     let cursor: string | undefined;
     for (let seen = 0; ; seen += PAGE_ROWS) {
       const page = await fullPage(this.#store, ENTRIES, PAGE_ROWS, cursor);
-      if (seen >= ACTIVITY_KEPT.count && page.rows.length > 0) {
+      if (seen >= ACTIVITY_RETENTION.count && page.rows.length > 0) {
         await this.#store.remove({ ids: page.rows.map(({ id }) => id) }, { actor: 'holdfast', reason: 'too old' });
       }
       if (page.next === undefined) return;
@@ -185,6 +185,6 @@ function failedWith(error: unknown): Ended {
   return known?.outcome === 'rejected' ? failed : { ...failed, uncertain: true };
 }
 
-function contents({ payload }: JobDetail): KeptEntry {
-  return JSON.parse(String(payload)) as KeptEntry;
+function contents({ payload }: JobDetail): StoredEntry {
+  return JSON.parse(String(payload)) as StoredEntry;
 }

@@ -4,7 +4,7 @@ import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { PAGE_QUERY, validate } from '../http/request-schema.js';
-import { ACTIVITY_KEPT, ActivityLog } from './activity-log.js';
+import { ACTIVITY_RETENTION, ActivityLog } from './activity-log.js';
 
 const ENTRIES_DEFAULT = 50;
 
@@ -22,6 +22,6 @@ export class ActivityController {
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { limit = ENTRIES_DEFAULT, cursor } = validate(PAGE_QUERY, request.query, 'query');
     const page = await this.#log.list(limit, cursor);
-    this.#reply.json<ActivityResponse>(response, { ...page, kept: ACTIVITY_KEPT });
+    this.#reply.json<ActivityResponse>(response, { ...page, kept: ACTIVITY_RETENTION });
   }
 }

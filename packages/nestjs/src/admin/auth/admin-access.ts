@@ -2,8 +2,8 @@ import { type AdminRole, HoldfastError, InvalidArgumentError } from '@holdfast/c
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
-import { Refusal } from '../http/api-error.js';
-import { comesFromThisMachine } from './loopback.js';
+import { ApiError } from '../http/api-error.js';
+import { isLocalRequest } from './loopback.js';
 import { PasswordLogin } from './password-login.js';
 import { ROLES } from './roles.js';
 
@@ -43,7 +43,7 @@ export class AdminAccess implements OnModuleInit {
   async admit(request: AdminRequest, response: unknown, needed: AdminRole): Promise<void> {
     const identity = await this.#identify(request, response);
     if (ROLES.indexOf(identity.role) < ROLES.indexOf(needed)) {
-      throw new Refusal(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${identity.role}.`);
+      throw new ApiError(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${identity.role}.`);
     }
     this.#admitted.set(request, identity);
   }
@@ -66,14 +66,14 @@ export class AdminAccess implements OnModuleInit {
       // Its message is written for operators, and whoever asks here may be anybody.
       throw cause instanceof HoldfastError ? new Error('authorize failed.', { cause }) : cause;
     }
-    if (identity === null) throw new Refusal(403, 'ACCESS_DENIED', 'You may not use this dashboard.');
+    if (identity === null) throw new ApiError(403, 'ACCESS_DENIED', 'You may not use this dashboard.');
     return checked(identity);
   }
 
   #identifyLocally(request: AdminRequest): AdminIdentity {
     const { allowLoopbackInDevelopment } = this.#options;
-    if (allowLoopbackInDevelopment === true && !inProduction() && comesFromThisMachine(request)) return LOCAL_DEVELOPER;
-    throw new Refusal(403, 'ACCESS_CLOSED', closedBecause(this.#options));
+    if (allowLoopbackInDevelopment === true && !inProduction() && isLocalRequest(request)) return LOCAL_DEVELOPER;
+    throw new ApiError(403, 'ACCESS_CLOSED', closedBecause(this.#options));
   }
 }
 

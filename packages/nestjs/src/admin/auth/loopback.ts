@@ -15,7 +15,7 @@ const FORWARDING_HEADERS = [
  * Whether a person at this very machine sent the request. The peer alone proves nothing: a proxy on this machine has a loopback
  * address for all the world, and a foreign name may resolve to 127.0.0.1 in a browser here.
  */
-export function comesFromThisMachine(request: AdminRequest): boolean {
+export function isLocalRequest(request: AdminRequest): boolean {
   if (!LOOPBACK_PEER.test(request.socket.remoteAddress ?? '')) return false;
   if (FORWARDING_HEADERS.some((name) => request.headers[name] !== undefined)) return false;
   const url = `http://${request.headers.host ?? ''}`;

@@ -5,7 +5,7 @@ import { HttpAdapterHost } from '@nestjs/core';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions, mountPath } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { clientAddress, LoginThrottle } from './login-throttle.js';
 
 interface Credentials {
@@ -92,9 +92,9 @@ export class PasswordLogin {
       .digest();
   }
 
-  #challenge(response: unknown, message: string): Refusal {
+  #challenge(response: unknown, message: string): ApiError {
     this.#host.httpAdapter.setHeader(response, 'WWW-Authenticate', 'Basic realm="Holdfast", charset="UTF-8"');
-    return new Refusal(401, 'LOGIN_REQUIRED', message);
+    return new ApiError(401, 'LOGIN_REQUIRED', message);
   }
 }
 
@@ -105,7 +105,7 @@ function basicCredentials(authorization = ''): Credentials | undefined {
   return colon < 0 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }
 
-function throttled(waitMs: number): Refusal {
+function throttled(waitMs: number): ApiError {
   const message = `Too many failed logins. Try again in ${Math.ceil(waitMs / 1000)} s.`;
-  return new Refusal(429, 'TOO_MANY_LOGINS', message, undefined, waitMs);
+  return new ApiError(429, 'TOO_MANY_LOGINS', message, undefined, waitMs);
 }

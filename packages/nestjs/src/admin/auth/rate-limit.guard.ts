@@ -1,6 +1,6 @@
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import type { AdminRequest } from '../http/admin-request.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { AdminAccess } from './admin-access.js';
 import { TokenBuckets } from './token-buckets.js';
 
@@ -8,7 +8,7 @@ const ACTORS_MAX = 1000;
 
 /** Limits each actor's request rate, so that one person or script cannot starve the store's workers. */
 @Injectable()
-export class RequestBudgetGuard implements CanActivate {
+export class RateLimitGuard implements CanActivate {
   readonly #access: AdminAccess;
   readonly #reads = new TokenBuckets({ burst: 300, perSecond: 50 }, ACTORS_MAX);
   readonly #writes = new TokenBuckets({ burst: 60, perSecond: 5 }, ACTORS_MAX);
@@ -24,7 +24,7 @@ export class RequestBudgetGuard implements CanActivate {
     const nowMs = performance.now();
     const waitMs = buckets.waitMs(actor, nowMs);
     if (waitMs > 0) {
-      throw new Refusal(429, 'TOO_MANY_REQUESTS', 'Too many requests. Nothing was changed.', undefined, waitMs);
+      throw new ApiError(429, 'TOO_MANY_REQUESTS', 'Too many requests. Nothing was changed.', undefined, waitMs);
     }
     buckets.take(actor, nowMs);
     return true;

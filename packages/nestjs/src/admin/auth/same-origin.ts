@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { isUpload } from '../job-files/uploaded-file.js';
 
 const JSON_TYPE = /^application\/json\s*(;|$)/i;
@@ -11,18 +11,18 @@ const JSON_TYPE = /^application\/json\s*(;|$)/i;
  */
 export function requireSameOrigin(headers: IncomingHttpHeaders): void {
   if (!JSON_TYPE.test(headers['content-type'] ?? '') && !isUpload(headers['content-type'])) {
-    throw new Refusal(415, 'NOT_JSON', 'The request must have Content-Type: application/json.');
+    throw new ApiError(415, 'NOT_JSON', 'The request must have Content-Type: application/json.');
   }
   if (headers['x-holdfast-request'] !== '1') throw crossSite('it lacks the header X-Holdfast-Request: 1');
-  requireOwnPage(headers);
+  requireSameOriginSource(headers);
 }
 
 /** A browser names the origin of each page that asks to read from another one; scripts and links name none. @throws Refusal */
-export function refuseOtherOrigin(headers: IncomingHttpHeaders): void {
-  if (headers.origin !== undefined) requireOwnPage(headers);
+export function rejectCrossOrigin(headers: IncomingHttpHeaders): void {
+  if (headers.origin !== undefined) requireSameOriginSource(headers);
 }
 
-function requireOwnPage(headers: IncomingHttpHeaders): void {
+function requireSameOriginSource(headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
   if (site === undefined && headers.origin === undefined) {
     throw crossSite('it does not say where it comes from. A script must send Sec-Fetch-Site: same-origin');
@@ -33,8 +33,8 @@ function requireOwnPage(headers: IncomingHttpHeaders): void {
   if (site !== undefined && site !== 'same-origin') throw crossSite('it does not come from a page of this origin');
 }
 
-function crossSite(reason: string): Refusal {
-  return new Refusal(403, 'CROSS_SITE_REQUEST', `The request was refused, because ${reason}. Nothing was changed.`);
+function crossSite(reason: string): ApiError {
+  return new ApiError(403, 'CROSS_SITE_REQUEST', `The request was refused, because ${reason}. Nothing was changed.`);
 }
 
 function originMatchesHost(headers: IncomingHttpHeaders): boolean {

@@ -1,17 +1,17 @@
 import type { JobDetail, JobFilter, JobId, JobStore } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { refinedFingerprints } from '../jobs/error-groups.js';
-import { NOTE_FORMAT, type OperationNote } from './bulk-operations.js';
-import { eventOf, filterOf, fittingStates } from './bulk-plan.js';
+import { type OperationRecord, RECORD_FORMAT } from './bulk-operations.js';
+import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
 
 /** The jobs of one store call, and where the operation continues after it. */
 export interface Batch {
   readonly ids: readonly JobId[];
-  readonly next: OperationNote['at'];
+  readonly next: OperationRecord['at'];
 }
 
 /** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
-export async function nextBatch(store: JobStore, note: OperationNote, limit: number): Promise<Batch | undefined> {
+export async function nextBatch(store: JobStore, note: OperationRecord, limit: number): Promise<Batch | undefined> {
   const { selection } = note;
   const batch =
     'ids' in selection
@@ -23,7 +23,7 @@ export async function nextBatch(store: JobStore, note: OperationNote, limit: num
 }
 
 /** Prepares a stored note for a new runner: counts what an interrupted batch changed, and upgrades an older format. */
-export async function resumedNote(store: JobStore, stored: OperationNote): Promise<OperationNote> {
+export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
   const { inFlight = [], ...note } = stored.format === undefined ? await upgraded(store, stored) : stored;
   const changed: JobId[] = [];
   // One at a time, because each job comes with its payload.
@@ -32,7 +32,7 @@ export async function resumedNote(store: JobStore, stored: OperationNote): Promi
 }
 
 /** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */
-function wasChangedBy(note: OperationNote, job: JobDetail | undefined): boolean {
+function wasChangedBy(note: OperationRecord, job: JobDetail | undefined): boolean {
   if (job === undefined) return true;
   const event = eventOf(note);
   return job.acts.some(
@@ -45,15 +45,19 @@ function wasChangedBy(note: OperationNote, job: JobDetail | undefined): boolean 
  * A note without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
  * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
  */
-async function upgraded(store: JobStore, note: OperationNote): Promise<OperationNote> {
+async function upgraded(store: JobStore, note: OperationRecord): Promise<OperationRecord> {
   const filter = filterOf(note);
-  if (filter === undefined) return { ...note, format: NOTE_FORMAT };
+  if (filter === undefined) return { ...note, format: RECORD_FORMAT };
   const base = filter.errorFingerprint;
   const groups = base === undefined ? {} : { fingerprints: [base, ...(await refinedFingerprints(store, base))] };
-  return { ...note, ...groups, format: NOTE_FORMAT, at: { step: 0 } };
+  return { ...note, ...groups, format: RECORD_FORMAT, at: { step: 0 } };
 }
 
-function batchOfIds({ at: { step }, missing }: OperationNote, all: readonly JobId[], limit: number): Batch | undefined {
+function batchOfIds(
+  { at: { step }, missing }: OperationRecord,
+  all: readonly JobId[],
+  limit: number,
+): Batch | undefined {
   const unknown = new Set(missing);
   const ids = [...new Set(all)].filter((id) => !unknown.has(id)).slice(step, step + limit);
   return ids.length === 0 ? undefined : { ids, next: { step: step + ids.length } };
@@ -61,7 +65,7 @@ function batchOfIds({ at: { step }, missing }: OperationNote, all: readonly JobI
 
 async function batchOfFilter(
   store: JobStore,
-  note: OperationNote,
+  note: OperationRecord,
   planned: JobFilter,
   limit: number,
 ): Promise<Batch | undefined> {
@@ -81,7 +85,7 @@ async function batchOfFilter(
   }
 }
 
-function stepFilters(note: OperationNote, filter: JobFilter): JobFilter[] {
+function stepFilters(note: OperationRecord, filter: JobFilter): JobFilter[] {
   const groups = note.fingerprints?.map((errorFingerprint) => ({ ...filter, errorFingerprint })) ?? [filter];
-  return fittingStates(note).flatMap((state) => groups.map((group) => ({ ...group, state })));
+  return eligibleStates(note).flatMap((state) => groups.map((group) => ({ ...group, state })));
 }

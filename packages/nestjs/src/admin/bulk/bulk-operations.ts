@@ -11,17 +11,17 @@ import type {
 } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { type ActingPerson, ActivityLog, type BegunEntry } from '../activity/activity-log.js';
+import { type ActingPerson, ActivityLog, type PendingEntry } from '../activity/activity-log.js';
 import { requestKey } from '../activity/request-key.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import type { Plan } from '../http/request-schema.js';
 import { ErrorGroups } from '../jobs/error-groups.js';
-import { enqueueOwn } from '../queues/enqueue-internal.js';
+import { enqueueInternal } from '../queues/enqueue-internal.js';
 import { filterOf } from './bulk-plan.js';
 
-const NOTES_QUEUE = 'holdfast.operations';
-const WISHES_QUEUE = 'holdfast.operation-wishes';
+const RECORDS_QUEUE = 'holdfast.operations';
+const REQUESTED_STATES_QUEUE = 'holdfast.operation-wishes';
 export const RUNS_QUEUE = 'holdfast.operation-runs';
 /** Of what is known of an operation, since it last changed. */
 const KEPT_MS = 30 * 86_400_000;
@@ -31,12 +31,12 @@ const LISTED_MAX = 100;
 const UNFINISHED = 'unfinished';
 
 /** Notes of the first release have no `format`. */
-export const NOTE_FORMAT = 2;
+export const RECORD_FORMAT = 2;
 
 export type Wish = 'run' | 'pause' | 'abort';
 
 /** What the store keeps of an operation. Only its runner writes it; what people want of it stands in a note of its own. */
-export interface OperationNote extends Omit<BulkOperation, 'id'> {
+export interface OperationRecord extends Omit<BulkOperation, 'id'> {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
@@ -46,7 +46,7 @@ export interface OperationNote extends Omit<BulkOperation, 'id'> {
   readonly wishId: JobId;
   /** Where the next batch begins: an index into the ids, or into the states together with a cursor of `browse`. */
   readonly at: { readonly step: number; readonly cursor?: string };
-  readonly activity: BegunEntry;
+  readonly activity: PendingEntry;
   /** The lease of who works on it; one with a later lease has taken over. */
   readonly runner?: string;
   /** The batch being applied. It is saved first, so that the next runner can count what a killed one changed. */
@@ -70,9 +70,9 @@ export interface Start {
   readonly missing: readonly JobId[];
 }
 
-export interface KnownOperation {
+export interface StoredOperation {
   readonly id: JobId;
-  readonly note: OperationNote;
+  readonly note: OperationRecord;
   readonly wish: Wish;
 }
 
@@ -113,7 +113,7 @@ export class BulkOperations {
     const { target } = plan;
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
-    const wish = await this.#keep(WISHES_QUEUE, key, { wish: 'run' }, 'keep');
+    const wish = await this.#keep(REQUESTED_STATES_QUEUE, key, { wish: 'run' }, 'keep');
     const label = await this.#labelOf(plan);
     const activity = await this.#activity.begin(
       by,
@@ -122,15 +122,15 @@ export class BulkOperations {
       key,
     );
     const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
-    const note: OperationNote = {
+    const note: OperationRecord = {
       ...target,
       ...by,
       ...label,
-      ...{ format: NOTE_FORMAT, key, wishKey: key, wishId: wish.id, activity, ratePerSecond, missing },
+      ...{ format: RECORD_FORMAT, key, wishKey: key, wishId: wish.id, activity, ratePerSecond, missing },
       ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
       ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
     };
-    const { id, outcome } = await this.#keep(NOTES_QUEUE, key, note, 'keep', UNFINISHED);
+    const { id, outcome } = await this.#keep(RECORDS_QUEUE, key, note, 'keep', UNFINISHED);
     if (outcome === 'duplicate') return this.#again(id, note);
     await this.#run(id, waitMs);
     return shown({ id, note, wish: 'run' });
@@ -144,10 +144,10 @@ export class BulkOperations {
   }
 
   /** What the request began before. Its run is missing where the server ended between the two. */
-  async #again(id: JobId, asked: OperationNote): Promise<BulkOperation> {
+  async #again(id: JobId, asked: OperationRecord): Promise<BulkOperation> {
     const known = await this.find(id);
     if (known === undefined) throw noSuchOperation();
-    if (!isSameStart(known.note, asked)) throw startedOtherwise();
+    if (!isSameStart(known.note, asked)) throw requestMismatch();
     const { status, startsAtMs } = known.note;
     if (status === 'waiting') await this.#run(id, Math.max(0, startsAtMs - this.#clock.now()));
     return shown(known);
@@ -156,14 +156,14 @@ export class BulkOperations {
   /** The last ones, and all older ones that are not over. Newest first. */
   async list(): Promise<BulkOperation[]> {
     const unfinished = await this.#unfinished();
-    const page = await this.#store.browse({ queue: NOTES_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
+    const page = await this.#store.browse({ queue: RECORDS_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
     const ids = new Set([...page.rows.map(({ id }) => id), ...unfinished]);
     const known = await Promise.all([...ids].map((id) => this.find(id)));
     return known.flatMap((operation) => (operation === undefined ? [] : [shown(operation)]));
   }
 
   async #unfinished(): Promise<JobId[]> {
-    const filter = { queue: NOTES_QUEUE, state: 'scheduled', name: UNFINISHED } as const;
+    const filter = { queue: RECORDS_QUEUE, state: 'scheduled', name: UNFINISHED } as const;
     const ids: JobId[] = [];
     let cursor: string | undefined;
     do {
@@ -174,10 +174,10 @@ export class BulkOperations {
     return ids;
   }
 
-  async find(id: JobId): Promise<KnownOperation | undefined> {
+  async find(id: JobId): Promise<StoredOperation | undefined> {
     const job = await this.#store.job(id);
-    if (job === undefined || job.queue !== NOTES_QUEUE) return undefined;
-    const note = contents<OperationNote>(job);
+    if (job === undefined || job.queue !== RECORDS_QUEUE) return undefined;
+    const note = contents<OperationRecord>(job);
     const wish = await this.#store.job(note.wishId);
     return { id, note, wish: wish === undefined ? 'run' : contents<{ wish: Wish }>(wish).wish };
   }
@@ -196,33 +196,33 @@ export class BulkOperations {
     const before = await this.find(id);
     if (before === undefined) throw noSuchOperation();
     const { status } = shown(before);
-    if (isOver({ status })) throw new Refusal(409, 'OPERATION_OVER', `The operation is ${status} already.`);
+    if (isOver({ status })) throw new ApiError(409, 'OPERATION_OVER', `The operation is ${status} already.`);
     if (before.wish === 'abort' && wish !== 'abort') {
-      throw new Refusal(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
+      throw new ApiError(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
     }
     const act = `bulk ${wish === 'run' ? 'resume' : wish}`;
     const passOn = () => this.#passOn(before, wish);
     return this.#activity.record(by, act, { operation: id }, passOn, () => undefined);
   }
 
-  async #passOn(before: KnownOperation, wish: Wish): Promise<BulkOperation> {
+  async #passOn(before: StoredOperation, wish: Wish): Promise<BulkOperation> {
     const { id } = before;
-    await this.#keep(WISHES_QUEUE, before.note.wishKey, { wish }, 'replace');
+    await this.#keep(REQUESTED_STATES_QUEUE, before.note.wishKey, { wish }, 'replace');
     // Whoever runs it looks at the wish after it has written its last word; so one of the two sees the other.
     const after = (await this.find(id)) ?? before;
     if (after.note.status !== 'running') await this.#run(id, Math.max(0, after.note.startsAtMs - this.#clock.now()));
     return shown(after);
   }
 
-  async save(id: JobId, note: OperationNote): Promise<OperationNote> {
+  async save(id: JobId, note: OperationRecord): Promise<OperationRecord> {
     const saved = { ...note, updatedAtMs: this.#clock.now() };
-    const kept = await this.#keep(NOTES_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
+    const kept = await this.#keep(RECORDS_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
     if (kept.id !== id) throw new Error(`The note of operation ${id} has become ${kept.id}.`);
     return saved;
   }
 
   /** Notes its end, also among the acts of its person. */
-  async end(id: JobId, note: OperationNote, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
+  async end(id: JobId, note: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
     const counted = Object.values(note.skipped).reduce((sum, count) => sum + count, note.done);
     const changed = status === 'done' ? Math.max(0, note.planned - counted) : 0;
     const skipped = changed === 0 ? note.skipped : { ...note.skipped, changed };
@@ -249,7 +249,7 @@ export class BulkOperations {
     const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
-    await enqueueOwn(this.#store, { ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) });
+    await enqueueInternal(this.#store, { ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) });
   }
 
   async #keep(
@@ -259,7 +259,7 @@ export class BulkOperations {
     onConflict: 'keep' | 'replace',
     name = 'note',
   ): Promise<Enqueued> {
-    const [kept] = await enqueueOwn(this.#store, {
+    const [kept] = await enqueueInternal(this.#store, {
       queue,
       name,
       payload: JSON.stringify(value),
@@ -282,22 +282,22 @@ function activityTarget({ target }: Plan): ActivityEntry['target'] {
   };
 }
 
-function isSameStart(one: OperationNote, other: OperationNote): boolean {
-  const started = ({ act, selection, asOf, planned, ratePerSecond, reason }: OperationNote) => ({
+function isSameStart(one: OperationRecord, other: OperationRecord): boolean {
+  const started = ({ act, selection, asOf, planned, ratePerSecond, reason }: OperationRecord) => ({
     ...{ act, selection, asOf, planned, ratePerSecond, reason },
   });
   return isDeepStrictEqual(started(one), started(other));
 }
 
-function startedOtherwise(): Refusal {
+function requestMismatch(): ApiError {
   const detail =
     'This request has begun an operation already, with another plan, rate or reason: GET bulk/operations lists it. ' +
     'Give a new operation a request id of its own. Nothing was changed.';
-  return new Refusal(409, 'REQUEST_MISMATCH', detail, 'requestId');
+  return new ApiError(409, 'REQUEST_MISMATCH', detail, 'requestId');
 }
 
 /** As people see it: what they want of one that nobody runs is so at once. */
-export function shown({ id, note, wish }: KnownOperation): BulkOperation {
+export function shown({ id, note, wish }: StoredOperation): BulkOperation {
   const {
     format: _format,
     key: _key,
@@ -323,8 +323,8 @@ export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {
   return status === 'done' || status === 'aborted' || status === 'failed';
 }
 
-export function noSuchOperation(): Refusal {
-  return new Refusal(404, 'OPERATION_NOT_FOUND', 'There is no such operation, or not any more.');
+export function noSuchOperation(): ApiError {
+  return new ApiError(404, 'OPERATION_NOT_FOUND', 'There is no such operation, or not any more.');
 }
 
 /** The role that an act needs. */

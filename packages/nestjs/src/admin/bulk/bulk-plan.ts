@@ -10,7 +10,7 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { Refusal, unsupported } from '../http/api-error.js';
+import { ApiError, unsupported } from '../http/api-error.js';
 import { PLAN, type Plan } from '../http/request-schema.js';
 
 const PLAN_VALID_MS = 15 * 60_000;
@@ -19,7 +19,7 @@ const PLAN_SCAN_MAX = 1_000_000;
 const DRAINED: readonly JobState[] = ['ready', 'scheduled'];
 
 /** A plan with what it was made for. */
-export interface MadePlan {
+export interface PlanResult {
   readonly plan: Plan;
   readonly selection: SelectionPlan;
   readonly eligible: number;
@@ -27,11 +27,11 @@ export interface MadePlan {
 }
 
 /** Counts what a bulk act would meet. Changes nothing. */
-export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<MadePlan> {
+export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<PlanResult> {
   if (store.plan === undefined) throw unsupported('plans');
   if (target.act.kind === 'transfer' && store.transfer === undefined) throw unsupported('way to another queue');
   const selection = await store.plan(planned(target), { scanMax: PLAN_SCAN_MAX });
-  const states = fittingStates(target);
+  const states = eligibleStates(target);
   let eligible = 0;
   const ineligible: Partial<Record<JobState | 'missing', number>> = {};
   for (const [state, count] of Object.entries(selection.states)) {
@@ -61,7 +61,7 @@ export function eventOf({
 }
 
 /** States in which the act finds jobs that it can change. */
-export function fittingStates(target: BulkTarget): readonly JobState[] {
+export function eligibleStates(target: BulkTarget): readonly JobState[] {
   if (target.act.kind === 'drain') return DRAINED;
   const event = eventOf(target);
   const wanted = 'filter' in target.selection ? target.selection.filter.state : undefined;
@@ -81,9 +81,9 @@ export function planId(plan: Plan): string {
 /** @throws Refusal */
 export function planOf(id: string, nowMs: number): Plan {
   const result = PLAN.safeParse(jsonIn(id));
-  if (!result.success) throw new Refusal(400, 'PLAN_INVALID', 'planId is not one that a plan gave.', 'planId');
+  if (!result.success) throw new ApiError(400, 'PLAN_INVALID', 'planId is not one that a plan gave.', 'planId');
   if (result.data.expiresAtMs < nowMs) {
-    throw new Refusal(410, 'PLAN_EXPIRED', 'The plan is too old. Make another one. Nothing was changed.');
+    throw new ApiError(410, 'PLAN_EXPIRED', 'The plan is too old. Make another one. Nothing was changed.');
   }
   return result.data;
 }

@@ -18,11 +18,11 @@ import {
   Optional,
 } from '@nestjs/common';
 import { WorkerLifecycle } from '../../lifecycle/worker-lifecycle.js';
-import { actedBy, actingPerson } from '../activity/acting-person.js';
-import { QueueLooks } from '../queues/queue-snapshots.js';
+import { actingPerson, actionOrigin } from '../activity/acting-person.js';
+import { QueueSnapshots } from '../queues/queue-snapshots.js';
 import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
-import { type Batch, nextBatch, resumedNote } from './bulk-batches.js';
-import { BulkOperations, isOver, type OperationNote, RUNS_QUEUE } from './bulk-operations.js';
+import { type Batch, nextBatch, resumedRecord } from './bulk-batches.js';
+import { BulkOperations, isOver, type OperationRecord, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 
 /** A batch holds what the rate allows in this time, which is also the longest delay of a pause or an abort. */
@@ -41,7 +41,7 @@ const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #store: JobStore;
   readonly #operations: BulkOperations;
-  readonly #looks: QueueLooks;
+  readonly #looks: QueueSnapshots;
   readonly #hasLifecycle: boolean;
   readonly #logger = new Logger('HoldfastAdmin');
   #worker: Worker | undefined;
@@ -52,7 +52,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     @Inject(REDACTED_SEARCH_STORE) store: JobStore,
     operations: BulkOperations,
-    looks: QueueLooks,
+    looks: QueueSnapshots,
     @Optional() @Inject(WorkerLifecycle) lifecycle?: WorkerLifecycle,
   ) {
     this.#store = store;
@@ -126,8 +126,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
-  async #runBatches(id: JobId, stored: OperationNote, { signal, token }: JobContext): Promise<void> {
-    const resumed = await resumedNote(this.#store, stored);
+  async #runBatches(id: JobId, stored: OperationRecord, { signal, token }: JobContext): Promise<void> {
+    const resumed = await resumedRecord(this.#store, stored);
     let note = await this.#operations.save(id, { ...resumed, status: 'running', runner: token });
     const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((note.ratePerSecond * BATCH_MS) / 1000)));
     let dueAtMs = performance.now();
@@ -154,13 +154,13 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** This server ends: what is done is written down, and the run handed on. */
-  async #leave(id: JobId, note: OperationNote): Promise<Snooze> {
+  async #leave(id: JobId, note: OperationRecord): Promise<Snooze> {
     await this.#operations.save(id, note);
     return new Snooze(0);
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(id: JobId, note: OperationNote, { ids, next }: Batch): Promise<OperationNote> {
+  async #apply(id: JobId, note: OperationRecord, { ids, next }: Batch): Promise<OperationRecord> {
     if (ids.length === 0) return { ...note, at: next };
     await this.#operations.save(id, { ...note, inFlight: ids });
     const outcome = await this.#actSeen(note, { ids, asOf: note.asOf });
@@ -170,7 +170,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** Whoever looks next sees it, also where it failed midway. */
-  async #actSeen(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
+  async #actSeen(note: OperationRecord, selection: Selection): Promise<ActionOutcome> {
     try {
       return await this.#act(note, selection);
     } finally {
@@ -178,8 +178,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
-  #act(note: OperationNote, selection: Selection): Promise<ActionOutcome> {
-    const by: ActionOrigin = actedBy(actingPerson(note, note.reason));
+  #act(note: OperationRecord, selection: Selection): Promise<ActionOutcome> {
+    const by: ActionOrigin = actionOrigin(actingPerson(note, note.reason));
     if (note.act.kind === 'transfer') return this.#transfer(selection, note.act.queue, by);
     if (note.act.kind === 'reprioritise') return this.#store.reprioritise(selection, note.act.priority, by);
     const event = eventOf(note);
@@ -194,7 +194,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   }
 }
 
-function added(one: OperationNote['skipped'], other: ActionOutcome['skipped']): OperationNote['skipped'] {
+function added(one: OperationRecord['skipped'], other: ActionOutcome['skipped']): OperationRecord['skipped'] {
   const sum: Record<string, number> = { ...one };
   for (const [why, count] of Object.entries(other)) sum[why] = (sum[why] ?? 0) + count;
   return sum;

@@ -18,9 +18,9 @@ import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { BULK_OPERATION_BODY, BULK_PLAN_BODY, validate } from '../http/request-schema.js';
-import { refuseOwnQueues } from '../queues/internal-queues.js';
+import { rejectInternalTarget } from '../queues/internal-queues.js';
 import { rejectMisspelledQueue } from '../queues/misspelled-queue.js';
 import { JobFilters } from '../search/job-filters.js';
 import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
@@ -86,16 +86,16 @@ export class BulkController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const removes = plan.target.act.kind === 'remove';
     this.#needRole(by.role, roleFor(plan.target.act.kind));
-    if (plan.planned === 0) throw new Refusal(422, 'INVALID_REQUEST', 'The plan holds no job. Nothing was changed.');
+    if (plan.planned === 0) throw new ApiError(422, 'INVALID_REQUEST', 'The plan holds no job. Nothing was changed.');
     if (removes && by.reason === undefined) {
-      throw new Refusal(400, 'INVALID_REQUEST', 'reason must be given for a removal. Nothing was changed.', 'reason');
+      throw new ApiError(400, 'INVALID_REQUEST', 'reason must be given for a removal. Nothing was changed.', 'reason');
     }
     // In this order, so that a job that comes between the two is not overlooked by both.
     const missing = await missingIds(this.#store, plan.target);
     await this.#refuseForbidden(plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
     const start = { ratePerSecond, waitMs, requestId, missing };
-    const operation = await this.#operations.create(plan, by, start).catch(explainNoRoom);
+    const operation = await this.#operations.create(plan, by, start).catch(explainDiskFull);
     this.#runner.wake();
     this.#reply.json<BulkOperationResponse>(response, { operation }, 202);
   }
@@ -144,18 +144,18 @@ export class BulkController {
   /** Also for a plan that is sent back: anybody can write a plan id. */
   async #refuseForbidden(target: BulkTarget): Promise<void> {
     this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
-    await refuseOwnQueues(this.#store, target);
+    await rejectInternalTarget(this.#store, target);
   }
 
   #needRole(role: AdminRole, needed: AdminRole): void {
     if (needed !== 'admin' || role === 'admin') return;
-    throw new Refusal(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${role}.`);
+    throw new ApiError(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${role}.`);
   }
 }
 
 /** The store's own advice is to remove jobs, which may be just what was refused. */
-function explainNoRoom(error: unknown): never {
+function explainDiskFull(error: unknown): never {
   if (!(error instanceof StoreFullError)) throw error;
   const problem = `The disk of ${error.location} has too little room even to keep this operation, so it has not begun.`;
-  throw new Refusal(507, 'STORE_FULL', `${problem} Enlarge the disk, or free some space on it, and try again.`);
+  throw new ApiError(507, 'STORE_FULL', `${problem} Enlarge the disk, or free some space on it, and try again.`);
 }

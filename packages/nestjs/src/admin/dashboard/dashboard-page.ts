@@ -1,5 +1,5 @@
 import type { AdminEnvironment } from '../admin-options.js';
-import { htmlText, scriptSafeJson } from './html-escape.js';
+import { escapeHtml, scriptSafeJson } from './html-escape.js';
 
 /** What the dashboard reads from the element `holdfast-config` before its first request. */
 export interface DashboardConfig {
@@ -14,7 +14,7 @@ export function dashboardPage(index: string, baseHref: string, config: Dashboard
   const head = HEAD.exec(index);
   const at = head === null ? 0 : head.index + head[0].length;
   const added = `
-    <base href="${htmlText(baseHref)}">
+    <base href="${escapeHtml(baseHref)}">
     <script type="application/json" id="holdfast-config">${scriptSafeJson(config)}</script>`;
   return index.slice(0, at) + added + index.slice(at);
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Problem } from '@holdfast/contract';
-import { htmlText } from './html-escape.js';
+import { escapeHtml } from './html-escape.js';
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 ui-sans-serif, system-ui, sans-serif; }
@@ -10,7 +10,7 @@ pre { padding: 1rem; overflow-x: auto; border: 1px solid; border-radius: 6px; fo
 footer { margin-top: 2rem; font-size: 0.75rem; opacity: 0.75; }`;
 
 /** Lets the page's own style pass its content security policy, and no other. */
-export const PLAIN_PAGE_STYLE_HASH = `sha256-${createHash('sha256').update(STYLE).digest('base64')}`;
+export const ERROR_PAGE_STYLE_HASH = `sha256-${createHash('sha256').update(STYLE).digest('base64')}`;
 
 const WITH_USERS = `HoldfastAdminModule.forRoot({
   path: '/admin/queues',
@@ -26,22 +26,22 @@ const WITH_AUTHORIZE = `HoldfastAdminModule.forRoot({
 })`;
 
 /** A page without scripts that says why there is no dashboard, and what to do. */
-export function plainPage(problem: Problem): string {
+export function errorPage(problem: Problem): string {
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${htmlText(heading(problem))} · Holdfast</title>
+<title>${escapeHtml(heading(problem))} · Holdfast</title>
 <style>${STYLE}</style>
 </head>
 <body>
 <main>
-<h1>${htmlText(heading(problem))}</h1>
-<p>${htmlText(problem.detail)}</p>
+<h1>${escapeHtml(heading(problem))}</h1>
+<p>${escapeHtml(problem.detail)}</p>
 ${problem.code === 'ACCESS_CLOSED' ? nextStep() : ''}
 </main>
-<footer>${htmlText(problem.code)} · request ${htmlText(problem.requestId)}</footer>
+<footer>${escapeHtml(problem.code)} · request ${escapeHtml(problem.requestId)}</footer>
 </body>
 </html>
 `;
@@ -55,9 +55,9 @@ function heading(problem: Problem): string {
 
 function nextStep(): string {
   return `<p>To open it, list its users with their roles (<code>viewer</code>, <code>operator</code> or <code>admin</code>):</p>
-<pre>${htmlText(WITH_USERS)}</pre>
+<pre>${escapeHtml(WITH_USERS)}</pre>
 <p>If your application has its own login, pass a function that returns the role and the user, or <code>null</code>:</p>
-<pre>${htmlText(WITH_AUTHORIZE)}</pre>
+<pre>${escapeHtml(WITH_AUTHORIZE)}</pre>
 <p>On your own machine, <code>allowLoopbackInDevelopment: true</code> opens it without a login.
 It has no effect with <code>NODE_ENV=production</code> or through a proxy.</p>`;
 }

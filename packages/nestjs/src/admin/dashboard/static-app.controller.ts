@@ -3,7 +3,7 @@ import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { PageFilter } from '../http/problem.filter.js';
 import { PACKAGE_VERSION } from '../package-version.js';
 import { DashboardFiles, HASHED_FILES } from './dashboard-files.js';
@@ -37,13 +37,14 @@ export class StaticAppController {
     const file = this.#files.file(tail);
     if (file !== undefined) this.#reply.file(response, file, request.headers['if-none-match']);
     // The page in place of a script that an older build had would be a riddle in the browser's console.
-    else if (tail.startsWith(HASHED_FILES)) throw new Refusal(404, 'FILE_NOT_FOUND', 'The dashboard has no such file.');
+    else if (tail.startsWith(HASHED_FILES))
+      throw new ApiError(404, 'FILE_NOT_FOUND', 'The dashboard has no such file.');
     else this.#showPage(request, response);
   }
 
   #showPage(request: AdminRequest, response: unknown): void {
     const { index } = this.#files;
-    if (index === undefined) throw new Refusal(503, 'DASHBOARD_NOT_BUILT', NOT_BUILT);
+    if (index === undefined) throw new ApiError(503, 'DASHBOARD_NOT_BUILT', NOT_BUILT);
     const { environment } = this.#options;
     const config = { version: PACKAGE_VERSION, ...(environment === undefined ? {} : { environment }) };
     this.#reply.dashboard(response, dashboardPage(index, baseHref(request), config));

@@ -4,7 +4,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import type { Connection } from '../../connection/connection.js';
 import { connectionToken, DEFAULT_CONNECTION } from '../../holdfast.tokens.js';
 import { HoldfastWorkers } from '../../worker/holdfast-workers.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 
 /** The queues that the application registers. Only for these are the schemas, the codec and the defaults known. */
 @Injectable()
@@ -58,8 +58,8 @@ function folded(name: string): string {
   return name.trim().normalize().toLowerCase();
 }
 
-function invalid(field: string, value: string, problem: string): Refusal {
-  return new Refusal(
+function invalid(field: string, value: string, problem: string): ApiError {
+  return new ApiError(
     400,
     'INVALID_REQUEST',
     `${field} ${JSON.stringify(value)} ${problem} Nothing was changed.`,

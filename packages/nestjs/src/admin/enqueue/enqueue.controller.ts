@@ -7,9 +7,9 @@ import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { ENQUEUE_BODY, validate } from '../http/request-schema.js';
-import { refuseOwnQueue } from '../queues/internal-queues.js';
+import { rejectInternalQueue } from '../queues/internal-queues.js';
 import { EnqueueTargets } from './enqueue-targets.js';
 import { ManualEnqueue } from './manual-enqueue.js';
 
@@ -46,9 +46,9 @@ export class EnqueueController {
   @Post()
   @NeedsRole('admin')
   async enqueue(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    if (!this.#isAllowed) throw new Refusal(403, 'ENQUEUE_OFF', DISABLED);
+    if (!this.#isAllowed) throw new ApiError(403, 'ENQUEUE_OFF', DISABLED);
     const { reason, ...job } = validate(ENQUEUE_BODY, request.body, 'body');
-    refuseOwnQueue(job.queue, 'queue');
+    rejectInternalQueue(job.queue, 'queue');
     const id = await this.#jobs.enqueue(job, actingPerson(this.#access.identityOf(request), reason));
     this.#reply.json<EnqueueResponse>(response, { id });
   }

@@ -1,5 +1,5 @@
 import { defaultCodec } from '@holdfast/core';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const INTEGER = /^-?\d+$/;
@@ -24,6 +24,6 @@ export function parseTypedPayload(text: string): unknown {
   return value;
 }
 
-function invalid(problem: string): Refusal {
-  return new Refusal(400, 'INVALID_REQUEST', `payload ${problem}. Nothing was changed.`, 'payload');
+function invalid(problem: string): ApiError {
+  return new ApiError(400, 'INVALID_REQUEST', `payload ${problem}. Nothing was changed.`, 'payload');
 }

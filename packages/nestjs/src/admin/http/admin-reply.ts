@@ -4,9 +4,9 @@ import { Inject, Injectable, StreamableFile } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import type { DashboardFile } from '../dashboard/dashboard-files.js';
-import { PLAIN_PAGE_STYLE_HASH } from '../dashboard/error-page.js';
+import { ERROR_PAGE_STYLE_HASH } from '../dashboard/error-page.js';
 import { overviewText } from '../queues/queue-snapshots.js';
-import { DASHBOARD_HEADERS, DATA_HEADERS, plainPageHeaders } from './security-headers.js';
+import { DASHBOARD_HEADERS, DATA_HEADERS, errorPageHeaders } from './security-headers.js';
 
 /**
  * Writes answers straight to the response of either framework. Handlers do not return their answers, because an interceptor
@@ -69,8 +69,8 @@ export class AdminReply {
     this.#send(response, 200, { ...DASHBOARD_HEADERS, ...uncached('text/html; charset=utf-8') }, html);
   }
 
-  plainPage(response: unknown, status: number, html: string): void {
-    const headers = { ...plainPageHeaders(PLAIN_PAGE_STYLE_HASH), ...uncached('text/html; charset=utf-8') };
+  errorPage(response: unknown, status: number, html: string): void {
+    const headers = { ...errorPageHeaders(ERROR_PAGE_STYLE_HASH), ...uncached('text/html; charset=utf-8') };
     this.#send(response, status, headers, html);
   }
 

@@ -2,7 +2,7 @@ import { HoldfastError, type HoldfastErrorCode, type Problem } from '@holdfast/c
 import { HttpException } from '@nestjs/common';
 
 /** Codes of refusals that this module decides itself. */
-export type RefusalCode =
+export type ApiErrorCode =
   | 'INVALID_REQUEST'
   | 'ACCESS_CLOSED'
   | 'ACCESS_DENIED'
@@ -37,13 +37,13 @@ export type RefusalCode =
   | 'DASHBOARD_NOT_BUILT';
 
 /** A request that is refused, with all that the client may know about it. The message is shown to people. */
-export class Refusal extends Error {
+export class ApiError extends Error {
   readonly status: number;
-  readonly code: RefusalCode;
+  readonly code: ApiErrorCode;
   readonly field: string | undefined;
   readonly retryAfterMs: number | undefined;
 
-  constructor(status: number, code: RefusalCode, message: string, field?: string, retryAfterMs?: number) {
+  constructor(status: number, code: ApiErrorCode, message: string, field?: string, retryAfterMs?: number) {
     super(message);
     this.name = 'Refusal';
     this.status = status;
@@ -53,13 +53,13 @@ export class Refusal extends Error {
   }
 }
 
-export function noSuchJob(): Refusal {
-  return new Refusal(404, 'JOB_NOT_FOUND', 'The store does not know this job, or does not keep it any more.');
+export function noSuchJob(): ApiError {
+  return new ApiError(404, 'JOB_NOT_FOUND', 'The store does not know this job, or does not keep it any more.');
 }
 
 /** A part of the API that the application's store has nothing for. */
-export function unsupported(what: string): Refusal {
-  return new Refusal(501, 'NOT_SUPPORTED', `The store of this application has no ${what}.`);
+export function unsupported(what: string): ApiError {
+  return new ApiError(501, 'NOT_SUPPORTED', `The store of this application has no ${what}.`);
 }
 
 /** Total on purpose: a code that is added to the contract does not compile without its status. */
@@ -109,7 +109,7 @@ export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' |
 
 /** What a client is told about anything thrown: never more than a message that was written for it. */
 export function explain(thrown: unknown): Explanation {
-  if (thrown instanceof Refusal) {
+  if (thrown instanceof ApiError) {
     const { status, code, message, field, retryAfterMs } = thrown;
     return {
       ...{ status, code, detail: message },

@@ -1,7 +1,7 @@
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { API_ROUTES } from '../open-api/api-routes.js';
 import type { AdminRequest } from './admin-request.js';
-import { Refusal } from './api-error.js';
+import { ApiError } from './api-error.js';
 import type { ProblemFilter } from './problem.filter.js';
 
 /** As errors of Express's parsers and of Fastify's say it. */
@@ -53,7 +53,7 @@ const OWN_ROUTE = '/api/v1/jobs/:id/acts/runNow';
  * problem. The rest of the application is left to the application, also where a path of its own ends as this one's do: where this API is, behind
  * global prefixes and whatever else Nest puts in front, is read from the routes that were mapped.
  */
-export class BodyRefusals {
+export class BodyParserErrors {
   readonly #adapter: AbstractHttpAdapter;
   readonly #mount: string;
   readonly #problems: ProblemFilter;
@@ -74,7 +74,7 @@ export class BodyRefusals {
       if (!route.url.includes(`${this.#mount}/api`)) return;
       route.errorHandler = (error, request, reply) => {
         // Asked only now, because Nest may map the route that tells where this API is behind this one.
-        const refusal = this.#isOwn(route.url) && isOfFastifyParser(error) ? bodyRefusal(error) : undefined;
+        const refusal = this.#isOwn(route.url) && isFastifyParserError(error) ? bodyError(error) : undefined;
         // To the handler of the application.
         if (refusal === undefined) throw error;
         this.#problems.refuse(request, reply, refusal);
@@ -94,7 +94,7 @@ export class BodyRefusals {
     if (paths.length === 0) return;
     // Express knows by the four parameters that it is one for errors.
     express.use(paths, (error, request, response, next) => {
-      const refusal = isOfExpressParser(error) ? bodyRefusal(error) : pathRefusal(error);
+      const refusal = isExpressParserError(error) ? bodyError(error) : pathError(error);
       if (refusal === undefined) next(error);
       else this.#problems.refuse(request, response, refusal);
     });
@@ -119,37 +119,37 @@ export class BodyRefusals {
 }
 
 /** Any other error with such a status is one of a hook of the application. */
-function isOfFastifyParser(error: unknown): boolean {
+function isFastifyParserError(error: unknown): boolean {
   const { code } = Object(error) as ParserError;
   // The client left in the middle of its body.
   if (code === 'ECONNRESET') return true;
   return error instanceof SyntaxError || (typeof code === 'string' && code.startsWith('FST_ERR_CTP_'));
 }
 
-function isOfExpressParser(error: unknown): boolean {
+function isExpressParserError(error: unknown): boolean {
   const { type, errno } = Object(error) as ParserError;
   return typeof type === 'string' || typeof errno === 'number';
 }
 
 /** Express's router could not decode a parameter. Fastify's answers that by itself, before it knows a route. */
-function pathRefusal(error: unknown): Refusal | undefined {
+function pathError(error: unknown): ApiError | undefined {
   if (!(error instanceof URIError && 'status' in error && error.status === 400)) return undefined;
-  return new Refusal(400, 'INVALID_REQUEST', 'path must be percent-encoded UTF-8. Nothing was changed.', 'path');
+  return new ApiError(400, 'INVALID_REQUEST', 'path must be percent-encoded UTF-8. Nothing was changed.', 'path');
 }
 
-function bodyRefusal(error: unknown): Refusal | undefined {
+function bodyError(error: unknown): ApiError | undefined {
   const { status, statusCode } = Object(error) as ParserError;
   switch (status ?? statusCode) {
     case 413:
-      return new Refusal(
+      return new ApiError(
         413,
         'BODY_TOO_LARGE',
         'The body is larger than this application takes. Nothing was changed. Its limit is an option of its body parser.',
       );
     case 400:
-      return new Refusal(400, 'INVALID_REQUEST', 'body must be JSON. Nothing was changed.', 'body');
+      return new ApiError(400, 'INVALID_REQUEST', 'body must be JSON. Nothing was changed.', 'body');
     case 415:
-      return new Refusal(415, 'NOT_JSON', 'The body must be JSON in UTF-8. Nothing was changed.');
+      return new ApiError(415, 'NOT_JSON', 'The body must be JSON in UTF-8. Nothing was changed.');
     default:
       return undefined;
   }

@@ -9,7 +9,7 @@ const PATIENCE_MS = 1000;
  * process is killed. No guard sees a request before its body is there, so those of this API are known by their header.
  */
 @Injectable()
-export class HalfSentBodies implements OnModuleInit, BeforeApplicationShutdown {
+export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdown {
   readonly #host: HttpAdapterHost;
   readonly #open = new Set<IncomingMessage>();
   #isEnding = false;
@@ -26,18 +26,18 @@ export class HalfSentBodies implements OnModuleInit, BeforeApplicationShutdown {
 
   beforeApplicationShutdown(): void {
     this.#isEnding = true;
-    for (const request of this.#open) giveUpSoon(request);
+    for (const request of this.#open) destroyIfIncomplete(request);
   }
 
   #watch(request: IncomingMessage, response: ServerResponse): void {
     if (request.headers['x-holdfast-request'] === undefined) return;
     this.#open.add(request);
     response.once('close', () => this.#open.delete(request));
-    if (this.#isEnding) giveUpSoon(request);
+    if (this.#isEnding) destroyIfIncomplete(request);
   }
 }
 
 /** One that is whole may have begun its act, and is answered. */
-function giveUpSoon(request: IncomingMessage): void {
+function destroyIfIncomplete(request: IncomingMessage): void {
   setTimeout(() => request.complete || request.destroy(), PATIENCE_MS).unref();
 }

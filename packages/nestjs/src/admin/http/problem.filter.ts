@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import type { Problem } from '@holdfast/contract';
 import { type ArgumentsHost, Catch, type ExceptionFilter, Logger } from '@nestjs/common';
-import { plainPage } from '../dashboard/error-page.js';
+import { errorPage } from '../dashboard/error-page.js';
 import { AdminReply } from './admin-reply.js';
 import { type AdminRequest, frameworkRequestId, rawPath } from './admin-request.js';
 import { explain } from './api-error.js';
@@ -11,7 +11,7 @@ import { explain } from './api-error.js';
  * Catches all that is thrown on the way to a handler of this module and in it, also by guards of the application. Bound to
  * these controllers only. The log gets the cause, the client an explanation that was written for it.
  */
-abstract class RefusalFilter implements ExceptionFilter {
+abstract class AdminExceptionFilter implements ExceptionFilter {
   protected readonly reply: AdminReply;
   readonly #logger = new Logger('HoldfastAdmin');
 
@@ -63,7 +63,7 @@ function causes(error: Error): string {
 
 /** For the API: problem details as JSON. */
 @Catch()
-export class ProblemFilter extends RefusalFilter {
+export class ProblemFilter extends AdminExceptionFilter {
   constructor(reply: AdminReply) {
     super(reply);
   }
@@ -75,12 +75,12 @@ export class ProblemFilter extends RefusalFilter {
 
 /** For the page and its files: a small page in plain words. */
 @Catch()
-export class PageFilter extends RefusalFilter {
+export class PageFilter extends AdminExceptionFilter {
   constructor(reply: AdminReply) {
     super(reply);
   }
 
   protected override answer(response: unknown, problem: Problem): void {
-    this.reply.plainPage(response, problem.status, plainPage(problem));
+    this.reply.errorPage(response, problem.status, errorPage(problem));
   }
 }

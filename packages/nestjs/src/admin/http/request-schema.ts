@@ -2,7 +2,7 @@ import { type HistogramName, JOB_STATES } from '@holdfast/contract';
 import { stateOf } from '@holdfast/contract/filter';
 import { HISTOGRAM_NAMES, STORE_LIMITS } from '@holdfast/contract/rules';
 import { z } from 'zod';
-import { Refusal } from './api-error.js';
+import { ApiError } from './api-error.js';
 
 /*
  * What every route takes. The same schemas check the requests and make the OpenAPI document, so neither can say what the other does not.
@@ -148,7 +148,7 @@ const priority = whole(0, STORE_LIMITS.priorityMax);
 const queueName = text(NAME_LENGTH_MAX);
 const allowNewQueue = z.boolean({ error: 'must be true or false' }).exactOptional();
 
-export const JOB_ACT_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
+export const JOB_ACTION_BODY = z.strictObject({ reason: reason.exactOptional() }, BODY_ERROR);
 export const REPRIORITISE_BODY = z.strictObject({ priority, reason: reason.exactOptional() }, BODY_ERROR);
 export const TRANSFER_BODY = z.strictObject(
   { queue: queueName, allowNewQueue, reason: reason.exactOptional() },
@@ -207,22 +207,22 @@ export const FILTER = z.strictObject(
   FILTER_ERROR,
 );
 
-const ACT_ERROR =
+const ACTION_ERROR =
   'must be redrive, runNow, cancel, remove, drain, reprioritise with a priority, or transfer with a queue';
-const bulkAct = z.union(
+const bulkAction = z.union(
   [
     z.strictObject({ kind: z.enum(['redrive', 'runNow', 'cancel', 'remove', 'drain']) }),
     z.strictObject({ kind: z.literal('reprioritise'), priority }),
     z.strictObject({ kind: z.literal('transfer'), queue: queueName }),
   ],
-  { error: ACT_ERROR },
+  { error: ACTION_ERROR },
 );
 const bulkSelection = z.union([z.strictObject({ ids }), z.strictObject({ filter: FILTER })], {
   error: `must be { ids } with 1 to ${IDS_MAX} job ids, or { filter }`,
 });
 
 export const BULK_PLAN_BODY = z
-  .strictObject({ act: bulkAct, selection: bulkSelection, allowNewQueue }, BODY_ERROR)
+  .strictObject({ act: bulkAction, selection: bulkSelection, allowNewQueue }, BODY_ERROR)
   .refine(({ act, selection }) => act.kind !== 'drain' || isQueueAlone(selection), {
     path: ['selection'],
     error: 'of a drain must be a filter that names a queue and nothing else',
@@ -259,10 +259,10 @@ export function validate<Schema extends z.ZodType>(schema: Schema, value: unknow
   const issue = result.error.issues[0]!;
   if (issue.code === 'unrecognized_keys') {
     const field = fieldName([...issue.path, issue.keys[0] ?? ''], ofWhat);
-    throw new Refusal(400, 'INVALID_REQUEST', `${field} is not known here. Nothing was changed.`, field);
+    throw new ApiError(400, 'INVALID_REQUEST', `${field} is not known here. Nothing was changed.`, field);
   }
   const field = fieldName(issue.path, ofWhat);
-  throw new Refusal(400, 'INVALID_REQUEST', `${field} ${issue.message}. Nothing was changed.`, field);
+  throw new ApiError(400, 'INVALID_REQUEST', `${field} ${issue.message}. Nothing was changed.`, field);
 }
 
 function fieldName(path: readonly PropertyKey[], ofWhat: string): string {

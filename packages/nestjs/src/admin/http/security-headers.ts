@@ -31,7 +31,7 @@ export const DASHBOARD_HEADERS: Headers = {
 };
 
 /** For a page of text whose one `<style>` element has this hash. */
-export function plainPageHeaders(styleHash: string): Headers {
+export function errorPageHeaders(styleHash: string): Headers {
   return {
     ...ALWAYS,
     'Content-Security-Policy': `default-src 'none'; style-src '${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,

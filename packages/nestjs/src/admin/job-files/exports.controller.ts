@@ -5,7 +5,7 @@ import { type BeforeApplicationShutdown, Get, Inject, Logger, Req, Res } from '@
 import { AdminReply, rawResponse } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { validate } from '../http/request-schema.js';
 import { Redaction } from '../redaction/redaction.js';
 import { JobFilters } from '../search/job-filters.js';
@@ -64,7 +64,7 @@ export class ExportsController implements BeforeApplicationShutdown {
   /** @returns a signal that aborts when the response is closed or the application shuts down */
   #begin(response: unknown): AbortSignal {
     if (this.#running.size >= EXPORTS_MAX) {
-      throw new Refusal(429, 'TOO_MANY_STREAMS', `${EXPORTS_MAX} exports are running. Try again when one has ended.`);
+      throw new ApiError(429, 'TOO_MANY_STREAMS', `${EXPORTS_MAX} exports are running. Try again when one has ended.`);
     }
     const running = new AbortController();
     const end = () => {

@@ -14,7 +14,7 @@ import { JobValidator } from '../enqueue/job-validator.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { validate } from '../http/request-schema.js';
 import { IMPORT_QUERY } from './job-file-schemas.js';
 import { acceptUploads, readUpload } from './uploaded-file.js';
@@ -60,7 +60,7 @@ export class ImportsController implements OnModuleInit {
   @Post()
   @NeedsRole('admin')
   async import(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    if (!this.#isAllowed) throw new Refusal(403, 'ENQUEUE_OFF', DISABLED);
+    if (!this.#isAllowed) throw new ApiError(403, 'ENQUEUE_OFF', DISABLED);
     const { preview, newQueue, reason } = validate(IMPORT_QUERY, request.query, 'query');
     const chunks = await readUpload(request);
     const source = () => withPauses(chunks);
@@ -72,7 +72,7 @@ export class ImportsController implements OnModuleInit {
     const [error] = checked.errors;
     if (error !== undefined) {
       const detail = `Line ${error.line}: ${error.message} Nothing was imported. Use preview=true to list all errors.`;
-      throw new Refusal(400, 'INVALID_REQUEST', detail, 'body');
+      throw new ApiError(400, 'INVALID_REQUEST', detail, 'body');
     }
     const [only] = checked.queues.length === 1 ? checked.queues : [];
     const report = await this.#activity.record(

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import type { AdminRequest } from '../http/admin-request.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 
 /** A type of Holdfast's own, so that the application's body parsers and their size limits leave the upload alone. */
 export const UPLOAD_TYPE = 'application/vnd.holdfast.jsonl';
@@ -26,7 +26,7 @@ export function isUpload(contentType = ''): boolean {
 /** Reads the body of a request into memory. @throws Refusal */
 export async function readUpload(request: AdminRequest): Promise<Uint8Array[]> {
   if (!isUpload(request.headers['content-type'])) {
-    throw new Refusal(415, 'INVALID_REQUEST', `Send the file as the body, with Content-Type: ${UPLOAD_TYPE}.`);
+    throw new ApiError(415, 'INVALID_REQUEST', `Send the file as the body, with Content-Type: ${UPLOAD_TYPE}.`);
   }
   // The application has a raw parser for every type.
   if (request.body instanceof Uint8Array) return [request.body];
@@ -43,7 +43,7 @@ export async function readUpload(request: AdminRequest): Promise<Uint8Array[]> {
   return chunks;
 }
 
-function tooLarge(): Refusal {
+function tooLarge(): ApiError {
   const detail = 'The file is larger than 32 MiB. Split it, or use "holdfast import". Nothing was imported.';
-  return new Refusal(413, 'BODY_TOO_LARGE', detail);
+  return new ApiError(413, 'BODY_TOO_LARGE', detail);
 }

@@ -12,7 +12,7 @@ import {
 } from '@holdfast/contract';
 import { Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { actedBy, actingPerson } from '../activity/acting-person.js';
+import { actingPerson, actionOrigin } from '../activity/acting-person.js';
 import { ActivityLog } from '../activity/activity-log.js';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
 import { NeedsRole } from '../auth/admin-access.guard.js';
@@ -20,22 +20,22 @@ import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { noSuchJob, Refusal, unsupported } from '../http/api-error.js';
-import { CLONE_BODY, JOB_ACT_BODY, REPRIORITISE_BODY, TRANSFER_BODY, validate } from '../http/request-schema.js';
-import { refuseOwnQueue } from '../queues/internal-queues.js';
+import { ApiError, noSuchJob, unsupported } from '../http/api-error.js';
+import { CLONE_BODY, JOB_ACTION_BODY, REPRIORITISE_BODY, TRANSFER_BODY, validate } from '../http/request-schema.js';
+import { rejectInternalQueue } from '../queues/internal-queues.js';
 import { rejectMisspelledQueue } from '../queues/misspelled-queue.js';
 import { Redaction } from '../redaction/redaction.js';
-import { JobCopies } from './job-cloner.js';
+import { JobCloner } from './job-cloner.js';
 
 type Act = Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'>;
 
 /** What a person does to one job. A state that does not allow it is told, with nothing changed. */
 @ApiController('jobs/:id/acts')
-export class JobActsController {
+export class JobActionsController {
   readonly #store: JobStore;
   readonly #access: AdminAccess;
   readonly #activity: ActivityLog;
-  readonly #copies: JobCopies;
+  readonly #copies: JobCloner;
   readonly #reply: AdminReply;
   readonly #redaction: Redaction;
   readonly #options: HoldfastAdminOptions;
@@ -44,7 +44,7 @@ export class JobActsController {
     @Inject(HOLDFAST_STORE) store: JobStore,
     access: AdminAccess,
     activity: ActivityLog,
-    copies: JobCopies,
+    copies: JobCloner,
     reply: AdminReply,
     redaction: Redaction,
     @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
@@ -95,7 +95,7 @@ export class JobActsController {
   @NeedsRole('operator')
   async transfer(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { queue, allowNewQueue, reason } = validate(TRANSFER_BODY, request.body, 'body');
-    refuseOwnQueue(queue, 'queue');
+    rejectInternalQueue(queue, 'queue');
     await rejectMisspelledQueue(this.#store, { queue, allowNewQueue });
     const store = this.#store;
     if (store.transfer === undefined) throw unsupported('way to another queue');
@@ -109,7 +109,7 @@ export class JobActsController {
   @NeedsRole('admin')
   async clone(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     if (this.#options.allowClone !== true) {
-      throw new Refusal(403, 'CLONE_OFF', 'The application does not allow jobs to be cloned. Nothing was changed.');
+      throw new ApiError(403, 'CLONE_OFF', 'The application does not allow jobs to be cloned. Nothing was changed.');
     }
     const { reason, ...asked } = validate(CLONE_BODY, request.body, 'body');
     const { id } = await this.#known(request);
@@ -125,7 +125,7 @@ export class JobActsController {
     response: unknown,
     run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
   ): Promise<void> {
-    const { reason } = validate(JOB_ACT_BODY, request.body ?? {}, 'body');
+    const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
     return this.#act(act, request, response, reason, run);
   }
 
@@ -138,17 +138,17 @@ export class JobActsController {
     target: ActivityEntry['target'] = {},
   ): Promise<void> {
     const { id, state } = await this.#known(request);
-    if (LIFECYCLE[state][act] === 'refused') throw stateRefuses(act, state);
+    if (LIFECYCLE[state][act] === 'refused') throw stateConflict(act, state);
     const by = actingPerson(this.#access.identityOf(request), reason);
     const outcome = await this.#activity.record(
       by,
       act,
       { ids: [id], ...target },
-      () => run([id], actedBy(by)),
+      () => run([id], actionOrigin(by)),
       (answer) => answer,
     );
     const after = await this.#store.job(id);
-    if (outcome.done === 0) throw after === undefined ? noSuchJob() : stateRefuses(act, after.state);
+    if (outcome.done === 0) throw after === undefined ? noSuchJob() : stateConflict(act, after.state);
     this.#reply.json<JobActionResponse>(
       response,
       after === undefined ? {} : { job: this.#redaction.row(rowOf(after)) },
@@ -158,16 +158,16 @@ export class JobActsController {
   async #known(request: AdminRequest) {
     const job = await this.#store.job(String(request.params.id));
     if (job === undefined) throw noSuchJob();
-    refuseOwnQueue(job.queue, 'id');
+    rejectInternalQueue(job.queue, 'id');
     return job;
   }
 }
 
-function stateRefuses(act: Act, state: string): Refusal {
+function stateConflict(act: Act, state: string): ApiError {
   if (act === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
-    return new Refusal(409, 'JOB_STATE', 'The job is in that queue already. Nothing was changed.');
+    return new ApiError(409, 'JOB_STATE', 'The job is in that queue already. Nothing was changed.');
   }
-  return new Refusal(409, 'JOB_STATE', `The job is ${state}, which does not allow ${act}. Nothing was changed.`);
+  return new ApiError(409, 'JOB_STATE', `The job is ${state}, which does not allow ${act}. Nothing was changed.`);
 }
 
 /** What a list shows: no payload, result or stack. */

@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import type { JobId, JobStore } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { actedBy } from '../activity/acting-person.js';
-import { type ActingPerson, ActivityLog, type KeptEntry } from '../activity/activity-log.js';
+import { actionOrigin } from '../activity/acting-person.js';
+import { type ActingPerson, ActivityLog, type StoredEntry } from '../activity/activity-log.js';
 import { requestKey } from '../activity/request-key.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 
-export interface CopyRequest {
+export interface CloneRequest {
   readonly id: JobId;
   /** Without it, that of the job. */
   readonly payload?: string;
@@ -19,7 +19,7 @@ export interface CopyRequest {
  * what came of it before.
  */
 @Injectable()
-export class JobCopies {
+export class JobCloner {
   readonly #store: JobStore;
   readonly #activity: ActivityLog;
   /** Who asks again while this server is at it waits for the same answer. */
@@ -31,21 +31,21 @@ export class JobCopies {
   }
 
   /** @returns the id of the copy; `undefined` where the store does not know the job */
-  copy(request: CopyRequest, by: ActingPerson): Promise<JobId | undefined> {
+  copy(request: CloneRequest, by: ActingPerson): Promise<JobId | undefined> {
     const key = keyOf(request, by);
     const underWay = this.#underWay.get(key) ?? this.#copy(request, by, key).finally(() => this.#underWay.delete(key));
     this.#underWay.set(key, underWay);
     return underWay;
   }
 
-  async #copy({ id, payload }: CopyRequest, by: ActingPerson, key: string): Promise<JobId | undefined> {
+  async #copy({ id, payload }: CloneRequest, by: ActingPerson, key: string): Promise<JobId | undefined> {
     const { begun, before } = await this.#activity.beginOnce(by, 'clone', { ids: [id] }, key);
     if (before?.cloned !== undefined) return before.cloned;
     if (before !== undefined && mayHaveCopied(before)) throw unfinished();
     const changes = payload === undefined ? {} : { payload };
-    const copy = await this.#activity.carryOut(
+    const copy = await this.#activity.execute(
       begun,
-      () => this.#store.clone(id, actedBy(by), changes),
+      () => this.#store.clone(id, actionOrigin(by), changes),
       (made) => (made === undefined ? {} : { cloned: made.id }),
     );
     return copy?.id;
@@ -53,18 +53,18 @@ export class JobCopies {
 }
 
 /** Another payload or reason is another request, so that what was typed anew after an error is not taken for what was typed before. */
-function keyOf({ id, payload, requestId }: CopyRequest, { actor, reason }: ActingPerson): string {
+function keyOf({ id, payload, requestId }: CloneRequest, { actor, reason }: ActingPerson): string {
   const asked = JSON.stringify({ id, payload, reason });
   return requestId === undefined ? randomUUID() : requestKey(actor, requestId, 'clone', asked);
 }
 
-function mayHaveCopied({ status, uncertain }: KeptEntry): boolean {
+function mayHaveCopied({ status, uncertain }: StoredEntry): boolean {
   return status === 'begun' || uncertain === true;
 }
 
-function unfinished(): Refusal {
+function unfinished(): ApiError {
   const detail =
     'This request was begun before, and nobody noted how it ended: another server is still at it, or lost the store before it could say. ' +
     'Look among the newest jobs of the queue whether the copy is there; if not, ask with a new request id. Nothing was changed now.';
-  return new Refusal(409, 'REQUEST_UNFINISHED', detail, 'requestId');
+  return new ApiError(409, 'REQUEST_UNFINISHED', detail, 'requestId');
 }

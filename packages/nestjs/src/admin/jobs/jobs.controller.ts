@@ -5,7 +5,7 @@ import { ADMIN_CLOCK } from '../admin-clock.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { noSuchJob, Refusal } from '../http/api-error.js';
+import { ApiError, noSuchJob } from '../http/api-error.js';
 import { JOBS_QUERY, validate } from '../http/request-schema.js';
 import { type RedactedJob, Redaction } from '../redaction/redaction.js';
 import { JobFilters } from '../search/job-filters.js';
@@ -13,7 +13,7 @@ import { RedactedRows } from '../search/redacted-rows.js';
 import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
 import { cancelledRunOf } from './cancelled-run.js';
 import { payloadText } from './payload-text.js';
-import { whyFacts, whyOf } from './why-not-running.js';
+import { whyFacts, whyNotRunning } from './why-not-running.js';
 
 const PAGE_ROWS_DEFAULT = 50;
 
@@ -65,7 +65,7 @@ export class JobsController {
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const job = await this.#known(request);
     const redacted = this.#redaction.job(job);
-    const why = whyOf(redacted.job, await whyFacts(this.#store, job, this.#clock.now()));
+    const why = whyNotRunning(redacted.job, await whyFacts(this.#store, job, this.#clock.now()));
     const cancelledRun = cancelledRunOf(this.#store, job, this.#redaction);
     this.#reply.json<JobResponse>(response, { job: shown(redacted), why, ...(cancelledRun && { cancelledRun }) });
   }
@@ -79,7 +79,7 @@ export class JobsController {
   @Get(':id/result')
   async result(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { job } = this.#redaction.job(await this.#known(request));
-    if (job.result === undefined) throw new Refusal(404, 'NO_RESULT', 'The job has no result.');
+    if (job.result === undefined) throw new ApiError(404, 'NO_RESULT', 'The job has no result.');
     this.#download(response, `${job.id}-result`, job.result);
   }
 

@@ -1,7 +1,7 @@
 import type { JobStore, RedrivesResponse, Selection } from '@holdfast/contract';
 import { Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { actedBy, actingPerson } from '../activity/acting-person.js';
+import { actingPerson, actionOrigin } from '../activity/acting-person.js';
 import { ActivityLog } from '../activity/activity-log.js';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import { AdminAccess } from '../auth/admin-access.js';
@@ -9,7 +9,7 @@ import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { REDRIVES_BODY, validate } from '../http/request-schema.js';
-import { refuseOwnJobs, refuseOwnQueue } from '../queues/internal-queues.js';
+import { rejectInternalJobs, rejectInternalQueue } from '../queues/internal-queues.js';
 
 /** A redrive is created: dead jobs become ready again, and the act is recorded with who asked for it and why. */
 @ApiController('redrives')
@@ -31,12 +31,12 @@ export class RedrivesController {
   @NeedsRole('operator')
   async create(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { ids, allDead, reason = '' } = validate(REDRIVES_BODY, request.body, 'body');
-    if (ids !== undefined) await refuseOwnJobs(this.#store, ids);
-    if (allDead?.queue !== undefined) refuseOwnQueue(allDead.queue, 'allDead.queue');
+    if (ids !== undefined) await rejectInternalJobs(this.#store, ids);
+    if (allDead?.queue !== undefined) rejectInternalQueue(allDead.queue, 'allDead.queue');
     const selection: Selection = ids === undefined ? { all: { state: 'dead', ...allDead } } : { ids };
     const by = actingPerson(this.#access.identityOf(request), reason);
     const target = ids === undefined ? { filter: { state: 'dead' as const, ...allDead } } : listed(ids);
-    const run = () => this.#store.redrive(selection, actedBy(by));
+    const run = () => this.#store.redrive(selection, actionOrigin(by));
     const outcome = await this.#activity.record(by, 'redrive', target, run, (answer) => answer);
     this.#reply.json<RedrivesResponse>(response, { outcome });
   }

@@ -21,7 +21,7 @@ export async function whyFacts(store: JobStore, job: JobDetail, nowMs: number): 
 }
 
 /** Why a job is not running, or what keeps it so, from the facts alone: the most important reason first. */
-export function whyOf(job: JobDetail, facts: WhyFacts): WhyReason[] {
+export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
   switch (job.state) {
     case 'leased':
       return leased(job);

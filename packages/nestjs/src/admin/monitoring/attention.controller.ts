@@ -4,28 +4,28 @@ import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { AdminReply } from '../http/admin-reply.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { QueueLooks } from '../queues/queue-snapshots.js';
-import { shownWorkers } from '../queues/visible-queues.js';
+import { QueueSnapshots } from '../queues/queue-snapshots.js';
+import { visibleWorkers } from '../queues/visible-queues.js';
 import { Redaction } from '../redaction/redaction.js';
-import { attentionOf, NEW_MS } from './attention.js';
+import { attentionOf, NEW_ERROR_MS } from './attention.js';
 
 /** Longer than the events are apart: while anybody listens to them, this needs no look of its own. What it tells is about minutes. */
-const LOOK_SHARED_MS = 1500;
+const SNAPSHOT_MAX_AGE_MS = 1500;
 /** More of one kind is more than anybody reads, and would hide the other kinds; `total` counts the rest. */
-const OF_A_KIND_MAX = 50;
+const ITEMS_PER_KIND_MAX = 50;
 
 /** What somebody should look at, in one answer: for the overview, and for scripts that alarm people. */
 @ApiController('attention')
 export class AttentionController {
   readonly #store: JobStore;
-  readonly #looks: QueueLooks;
+  readonly #looks: QueueSnapshots;
   readonly #redaction: Redaction;
   readonly #reply: AdminReply;
   readonly #clock: Pick<Clock, 'now'>;
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueLooks,
+    looks: QueueSnapshots,
     redaction: Redaction,
     reply: AdminReply,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
@@ -42,10 +42,10 @@ export class AttentionController {
     const store = this.#store;
     const nowMs = this.#clock.now();
     const [{ shown }, expiries, workers = [], errors] = await Promise.all([
-      this.#looks.shared(LOOK_SHARED_MS),
+      this.#looks.shared(SNAPSHOT_MAX_AGE_MS),
       store.leaseExpiries(),
       store.workers?.(),
-      store.deadGroups?.({ firstDeadFromMs: Math.max(0, nowMs - NEW_MS) }, { limit: OF_A_KIND_MAX }),
+      store.deadGroups?.({ firstDeadFromMs: Math.max(0, nowMs - NEW_ERROR_MS) }, { limit: ITEMS_PER_KIND_MAX }),
     ]);
     const groups = errors?.groups.map((group) => this.#redaction.group(group)) ?? [];
     const notShown = (errors?.total.value ?? 0) - groups.length;
@@ -54,7 +54,7 @@ export class AttentionController {
       health: store.health(),
       queues: shown.queues,
       expiries,
-      workers: shownWorkers(workers),
+      workers: visibleWorkers(workers),
       groups,
     };
     const items = attentionOf(facts);
@@ -68,6 +68,6 @@ function firstOfEachKind(items: readonly AttentionItem[]): AttentionItem[] {
   return items.filter(({ kind }) => {
     const nth = (taken.get(kind) ?? 0) + 1;
     taken.set(kind, nth);
-    return nth <= OF_A_KIND_MAX;
+    return nth <= ITEMS_PER_KIND_MAX;
   });
 }

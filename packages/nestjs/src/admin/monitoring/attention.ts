@@ -21,7 +21,7 @@ export interface AttentionFacts {
 }
 
 /** An error is new for so long after the first job that it killed. */
-export const NEW_MS = 900_000;
+export const NEW_ERROR_MS = 900_000;
 const HOUR_MS = 3_600_000;
 const MINUTE_MS = 60_000;
 /** Whoever says nothing for so long does not extend leases either. */

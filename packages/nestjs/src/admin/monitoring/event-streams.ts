@@ -5,15 +5,15 @@ import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/comm
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { BulkOperations, isOver } from '../bulk/bulk-operations.js';
-import { Refusal } from '../http/api-error.js';
-import { overviewText, QueueLooks } from '../queues/queue-snapshots.js';
+import { ApiError } from '../http/api-error.js';
+import { overviewText, QueueSnapshots } from '../queues/queue-snapshots.js';
 
 const TICK_MS = 1000;
 const PING_MS = 15_000;
 /** A stream ends after so long, so that `authorize` is asked again; who listens comes back by itself. */
 const STREAM_MS_MAX = 15 * 60_000;
 const STREAMS_MAX = 100;
-const STREAMS_OF_ONE_MAX = 10;
+const STREAMS_PER_ACTOR_MAX = 10;
 /** Events that are sent again to those who come back. */
 const KEPT = 100;
 /** A stream that takes nothing any more. */
@@ -35,7 +35,7 @@ type Told = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 @Injectable()
 export class EventStreams implements BeforeApplicationShutdown {
   readonly #store: JobStore;
-  readonly #looks: QueueLooks;
+  readonly #looks: QueueSnapshots;
   readonly #operations: BulkOperations;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #run = randomBytes(4).toString('hex');
@@ -50,7 +50,7 @@ export class EventStreams implements BeforeApplicationShutdown {
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueLooks,
+    looks: QueueSnapshots,
     operations: BulkOperations,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
@@ -63,8 +63,12 @@ export class EventStreams implements BeforeApplicationShutdown {
   /** @throws Refusal where too many listen already */
   admit(actor: string): void {
     const own = [...this.#listeners].filter((listener) => listener.actor === actor).length;
-    if (this.#listeners.size < STREAMS_MAX && own < STREAMS_OF_ONE_MAX) return;
-    throw new Refusal(429, 'TOO_MANY_STREAMS', 'Too many pages listen already. This one can ask now and then instead.');
+    if (this.#listeners.size < STREAMS_MAX && own < STREAMS_PER_ACTOR_MAX) return;
+    throw new ApiError(
+      429,
+      'TOO_MANY_STREAMS',
+      'Too many pages listen already. This one can ask now and then instead.',
+    );
   }
 
   /** Tells a listener what comes, and first what it missed since the event that it saw last. */

@@ -4,7 +4,7 @@ import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { AdminReply } from '../http/admin-reply.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { unsupported } from '../http/api-error.js';
-import { shownWorkers } from '../queues/visible-queues.js';
+import { visibleWorkers } from '../queues/visible-queues.js';
 
 @ApiController('workers')
 export class WorkersController {
@@ -19,6 +19,6 @@ export class WorkersController {
   @Get()
   async list(@Res() response: unknown): Promise<void> {
     if (this.#store.workers === undefined) throw unsupported('a list of workers');
-    this.#reply.json<WorkersResponse>(response, { workers: shownWorkers(await this.#store.workers()) });
+    this.#reply.json<WorkersResponse>(response, { workers: visibleWorkers(await this.#store.workers()) });
   }
 }

@@ -6,7 +6,7 @@ import {
   CLONE_BODY,
   DEAD_GROUPS_QUERY,
   ENQUEUE_BODY,
-  JOB_ACT_BODY,
+  JOB_ACTION_BODY,
   JOBS_QUERY,
   LATENCY_QUERY,
   PAGE_QUERY,
@@ -40,7 +40,7 @@ const act = (
   name: string,
   summary: string,
   role: AdminRole,
-  body: z.ZodType = JOB_ACT_BODY,
+  body: z.ZodType = JOB_ACTION_BODY,
   answer = 'JobActionResponse',
 ): ApiRoute => ({
   method: 'post',

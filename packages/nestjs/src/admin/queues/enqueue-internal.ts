@@ -5,7 +5,7 @@ import { type Enqueued, HoldfastError, type JobStore, type NewJob } from '@holdf
  * Enqueues into a queue of Holdfast's own. A full log store still takes such a job, so that operators can make room, unless it was merged
  * with jobs of the application. A call with a request id is merged with none.
  */
-export async function enqueueOwn(store: JobStore, job: NewJob): Promise<Enqueued[]> {
+export async function enqueueInternal(store: JobStore, job: NewJob): Promise<Enqueued[]> {
   try {
     return await store.enqueue([job]);
   } catch (error) {

@@ -1,7 +1,7 @@
 import type { JobStore } from '@holdfast/contract';
 import { nearMiss } from '@holdfast/contract/filter';
 import { isInternalQueue } from '@holdfast/contract/rules';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 
 interface NamedQueue {
   readonly queue: string;
@@ -20,5 +20,5 @@ export async function rejectMisspelledQueue(store: JobStore, named: NamedQueue, 
   if (similar === undefined) return;
   const problem = `Unknown queue ${JSON.stringify(named.queue)}. Did you mean ${JSON.stringify(similar)}?`;
   const advice = 'If it is a new queue, add "allowNewQueue": true to the API request. Nothing was changed.';
-  throw new Refusal(400, 'QUEUE_MISSPELLED', `${problem} ${advice}`, field);
+  throw new ApiError(400, 'QUEUE_MISSPELLED', `${problem} ${advice}`, field);
 }

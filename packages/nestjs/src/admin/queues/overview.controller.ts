@@ -3,15 +3,15 @@ import { Get, Inject, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { AdminReply } from '../http/admin-reply.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { QueueLooks } from './queue-snapshots.js';
+import { QueueSnapshots } from './queue-snapshots.js';
 
 @ApiController('overview')
 export class OverviewController {
   readonly #store: JobStore;
-  readonly #looks: QueueLooks;
+  readonly #looks: QueueSnapshots;
   readonly #reply: AdminReply;
 
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, looks: QueueLooks, reply: AdminReply) {
+  constructor(@Inject(HOLDFAST_STORE) store: JobStore, looks: QueueSnapshots, reply: AdminReply) {
     this.#store = store;
     this.#looks = looks;
     this.#reply = reply;

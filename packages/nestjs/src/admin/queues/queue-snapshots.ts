@@ -2,24 +2,24 @@ import type { Clock, JobStore, OverviewResponse, StoreHealth } from '@holdfast/c
 import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
-import { shownQueues } from './visible-queues.js';
+import { visibleQueues } from './visible-queues.js';
 
 /** How old a look may be that somebody else had. docs/reference/rest-api.md states it. */
-export const LOOK_SHARED_MS = 500;
+export const SNAPSHOT_MAX_AGE_MS = 500;
 
 /** All queues as they were at one time, and the same as text, which is made once for all who are answered with it. */
-export interface QueueLook {
+export interface QueueSnapshot {
   readonly shown: Omit<OverviewResponse, 'serverTimeMs' | 'health'>;
   readonly json: string;
 }
 
-/** An `OverviewResponse`. @param queues `QueueLook.json` */
+/** An `OverviewResponse`. @param queues `QueueSnapshot.json` */
 export function overviewText(serverTimeMs: number, health: StoreHealth, queues: string): string {
   return `{"serverTimeMs":${serverTimeMs},"health":${JSON.stringify(health)},${queues.slice(1)}`;
 }
 
-interface SharedLook {
-  readonly look: Promise<QueueLook>;
+interface CachedSnapshot {
+  readonly look: Promise<QueueSnapshot>;
   /** Infinity while it is under way. */
   endedAtMs: number;
 }
@@ -29,10 +29,10 @@ interface SharedLook {
  * server ends it: whoever acts sees what came of it.
  */
 @Injectable()
-export class QueueLooks {
+export class QueueSnapshots {
   readonly #store: JobStore;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  #last: SharedLook | undefined;
+  #last: CachedSnapshot | undefined;
 
   constructor(@Inject(HOLDFAST_STORE) store: JobStore, @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'monotonicMs'>) {
     this.#store = store;
@@ -40,15 +40,15 @@ export class QueueLooks {
   }
 
   /** @param sharedMs how old a look may be */
-  shared(sharedMs: number = LOOK_SHARED_MS): Promise<QueueLook> {
+  shared(sharedMs: number = SNAPSHOT_MAX_AGE_MS): Promise<QueueSnapshot> {
     const last = this.#last;
     const isYoung = last !== undefined && this.#clock.monotonicMs() - last.endedAtMs < sharedMs;
     return isYoung ? last.look : this.fresh();
   }
 
   /** A look that begins now; who asks soon after shares it. */
-  fresh(): Promise<QueueLook> {
-    const next: SharedLook = { look: this.#look(), endedAtMs: Number.POSITIVE_INFINITY };
+  fresh(): Promise<QueueSnapshot> {
+    const next: CachedSnapshot = { look: this.#look(), endedAtMs: Number.POSITIVE_INFINITY };
     this.#last = next;
     next.look.then(
       () => {
@@ -65,12 +65,12 @@ export class QueueLooks {
     this.#last = undefined;
   }
 
-  #forget(look: SharedLook): void {
+  #forget(look: CachedSnapshot): void {
     if (this.#last === look) this.#last = undefined;
   }
 
-  async #look(): Promise<QueueLook> {
-    const shown = shownQueues(await this.#store.queues());
+  async #look(): Promise<QueueSnapshot> {
+    const shown = visibleQueues(await this.#store.queues());
     return { shown, json: JSON.stringify(shown) };
   }
 }

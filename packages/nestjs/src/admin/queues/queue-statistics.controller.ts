@@ -5,7 +5,7 @@ import { ADMIN_CLOCK } from '../admin-clock.js';
 import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { QUEUE_STATISTICS_QUERY, validate } from '../http/request-schema.js';
 import { Redaction } from '../redaction/redaction.js';
 import { sampleQueue } from './queue-sample.js';
@@ -73,7 +73,7 @@ export class QueueStatisticsController {
     const [summary] = await this.#store.queues([queue]);
     if (summary === undefined) {
       const detail = `There is no queue named ${JSON.stringify(queue)}. Queue names are case-sensitive.`;
-      throw new Refusal(404, 'QUEUE_NOT_FOUND', detail, 'queue');
+      throw new ApiError(404, 'QUEUE_NOT_FOUND', detail, 'queue');
     }
     const sample = await sampleQueue(this.#store, summary);
     return { queue, sampledAtMs, ...summariseSample(sample, (message) => this.#redaction.text(message)) };

@@ -1,7 +1,7 @@
 import type { JobStore, QueuePauseResponse, QueueResumeResponse } from '@holdfast/contract';
 import { Inject, Post, Req, Res } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
-import { actedBy, actingPerson } from '../activity/acting-person.js';
+import { actingPerson, actionOrigin } from '../activity/acting-person.js';
 import { ActivityLog } from '../activity/activity-log.js';
 import { NeedsRole } from '../auth/admin-access.guard.js';
 import { AdminAccess } from '../auth/admin-access.js';
@@ -9,7 +9,7 @@ import { AdminReply } from '../http/admin-reply.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { QUEUE_PAUSE_BODY, QUEUE_RESUME_BODY, validate } from '../http/request-schema.js';
-import { refuseOwnQueue } from './internal-queues.js';
+import { rejectInternalQueue } from './internal-queues.js';
 import { rejectMisspelledQueue } from './misspelled-queue.js';
 
 /** Queues are named in the body: a name may be anything, and a proxy may not be trusted with it in a path. */
@@ -31,10 +31,10 @@ export class QueuesController {
   @NeedsRole('operator')
   async pause(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { queue, allowNewQueue, forMs, reason } = validate(QUEUE_PAUSE_BODY, request.body, 'body');
-    refuseOwnQueue(queue, 'queue');
+    rejectInternalQueue(queue, 'queue');
     await rejectMisspelledQueue(this.#store, { queue, allowNewQueue });
     const by = actingPerson(this.#access.identityOf(request), reason);
-    const run = () => this.#store.pause(queue, actedBy(by), forMs === undefined ? {} : { forMs });
+    const run = () => this.#store.pause(queue, actionOrigin(by), forMs === undefined ? {} : { forMs });
     const paused = await this.#activity.record(by, 'pause', { queue }, run, () => undefined);
     this.#reply.json<QueuePauseResponse>(response, { paused });
   }
@@ -43,10 +43,10 @@ export class QueuesController {
   @NeedsRole('operator')
   async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { queue, allowNewQueue, reason } = validate(QUEUE_RESUME_BODY, request.body, 'body');
-    refuseOwnQueue(queue, 'queue');
+    rejectInternalQueue(queue, 'queue');
     await rejectMisspelledQueue(this.#store, { queue, allowNewQueue });
     const by = actingPerson(this.#access.identityOf(request), reason);
-    const run = () => this.#store.resume(queue, actedBy(by));
+    const run = () => this.#store.resume(queue, actionOrigin(by));
     const resumed = await this.#activity.record(by, 'resume', { queue }, run, () => undefined);
     this.#reply.json<QueueResumeResponse>(response, { resumed });
   }

@@ -1,6 +1,6 @@
 import type { QueueSummary } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { shownQueues } from './visible-queues.js';
+import { visibleQueues } from './visible-queues.js';
 
 const STEP_MS = 10_000;
 
@@ -15,7 +15,7 @@ function queueOf(name: string, enqueued: readonly number[]): QueueSummary {
 }
 
 const rateOf = (enqueued: readonly number[]) =>
-  shownQueues([queueOf('mail', enqueued)]).totals?.rates.enqueuedPerSecond;
+  visibleQueues([queueOf('mail', enqueued)]).totals?.rates.enqueuedPerSecond;
 
 it('counts a second over the last minute of whole intervals', () => {
   expect(rateOf([900, 1, 2, 3, 4, 5, 6, 900])).toBe(21 / 60);
@@ -28,7 +28,7 @@ it('takes what whole intervals there are, and nothing where only one has begun',
 });
 
 it('adds up all queues but its own', () => {
-  const { queues, totals } = shownQueues([
+  const { queues, totals } = visibleQueues([
     queueOf('mail', [10, 0]),
     queueOf('holdfast.operations', [50, 0]),
     queueOf('pdf', [20, 0]),

@@ -9,14 +9,14 @@ import {
 import { isInternalQueue } from '@holdfast/contract/rules';
 
 /** All queues but Holdfast's own, with their rates, and all of them together. */
-export function shownQueues(all: readonly QueueSummary[]): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
+export function visibleQueues(all: readonly QueueSummary[]): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
   const shown = all.filter(({ name }) => !isInternalQueue(name));
   const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue) }));
   return { queues, totals: totalsOf(queues) };
 }
 
 /** Without those that work for Holdfast alone. */
-export function shownWorkers(workers: readonly WorkerSummary[]): WorkerSummary[] {
+export function visibleWorkers(workers: readonly WorkerSummary[]): WorkerSummary[] {
   return workers.filter(({ queues }) => queues.length === 0 || !queues.every(isInternalQueue));
 }
 

@@ -1,7 +1,7 @@
 import { REDACTED } from './redact-json.js';
 
 /** Places below zero stand for `undefined`, NaN and the like. */
-const PLACE_MIN = -7;
+const INDEX_MIN = -7;
 
 /**
  * `richCodec` writes a value as one flat list, in which an object holds only the places of its parts: `[{"password":1},"hunter2"]`. To hide what stands
@@ -14,13 +14,13 @@ export function redactFlat(text: string, isSecret: (name: string) => boolean): s
   if (values === undefined) return text;
   const hidden = new Set<unknown>(isSecret('') ? [0] : []);
   for (const value of values) {
-    for (const [name, place] of namedPlaces(value, values)) if (isSecret(name)) hidden.add(place);
+    for (const [name, place] of namedIndexes(value, values)) if (isSecret(name)) hidden.add(place);
   }
   if (hidden.size === 0) return text;
   // A Set also hands out what is added meanwhile, and each place once, however values contain each other.
   for (const place of hidden) {
     const value = valueAt(values, place);
-    if (isComposed(value)) for (const part of Object.values(value)) hidden.add(part);
+    if (isContainer(value)) for (const part of Object.values(value)) hidden.add(part);
   }
   return JSON.stringify(values.map((value, place) => (hidden.has(place) ? REDACTED : value)));
 }
@@ -34,15 +34,15 @@ function flatValues(text: string): readonly unknown[] | undefined {
     return undefined;
   }
   const isPlace = (part: unknown) =>
-    Number.isInteger(part) && Number(part) >= PLACE_MIN && Number(part) < values.length;
+    Number.isInteger(part) && Number(part) >= INDEX_MIN && Number(part) < values.length;
   const isFlat = (value: object) =>
-    Array.isArray(value) ? !value.some(isComposed) : Object.values(value).every(isPlace);
-  return values.filter(isComposed).every(isFlat) ? values : undefined;
+    Array.isArray(value) ? !value.some(isContainer) : Object.values(value).every(isPlace);
+  return values.filter(isContainer).every(isFlat) ? values : undefined;
 }
 
 /** Of an object, of one without a prototype (`["null", name, place, …]`), and of a Map (`["Map", place of the key, place, …]`). */
-function* namedPlaces(value: unknown, values: readonly unknown[]): Iterable<[name: string, place: unknown]> {
-  if (!isComposed(value)) return;
+function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[name: string, place: unknown]> {
+  if (!isContainer(value)) return;
   if (!Array.isArray(value)) return yield* Object.entries(value);
   if (value[0] !== 'null' && value[0] !== 'Map') return;
   for (let at = 1; at < value.length; at += 2) {
@@ -55,6 +55,6 @@ function valueAt(values: readonly unknown[], place: unknown): unknown {
   return typeof place === 'number' ? values[place] : undefined;
 }
 
-function isComposed(value: unknown): value is object {
+function isContainer(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }

@@ -1,7 +1,7 @@
 import type { Attempt, DeadGroup, JobDetail, JobError, JobRow, LeaseRow, Payload } from '@holdfast/contract';
 import { Inject, Injectable } from '@nestjs/common';
 import { ADMIN_OPTIONS, type HoldfastAdminOptions } from '../admin-options.js';
-import { Refusal } from '../http/api-error.js';
+import { ApiError } from '../http/api-error.js';
 import { endOfBracketed } from './bracketed-value.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
@@ -40,7 +40,7 @@ const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
  */
 const AFTER_STRAY_QUOTE = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?:\s?)["'].*/;
 
-const LIST_PLACE = /^\d+$/;
+const ARRAY_INDEX = /^\d+$/;
 
 /** Names of which is remembered whether they look like a secret. */
 const NAMES_MAX = 10_000;
@@ -68,7 +68,7 @@ export class Redaction {
     this.#options = options;
     this.#paths = (options.redactPaths ?? []).map((path) => path.split('.'));
     this.#lastNames = new Set(
-      this.#paths.map((path) => path.findLast((name) => name !== '*' && !LIST_PLACE.test(name)) ?? ''),
+      this.#paths.map((path) => path.findLast((name) => name !== '*' && !ARRAY_INDEX.test(name)) ?? ''),
     );
   }
 
@@ -77,7 +77,7 @@ export class Redaction {
     if (this.#options.redact !== undefined) return true;
     const names = path.split('.');
     // In what `richCodec` writes, any value may stand there.
-    if (LIST_PLACE.test(names[0] ?? '') && this.#hidesAnything) return true;
+    if (ARRAY_INDEX.test(names[0] ?? '') && this.#hidesAnything) return true;
     return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
   }
 
@@ -193,7 +193,7 @@ function withoutKeyedValues(text: string): string {
 }
 
 /** A search would tell what is not shown. @throws Refusal */
-export function refuseHidden(redaction: Redaction, path: string, field: string): void {
+export function rejectRedactedPath(redaction: Redaction, path: string, field: string): void {
   if (!redaction.hides(path)) return;
-  throw new Refusal(400, 'FIELD_REDACTED', `${field} leads to what may be redacted, so it is not searched.`, field);
+  throw new ApiError(400, 'FIELD_REDACTED', `${field} leads to what may be redacted, so it is not searched.`, field);
 }

@@ -5,9 +5,9 @@ import { Inject, Injectable } from '@nestjs/common';
 import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { EnqueueTargets } from '../enqueue/enqueue-targets.js';
-import { Refusal, unsupported } from '../http/api-error.js';
+import { ApiError, unsupported } from '../http/api-error.js';
 import type { FilterQuery } from '../http/request-schema.js';
-import { Redaction, refuseHidden } from '../redaction/redaction.js';
+import { Redaction, rejectRedactedPath } from '../redaction/redaction.js';
 
 /** Turns what a request asks for into a checked filter. Run the filter on `REDACTED_SEARCH_STORE`. */
 @Injectable()
@@ -40,7 +40,7 @@ export class JobFilters {
     const { filter, problems } = parseFilter(q ?? '', context, filterOf(parameters, context));
     if (problems.length > 0) {
       const field = problems[0]?.token === tz ? 'tz' : 'q';
-      throw new Refusal(400, 'FILTER_INVALID', problems.map(({ message }) => message).join(' '), field);
+      throw new ApiError(400, 'FILTER_INVALID', problems.map(({ message }) => message).join(' '), field);
     }
     this.check(filter, parameters.payloadPath === undefined ? `payload.${filter.payload?.path}` : 'payloadPath');
     return checkedFilter(filter);
@@ -51,7 +51,7 @@ export class JobFilters {
    * @throws Refusal if the filter reads a redacted field, or has a condition that the store would ignore.
    */
   check({ payload, text }: JobFilter, pathField: string): void {
-    if (payload !== undefined) refuseHidden(this.#redaction, payload.path, pathField);
+    if (payload !== undefined) rejectRedactedPath(this.#redaction, payload.path, pathField);
     if (text !== undefined && this.#store.capabilities.searchesText !== true) throw unsupported('text search');
   }
 
