@@ -8,7 +8,7 @@ import { codeOf, linesOf, start, textOf } from '../harness/child.js';
 import { cutEnd, flipByte, holdfast, jsonLines, Sink, scratchDirectory, segmentsOf } from '../harness/cli.js';
 import { makeJobLog } from '../harness/job-log.js';
 
-const GOLDEN = fileURLToPath(new URL('golden/jobs-v1', import.meta.url));
+const GOLDEN = fileURLToPath(new URL('../golden/jobs-v1', import.meta.url));
 
 async function dumpGolden(...options: string[]) {
   const { code, out, err } = await holdfast(['dump', GOLDEN, ...options]);
