@@ -10,7 +10,7 @@ import type {
   WorkerName,
 } from '@holdfast/contract';
 import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } from '@holdfast/contract/rules';
-import type { EachAnswer, EnqueueResult } from '../state/records/enqueue-result.js';
+import type { EnqueueResult, PerJobResults } from '../state/records/enqueue-result.js';
 
 /**
  * What is asked of the engine and what it answers, in the engine's own terms: ids and tokens are numbers, defaults are filled
@@ -21,7 +21,7 @@ import type { EachAnswer, EnqueueResult } from '../state/records/enqueue-result.
 export type Done<Answer> = (error: HoldfastError | undefined, answer: Answer | undefined) => void;
 
 /** Callers reuse one object for many jobs; the engine may key caches on it. */
-export type { CheckedDedupe, EachAnswer, EnqueueResult, JobExtras, JobShape };
+export type { CheckedDedupe, EnqueueResult, JobExtras, JobShape, PerJobResults };
 
 export interface EngineJob {
   readonly shape: JobShape;

@@ -1,11 +1,11 @@
 import { type Enqueued, JOB_STATES, type Payload } from '@holdfast/contract';
 import type {
   CheckedDedupe,
-  EachAnswer,
   EngineJobs,
   EnqueueResult,
   JobExtras,
   JobShape,
+  PerJobResults,
 } from '../engine/engine-calls.js';
 import { formatId } from '../identity.js';
 import { invariant } from '../invariant.js';
@@ -122,7 +122,7 @@ export function writeEnqueued(answer: EnqueueResult): EnqueuedBatch {
 const OUTCOMES = ['created', 'duplicate', 'replaced'] as const;
 
 /** What became of one job of a call of which not all were created. */
-export function eachAt({ ids, states, outcomes }: EachAnswer, index: number, storeTag: string): Enqueued {
+export function eachAt({ ids, states, outcomes }: PerJobResults, index: number, storeTag: string): Enqueued {
   const state = JOB_STATES[states[index]!];
   const outcome = OUTCOMES[outcomes[index]!];
   invariant(state !== undefined && outcome !== undefined, 'an answer names a state and an outcome');

@@ -360,7 +360,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     name: 'hash-taken-for-key',
     mistake: 'Two keys with one hash count as one key.',
     file: 'packages/core/src/state/collections/hash-index.ts',
-    text: ' && sought.isSought(number)',
+    text: ' && sought.isMatch(number)',
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/state/dedupe/key-index.test.ts',

@@ -16,7 +16,7 @@ import { EVENT, refuses, STATE, stateName, stateNumber } from '../../state/jobs/
 import type { JobTable } from '../../state/jobs/job-table.js';
 import {
   ACTION_PARTS,
-  type ActBytes,
+  type ActionBytes,
   actionBodyBytes,
   actionBytes,
   encodeActionHead,
@@ -58,9 +58,9 @@ class ActCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
   readonly act: JobAction;
-  readonly by: ActBytes;
+  readonly by: ActionBytes;
   /** For when the whole reason has no room. */
-  readonly briefBy: ActBytes;
+  readonly briefBy: ActionBytes;
   /** In the order in which they are done; 0 is no job. Empty until they are chosen. */
   ids: readonly number[] | Float64Array;
   /** While its jobs are chosen. */
@@ -240,7 +240,7 @@ export class Actions {
   }
 
   /** Who acts and why, as there is room to write it for the jobs of this slice; `undefined` where there is none. */
-  #fittingBy({ act, by, briefBy, ids, next, done }: ActCall, count: number): ActBytes | undefined {
+  #fittingBy({ act, by, briefBy, ids, next, done }: ActCall, count: number): ActionBytes | undefined {
     const { room } = this.#parts;
     if (act.kind !== 'cancel' && act.kind !== 'remove') {
       // It frees nothing on its way, so it is not begun unless all of it fits.
@@ -253,7 +253,7 @@ export class Actions {
   }
 
   /** About what the act writes for so many jobs, if they are like the `count` of this slice. */
-  #bytesOf(act: JobAction, by: ActBytes, count: number, jobs: number): number {
+  #bytesOf(act: JobAction, by: ActionBytes, count: number, jobs: number): number {
     if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
     const parts = ACTION_PARTS[act.kind];
     const records = Math.ceil(jobs / ACT_SLICE_JOBS) * (act.kind === 'transfer' ? this.#byQueue(count).size : 1);
@@ -277,13 +277,13 @@ export class Actions {
     return this.#parts.table.shapeOf(slot).queue === queue;
   }
 
-  #apply(act: JobAction, by: ActBytes, count: number): void {
+  #apply(act: JobAction, by: ActionBytes, count: number): void {
     if (act.kind === 'transfer') this.#transfer(act.queue, by, count);
     else if (act.kind !== 'redrive') this.#applyTogether(act, by, count);
     else for (let index = 0; index < count; index++) this.#redrive(this.#slots[index]!, by);
   }
 
-  #redrive(slot: number, by: ActBytes): void {
+  #redrive(slot: number, by: ActionBytes): void {
     const { table, commits, events, clock } = this.#parts;
     const atMs = clock.now();
     const bodyBytes = redriveBodyBytes(by);
@@ -295,7 +295,7 @@ export class Actions {
   }
 
   /** One record for those of each queue. */
-  #transfer(to: string, by: ActBytes, count: number): void {
+  #transfer(to: string, by: ActionBytes, count: number): void {
     const { table, commits, clock } = this.#parts;
     const { transfer } = ACTION_PARTS;
     const atMs = clock.now();
@@ -334,7 +334,7 @@ export class Actions {
   }
 
   /** One record for all of them. */
-  #applyTogether(act: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActBytes, count: number): void {
+  #applyTogether(act: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActionBytes, count: number): void {
     const { table, commits, events, clock } = this.#parts;
     const { columns } = table;
     const parts = ACTION_PARTS[act.kind];

@@ -7,7 +7,7 @@ import { bodyWithShape } from '../../state/records/enqueue-record.js';
 import {
   decodeMove,
   encodeMove,
-  lastActAtMs,
+  lastActionAtMs,
   type MoveContents,
   type MoveFields,
   moveBodyBytes,
@@ -66,7 +66,7 @@ export class JobMover {
     this.#commits.room(bodyBytes);
     const record = this.#commits.reserve(RECORD.move, bodyBytes);
     encodeMove(record, contents);
-    this.#table.relocate(slot, record.location, record.recordBytes, lastActAtMs(record, decodeMove(record)));
+    this.#table.relocate(slot, record.location, record.recordBytes, lastActionAtMs(record, decodeMove(record)));
     return record.recordBytes;
   }
 

@@ -2,7 +2,7 @@ import type { Clock } from '@holdfast/contract';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { Window } from '../../state/dedupe/key-table.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
-import type { StandingFact } from '../../state/jobs/pause-table.js';
+import type { MetadataRecord } from '../../state/jobs/pause-table.js';
 import {
   encodeForgotten,
   encodeForgottenDead,
@@ -66,7 +66,7 @@ export function* rewriteMetadata(parts: FactParts, segmentNumber: number): Gener
   }
 }
 
-function writeAgain({ log, commits }: FactParts, fact: StandingFact): void {
+function writeAgain({ log, commits }: FactParts, fact: MetadataRecord): void {
   const { buffer, offset, bodyBytes } = log.readRecord(fact.location, fact.recordBytes);
   const body = buffer.subarray(offset, offset + bodyBytes);
   commits.room(bodyBytes);
@@ -81,7 +81,7 @@ function writeForgotten(parts: FactParts, queue: QueueLanes, segmentNumber: numb
   const completedBelow = queue.completed.forgottenBelow;
   const cancelledBelow = queue.cancelled.forgottenBelow;
   if (completedBelow === 0 && cancelledBelow === 0) return;
-  const said = saidBehind(queue.saidForgotten, segmentNumber);
+  const said = saidBehind(queue.forgottenRecord, segmentNumber);
   if (said?.completedBelow === completedBelow && said.cancelledBelow === cancelledBelow) return;
   const name = Buffer.from(queue.name, 'utf8');
   const bodyBytes = forgottenBodyBytes(name);
@@ -93,7 +93,7 @@ function writeForgotten(parts: FactParts, queue: QueueLanes, segmentNumber: numb
 
 function writeForgottenDead({ commits, table }: FactParts, queue: QueueLanes, segmentNumber: number): void {
   const deadBelow = queue.dead.forgottenBelow;
-  if (deadBelow === 0 || saidBehind(queue.saidForgottenDead, segmentNumber)?.deadBelow === deadBelow) return;
+  if (deadBelow === 0 || saidBehind(queue.forgottenDeadRecord, segmentNumber)?.deadBelow === deadBelow) return;
   const name = Buffer.from(queue.name, 'utf8');
   const bodyBytes = forgottenDeadBodyBytes(name);
   commits.room(bodyBytes);

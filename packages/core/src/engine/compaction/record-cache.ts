@@ -1,6 +1,6 @@
 import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
-import { speaksOfMany } from '../history/collect-history.js';
+import { isBatchRecord } from '../history/collect-history.js';
 
 /** The largest are acks with their results, of a mebibyte or two. */
 const BYTES_MAX = 8 * 1024 * 1024;
@@ -20,7 +20,7 @@ export class RecordCache {
     const known = this.#records.get(location);
     if (known !== undefined) return known;
     const record = this.#log.readRecord(location);
-    if (!speaksOfMany(record.kind)) return record;
+    if (!isBatchRecord(record.kind)) return record;
     if (this.#bytes >= BYTES_MAX) this.clear();
     this.#records.set(location, record);
     this.#bytes += record.buffer.length;

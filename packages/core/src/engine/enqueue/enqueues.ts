@@ -6,7 +6,7 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Shape } from '../../state/jobs/shape-table.js';
 import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { type EnqueueFields, encodeEnqueueHead, enqueueBodyBytes } from '../../state/records/enqueue-record.js';
-import { type EachAnswer, OUTCOME } from '../../state/records/enqueue-result.js';
+import { OUTCOME, type PerJobResults } from '../../state/records/enqueue-result.js';
 import { RECORD } from '../../state/records/record-kinds.js';
 import {
   encodeRequests,
@@ -165,7 +165,7 @@ export class Enqueues {
     jobs: EngineJobs,
     index: number,
     nowMs: number,
-    { ids, states, outcomes }: EachAnswer,
+    { ids, states, outcomes }: PerJobResults,
     replaced: number[],
   ): void {
     const { table } = this.#parts;

@@ -6,7 +6,7 @@ import {
   type ActionParts,
   actionBodyBytes,
   actionBytes,
-  decodeActHead,
+  decodeActionHead,
   encodeActionHead,
   encodeActionItem,
   queueBytes,
@@ -41,7 +41,7 @@ const ACT_PARTS_OF: Readonly<Record<number, ActionParts>> = {
   [RECORD.expire]: ACTION_PARTS.expire,
 };
 
-export function speaksOfMany(kind: number): boolean {
+export function isBatchRecord(kind: number): boolean {
   return kind === RECORD.attempt || kind === RECORD.ack || kind in ACT_PARTS_OF;
 }
 
@@ -162,7 +162,7 @@ function ackFor(record: HistoryRecord, id: number): Uint8Array {
 }
 
 function actFor(record: HistoryRecord, parts: ActionParts, id: number): Uint8Array {
-  const { actor, reason, from, to, atMs, priority } = decodeActHead(new BodyReader(record), parts);
+  const { actor, reason, from, to, atMs, priority } = decodeActionHead(new BodyReader(record), parts);
   const act = actionBytes(actor, reason);
   const queues = queueBytes(from, to);
   const buffer = new Uint8Array(actionBodyBytes(parts, act, 1, queues));

@@ -1,7 +1,7 @@
 import type { Attempt, AttemptOutcome, JobError, LogLine, OperatorAction, Payload } from '@holdfast/contract';
 import { LineAllowance } from '@holdfast/contract/rules';
 import type { RecordSource } from '../../log/log-record.js';
-import { ACTION_PARTS, type ActionParts, decodeActOf } from '../../state/records/action-records.js';
+import { ACTION_PARTS, type ActionParts, decodeActionOf } from '../../state/records/action-records.js';
 import {
   type AckItem,
   type AttemptItem,
@@ -174,7 +174,7 @@ export class HistoryWalk {
   }
 
   #item(record: HistoryRecord, parts: ActionParts) {
-    return decodeActOf(record, parts, this.#id);
+    return decodeActionOf(record, parts, this.#id);
   }
 
   /** What was before a MOVE is in it. */

@@ -3,7 +3,7 @@ import { processEndedError } from '@holdfast/contract/rules';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { CAUSE } from '../../state/records/record-kinds.js';
-import type { KeptBytes } from '../../state/retention/segment-bytes.js';
+import type { RetainedBytes } from '../../state/retention/segment-bytes.js';
 import type { Commits } from '../commit/commits.js';
 import type { Settling } from '../leases/settling.js';
 
@@ -52,7 +52,7 @@ export function recoveryReport(
 export function storageReport(
   log: SegmentedLog,
   location: string,
-  kept: KeptBytes,
+  kept: RetainedBytes,
   recovery: RecoveryReport,
   compaction: CompactionReport,
 ): StorageReport {
@@ -73,6 +73,6 @@ export function storageReport(
 }
 
 /** A segment, and what compaction would have to write of it again. */
-export function withLive(segment: SegmentReport, kept: KeptBytes): SegmentReport {
+export function withLive(segment: SegmentReport, kept: RetainedBytes): SegmentReport {
   return { ...segment, liveBytes: kept.of(segment.number), rememberedBytes: kept.facts.of(segment.number) };
 }

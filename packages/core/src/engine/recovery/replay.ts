@@ -6,17 +6,17 @@ import {
   type SegmentFloors,
   SKIPPABLE,
 } from '../../log/log-record.js';
-import { EnqueueRun } from '../../state/jobs/enqueue-replay.js';
+import { EnqueueReplay } from '../../state/jobs/enqueue-replay.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { STATE, STATES, stateName } from '../../state/jobs/job-state.js';
-import type { JobTable, MovedLast } from '../../state/jobs/job-table.js';
+import type { JobTable, MovedHistoryFacts } from '../../state/jobs/job-table.js';
 import type { Shape } from '../../state/jobs/shape-table.js';
 import {
   ACTION_PARTS,
   type ActionHead,
   type ActionParts,
-  decodeActHead,
-  decodeActItem,
+  decodeActionHead,
+  decodeActionItem,
 } from '../../state/records/action-records.js';
 import { decodeEnqueue, type EnqueueFields, namesEnd, SHAPE_AT } from '../../state/records/enqueue-record.js';
 import { decodeForgotten, decodeForgottenDead } from '../../state/records/forgotten-record.js';
@@ -29,7 +29,7 @@ import {
   decodeAttemptHead,
   decodeAttemptItem,
 } from '../../state/records/lease-records.js';
-import { type DecodedMove, decodeMove, lastActAtMs, moveHistory } from '../../state/records/move-record.js';
+import { type DecodedMove, decodeMove, lastActionAtMs, moveHistory } from '../../state/records/move-record.js';
 import { decodeNote } from '../../state/records/note-record.js';
 import { decodePause, decodeResume } from '../../state/records/pause-records.js';
 import { BodyReader, RecordError } from '../../state/records/record-body.js';
@@ -41,7 +41,7 @@ import { restoreRemembered } from './restore-remembered.js';
 /** Leads the records of a log through the same calls that the live path makes; only runs of ordinary ENQUEUEs take a shorter way. */
 export class Replay implements LogReplay {
   readonly #table: JobTable;
-  readonly #run: EnqueueRun;
+  readonly #run: EnqueueReplay;
   readonly #enqueue: EnqueueFields = {
     id: 0,
     enqueuedAtMs: 0,
@@ -62,7 +62,7 @@ export class Replay implements LogReplay {
 
   constructor(table: JobTable) {
     this.#table = table;
-    this.#run = new EnqueueRun(table);
+    this.#run = new EnqueueReplay(table);
     table.waiting.leaveUnordered();
   }
 
@@ -271,9 +271,9 @@ export class Replay implements LogReplay {
   #removeEach(record: LogRecord): void {
     const table = this.#table;
     const reader = new BodyReader(record);
-    const { count } = decodeActHead(reader, ACTION_PARTS.remove);
+    const { count } = decodeActionHead(reader, ACTION_PARTS.remove);
     for (let index = 0; index < count; index++) {
-      const { id } = decodeActItem(reader, ACTION_PARTS.remove);
+      const { id } = decodeActionItem(reader, ACTION_PARTS.remove);
       const slot = id < table.nextId ? table.ids.find(id) : this.#slot(id);
       if (slot === NONE) table.keys.removed(id);
       else table.remove(slot);
@@ -282,8 +282,8 @@ export class Replay implements LogReplay {
 
   #eachOf(record: LogRecord, parts: ActionParts, apply: (slot: number, head: ActionHead) => void): void {
     const reader = new BodyReader(record);
-    const head = decodeActHead(reader, parts);
-    for (let index = 0; index < head.count; index++) apply(this.#slot(decodeActItem(reader, parts).id), head);
+    const head = decodeActionHead(reader, parts);
+    for (let index = 0; index < head.count; index++) apply(this.#slot(decodeActionItem(reader, parts).id), head);
   }
 
   /** Reads an ENQUEUE or a REPLACE into `#enqueue`. */
@@ -343,7 +343,7 @@ export class Replay implements LogReplay {
     const slot = table.ids.find(id);
     if (slot !== NONE) {
       this.#requireAgreement(slot, id, move);
-      table.relocate(slot, record.location, record.recordBytes, lastActAtMs(record, move));
+      table.relocate(slot, record.location, record.recordBytes, lastActionAtMs(record, move));
       return;
     }
     // One that came to an end may have been forgotten already, where fewer are kept now than were then.
@@ -356,8 +356,8 @@ export class Replay implements LogReplay {
   }
 
   /** Of a job that is completed or dead, its ACK or DEAD is the newest in the history. */
-  #last(record: LogRecord, move: DecodedMove): MovedLast {
-    if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActAtMs(record, move) };
+  #last(record: LogRecord, move: DecodedMove): MovedHistoryFacts {
+    if (move.state !== STATE.completed && move.state !== STATE.dead) return { actedAtMs: lastActionAtMs(record, move) };
     const [last] = moveHistory(record, move);
     if (last?.kind === RECORD.dead) return { error: decodeDead(last, true).error };
     if (last?.kind !== RECORD.ack) return {};

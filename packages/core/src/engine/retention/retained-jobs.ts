@@ -8,7 +8,7 @@ import {
   forgottenDeadBodyBytes,
 } from '../../state/records/forgotten-record.js';
 import { RECORD } from '../../state/records/record-kinds.js';
-import type { KeptRing } from '../../state/retention/retention-ring.js';
+import type { RetentionRing } from '../../state/retention/retention-ring.js';
 import type { Commits } from '../commit/commits.js';
 
 export interface RetainedJobParts {
@@ -47,7 +47,7 @@ export class RetainedJobs {
     }
   }
 
-  #forget({ queue: name, state }: KeptRing, below: number): void {
+  #forget({ queue: name, state }: RetentionRing, below: number): void {
     const { table, commits } = this.#parts;
     const bytes = Buffer.from(name, 'utf8');
     if (state === STATE.dead) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { HashedNumbers, NO_NUMBER } from './hash-index.js';
+import { HashIndex, NO_NUMBER } from './hash-index.js';
 
 /** Two shards, and many homes at their ends, where a row of entries goes on at the front. */
 const crowdedHash = fc
@@ -11,9 +11,9 @@ it('finds each number that was added and not removed, however their hashes crowd
   const anyStep = fc.tuple(crowdedHash, fc.option(fc.nat(), { freq: 2 }));
   fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 150, size: 'max' }), (steps) => {
-      const numbers = new HashedNumbers();
+      const numbers = new HashIndex();
       const entries = steps.map(([hash], index) => ({ hash, number: index + 1, isThere: false }));
-      const found = () => entries.map(({ hash, number }) => numbers.find(hash, { isSought: (one) => one === number }));
+      const found = () => entries.map(({ hash, number }) => numbers.find(hash, { isMatch: (one) => one === number }));
       for (const [index, [hash, choice]] of steps.entries()) {
         numbers.add(hash, index + 1);
         entries[index]!.isThere = true;
@@ -29,8 +29,8 @@ it('finds each number that was added and not removed, however their hashes crowd
 });
 
 it('refuses to remove a number that is not there, and keeps the others', () => {
-  const numbers = new HashedNumbers();
+  const numbers = new HashIndex();
   numbers.add(7, 1);
   expect(() => numbers.remove(7, 2)).toThrow('a removed number was added');
-  expect(numbers.find(7, { isSought: () => true })).toBe(1);
+  expect(numbers.find(7, { isMatch: () => true })).toBe(1);
 });

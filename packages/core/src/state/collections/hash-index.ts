@@ -15,7 +15,7 @@ const EMPTY_SHARD = new Int32Array(2);
 
 /** Tells numbers apart that have one hash. */
 export interface Sought {
-  isSought(number: number): boolean;
+  isMatch(number: number): boolean;
 }
 
 /**
@@ -23,7 +23,7 @@ export interface Sought {
  * hash lies beside its number, and an entry at its home or just behind it (linear probing: Knuth, The Art of Computer Programming, 6.4): one wait
  * a look. Each shard grows by itself, so no call waits for all entries to be moved. 10 to 15 bytes a number; room is not given back.
  */
-export class HashedNumbers {
+export class HashIndex {
   readonly #shards: Int32Array[] = new Array<Int32Array>(SHARDS).fill(EMPTY_SHARD);
   readonly #counts = new Int32Array(SHARDS);
 
@@ -32,7 +32,7 @@ export class HashedNumbers {
     const shard = this.#shards[hash & (SHARDS - 1)]!;
     for (let at = homeOf(hash, shard); ; at = after(at, shard)) {
       const number = shard[at + 1]!;
-      if (number === NO_NUMBER || (shard[at] === hash && sought.isSought(number))) return number;
+      if (number === NO_NUMBER || (shard[at] === hash && sought.isMatch(number))) return number;
     }
   }
 

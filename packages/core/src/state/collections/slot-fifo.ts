@@ -67,7 +67,7 @@ export class SlotFifo {
   }
 
   /** How many `pushAll` takes at present. */
-  get roomInBlock(): number {
+  get freeInBlock(): number {
     const at = this.#tail & IN_BLOCK;
     return at === 0 ? 0 : this.#blockForNext().slots.length - at;
   }
@@ -81,7 +81,7 @@ export class SlotFifo {
     return this.#pushed(block, 1, slot);
   }
 
-  /** Pushes `slots` from `from` to `end`: one at least, `roomInBlock` at most. @returns the place of the first; the others count on from it */
+  /** Pushes `slots` from `from` to `end`: one at least, `freeInBlock` at most. @returns the place of the first; the others count on from it */
   pushAll(slots: Uint32Array, from: number, end: number): number {
     const block = this.#blockForNext();
     const into = block.slots;

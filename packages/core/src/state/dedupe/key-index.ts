@@ -1,5 +1,5 @@
 import { grownCapacity, grownWords } from '../collections/column-growth.js';
-import { HashedNumbers, NO_NUMBER, type Sought } from '../collections/hash-index.js';
+import { HashIndex, NO_NUMBER, type Sought } from '../collections/hash-index.js';
 import { SparseColumn } from '../collections/sparse-column.js';
 import { asBuffer } from '../records/record-body.js';
 
@@ -20,7 +20,7 @@ export class KeyIndex implements Sought {
   readonly #seed: number;
   readonly #queueNumbers = new Map<string, number>();
   readonly #queueNames: string[] = [];
-  readonly #byHash = new HashedNumbers();
+  readonly #byHash = new HashIndex();
   /** By key: where its text is; of a free number the next free one. */
   readonly #textAt = new SparseColumn('words');
   /** Beside the first one. */
@@ -131,7 +131,7 @@ export class KeyIndex implements Sought {
     return found;
   }
 
-  isSought(key: number): boolean {
+  isMatch(key: number): boolean {
     const at = this.#textAt.at(key);
     const words = wordsOf(this.#sought[TEXT.bytes]!);
     for (let word = 0; word < words; word++) if (this.#texts[at + word] !== this.#sought[word]) return false;

@@ -1,6 +1,6 @@
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { SparseColumn } from '../collections/sparse-column.js';
-import { answeredJobs, type EnqueueResult, isAllReady } from '../records/enqueue-result.js';
+import { type EnqueueResult, isAllReady, resultCount } from '../records/enqueue-result.js';
 import type { RecordBody } from '../records/record-body.js';
 import { decodeRemembered, type Request, requestBytes } from '../records/remembered-record.js';
 import { SegmentBytes } from '../retention/segment-bytes.js';
@@ -150,12 +150,12 @@ export class RequestTable {
     this.#atMs.set(row, request.atMs);
     this.#order.set(row, request.order);
     this.#firstId.set(row, answer.firstId);
-    this.#jobs.set(row, answeredJobs(answer));
+    this.#jobs.set(row, resultCount(answer));
     if (!isAllReady(answer)) this.#answers.set(row, answer);
     this.#locate(row, location, requestBytes(request));
     this.#append(row);
     this.#size++;
-    this.#allJobs += answeredJobs(answer);
+    this.#allJobs += resultCount(answer);
   }
 
   #forgetOldest(nowMs: number): void {

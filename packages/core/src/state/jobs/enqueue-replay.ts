@@ -21,7 +21,7 @@ const HIGH_BITS = 21;
  * A run refuses nothing. It ends before whatever is not ordinary, and leaves that to the table: a new shape, a clone, anything wrong.
  * Only for a replay, which leaves waiting jobs unordered.
  */
-export class EnqueueRun implements NewRows {
+export class EnqueueReplay implements NewRows {
   /** For the caller to fill: where the bodies of the records begin, and where that of one more would. */
   readonly offsets = new Int32Array(RUN_JOBS + 1);
   count = 0;

@@ -60,7 +60,7 @@ export class JobColumns {
   readonly payloadBytes = new SizeColumn(FIRST_CAPACITY);
   /** Location of the last history record; 0 before the first. */
   history: Float64Array = new Float64Array(FIRST_CAPACITY);
-  /** Of a job whose last record is a MOVE: see `lastActAtMs`. Of others it means nothing. */
+  /** Of a job whose last record is a MOVE: see `lastActionAtMs`. Of others it means nothing. */
   readonly actedAtMs = new SparseColumn('doubles');
   /**
    * Where the job stands in the structure of its state: see ReadyJobs (ready), place in the wheel (scheduled), lease

@@ -7,7 +7,7 @@ import type { MoveFields } from '../records/move-record.js';
 import type { NoteFields } from '../records/note-record.js';
 import { RecordError } from '../records/record-body.js';
 import { EndedJobs } from '../retention/ended-jobs.js';
-import { KeptBytes } from '../retention/segment-bytes.js';
+import { RetainedBytes } from '../retention/segment-bytes.js';
 import { ExpiryHeap } from '../scheduling/job-heaps.js';
 import type { Lane } from '../scheduling/lane.js';
 import { WaitingJobs } from '../scheduling/waiting-jobs.js';
@@ -24,7 +24,7 @@ import { type Shape, ShapeTable } from './shape-table.js';
 const AHEAD_MOVES_MAX = 4000;
 
 /** What the newest entry of the history in a MOVE says, beside its fields. */
-export interface MovedLast {
+export interface MovedHistoryFacts {
   readonly actedAtMs?: number | undefined;
   readonly resultBytes?: number | undefined;
   /** Of the last attempt of a dead job. */
@@ -35,7 +35,7 @@ export interface MovedLast {
  * All jobs in memory. The methods that are named like the records (and `due`) are the only code that changes a job; the live path
  * calls them with what it has just written, a replay with what it reads, so both end in the same state. Every change is
  * checked against LIFECYCLE: one that it refuses, or a token that is not the live lease's, is a RecordError and changes
- * nothing. Only runs of ordinary ENQUEUEs in a replay take another way: see EnqueueRun.
+ * nothing. Only runs of ordinary ENQUEUEs in a replay take another way: see EnqueueReplay.
  */
 export class JobTable {
   readonly columns = new JobColumns();
@@ -45,7 +45,7 @@ export class JobTable {
   readonly expiries = new ExpiryHeap(this.columns);
   readonly shapes: ShapeTable;
   readonly pauses: PauseTable;
-  readonly kept = new KeptBytes();
+  readonly kept = new RetainedBytes();
   readonly homes = this.kept.homes;
   readonly ended = new EndedJobs(this.columns, this.kept.facts, (slot) => this.#forgetEnded(slot));
   /** Every id in the table is below it. */
@@ -66,7 +66,7 @@ export class JobTable {
     this.pauses = new PauseTable(this.shapes, this.kept.facts);
   }
 
-  /** A replay is over: what waits and what has ended is put in order. See WaitingJobs and KeptRing. */
+  /** A replay is over: what waits and what has ended is put in order. See WaitingJobs and RetentionRing. */
   order(): void {
     this.waiting.order(this.ids.rising(), (slot) => this.shapeOf(slot).lane);
     for (const queue of this.shapes.queues()) queue.sortEnded();
@@ -149,7 +149,7 @@ export class JobTable {
     moved: MoveFields,
     location: number,
     recordBytes: number,
-    { actedAtMs = 0, resultBytes = 0, error }: MovedLast = {},
+    { actedAtMs = 0, resultBytes = 0, error }: MovedHistoryFacts = {},
   ): void {
     const ring = shape.lane.queue.ringOf(moved.state);
     // Where nobody wrote when it died, it counts as having died now.

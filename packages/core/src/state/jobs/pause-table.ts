@@ -8,7 +8,7 @@ import type { ShapeTable } from './shape-table.js';
  * What holds beside the jobs and must outlive the segment of the record that says it. Before such a segment goes, its record is
  * written again as it is (same kind, same body) and `movedTo` is told where and how long it is now.
  */
-export interface StandingFact {
+export interface MetadataRecord {
   readonly kind: number;
   readonly location: number;
   readonly recordBytes: number;
@@ -73,7 +73,7 @@ export class PauseTable {
     return ended;
   }
 
-  *facts(): Iterable<StandingFact> {
+  *facts(): Iterable<MetadataRecord> {
     for (const queue of this.#paused) {
       const { pause } = queue;
       if (pause === undefined) continue;

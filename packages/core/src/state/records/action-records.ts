@@ -34,7 +34,7 @@ export const ACTION_PARTS = {
 } as const satisfies Record<string, ActionParts>;
 
 /** Who acted and why, as stored. */
-export interface ActBytes {
+export interface ActionBytes {
   readonly actor: Uint8Array;
   readonly reason: Uint8Array;
 }
@@ -45,10 +45,10 @@ export interface QueueBytes {
   readonly to: Uint8Array;
 }
 
-export const NO_ACTOR: ActBytes = { actor: new Uint8Array(0), reason: new Uint8Array(0) };
+export const NO_ACTOR: ActionBytes = { actor: new Uint8Array(0), reason: new Uint8Array(0) };
 export const NO_QUEUES: QueueBytes = { from: new Uint8Array(0), to: new Uint8Array(0) };
 
-export function actionBytes(actor: string, reason: string | undefined): ActBytes {
+export function actionBytes(actor: string, reason: string | undefined): ActionBytes {
   return { actor: cutBytes(actor, ACTOR_BYTES_MAX), reason: cutBytes(reason ?? '', REASON_BYTES_MAX) };
 }
 
@@ -56,7 +56,7 @@ export function queueBytes(from: string, to: string): QueueBytes {
   return { from: Buffer.from(from, 'utf8'), to: Buffer.from(to, 'utf8') };
 }
 
-export function actionBodyBytes(parts: ActionParts, act: ActBytes, count: number, queues = NO_QUEUES): number {
+export function actionBodyBytes(parts: ActionParts, act: ActionBytes, count: number, queues = NO_QUEUES): number {
   const names = parts.queues ? 1 + queues.from.length + 1 + queues.to.length : 0;
   const texts = parts.actor ? 1 + act.actor.length + 2 + act.reason.length : 0;
   return 8 + (parts.priority ? 4 : 0) + names + texts + 4 + count * (parts.previous ? 2 * ID_BYTES : ID_BYTES);
@@ -67,7 +67,7 @@ export function encodeActionHead(
   body: RecordBody,
   parts: ActionParts,
   fields: { readonly atMs: number; readonly priority: number; readonly count: number },
-  act: ActBytes,
+  act: ActionBytes,
   queues = NO_QUEUES,
 ): BodyWriter {
   const writer = new BodyWriter(body).u64(fields.atMs);
@@ -101,8 +101,8 @@ export interface ActionItem {
   readonly previous: number;
 }
 
-/** Reads all but the items, which `decodeActItem` then reads one by one. @throws RecordError */
-export function decodeActHead(reader: BodyReader, parts: ActionParts): ActionHead {
+/** Reads all but the items, which `decodeActionItem` then reads one by one. @throws RecordError */
+export function decodeActionHead(reader: BodyReader, parts: ActionParts): ActionHead {
   const head = {
     atMs: reader.u64(),
     priority: parts.priority ? reader.u32() : 0,
@@ -118,14 +118,14 @@ export function decodeActHead(reader: BodyReader, parts: ActionParts): ActionHea
   return head;
 }
 
-export function decodeActItem(reader: BodyReader, parts: ActionParts): ActionItem {
+export function decodeActionItem(reader: BodyReader, parts: ActionParts): ActionItem {
   return { id: reader.u64(), previous: parts.previous ? reader.u64() : 0 };
 }
 
 /** What a record says of one of its jobs, without an object for each of the others. @throws RecordError */
-export function decodeActOf(body: RecordBody, parts: ActionParts, id: number): ActionHead & ActionItem {
+export function decodeActionOf(body: RecordBody, parts: ActionParts, id: number): ActionHead & ActionItem {
   const reader = new BodyReader(body);
-  const head = decodeActHead(reader, parts);
+  const head = decodeActionHead(reader, parts);
   const end = body.offset + body.bodyBytes;
   const at = itemOf(id, body.view, end - reader.left, end, parts.previous ? 2 * ID_BYTES : ID_BYTES);
   return { id, previous: parts.previous ? readU64(body.view, at + ID_BYTES) : 0, ...head };
@@ -137,6 +137,6 @@ export function decodeAction(
   parts: ActionParts,
 ): ActionHead & { readonly items: readonly ActionItem[] } {
   const reader = new BodyReader(body);
-  const head = decodeActHead(reader, parts);
-  return { ...head, items: Array.from({ length: head.count }, () => decodeActItem(reader, parts)) };
+  const head = decodeActionHead(reader, parts);
+  return { ...head, items: Array.from({ length: head.count }, () => decodeActionItem(reader, parts)) };
 }

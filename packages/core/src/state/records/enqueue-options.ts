@@ -1,7 +1,7 @@
 import type { JobHeaders } from '@holdfast/contract';
 import type { JobExtras } from '@holdfast/contract/rules';
 import type { KeyFields, WrittenKey } from '../dedupe/key-table.js';
-import type { ActBytes } from './action-records.js';
+import type { ActionBytes } from './action-records.js';
 import { asBuffer, BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError, readU64 } from './record-body.js';
 
 /*
@@ -56,7 +56,7 @@ export function writeOptions(
   if (cloneOrigin !== undefined) writer.bytes(cloneOrigin);
 }
 
-export function encodeCloneOrigin(id: number, act: ActBytes): Uint8Array {
+export function encodeCloneOrigin(id: number, act: ActionBytes): Uint8Array {
   const valueBytes = 8 + 1 + act.actor.length + 2 + act.reason.length;
   const buffer = new Uint8Array(HEAD_BYTES + valueBytes);
   const body = { buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes: buffer.length };

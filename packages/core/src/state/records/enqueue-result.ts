@@ -4,23 +4,23 @@ export interface EnqueueResult {
   /** 1 where the job is scheduled, 0 where it is ready. */
   readonly scheduled: Uint8Array;
   /** Present where a job was not created; the rest says nothing then. */
-  readonly each?: EachAnswer | undefined;
+  readonly each?: PerJobResults | undefined;
 }
 
 /** For each job, in input order. */
-export interface EachAnswer {
+export interface PerJobResults {
   readonly ids: Float64Array;
   /** As STATE numbers them. */
   readonly states: Uint8Array;
   readonly outcomes: Uint8Array;
 }
 
-/** The numbers of `EachAnswer.outcomes` are places in it. */
+/** The numbers of `PerJobResults.outcomes` are places in it. */
 export const OUTCOMES = ['created', 'duplicate', 'replaced'] as const;
 
 export const OUTCOME = { created: 0, duplicate: 1, replaced: 2 } as const;
 
-export function answeredJobs({ scheduled, each }: EnqueueResult): number {
+export function resultCount({ scheduled, each }: EnqueueResult): number {
   return each?.ids.length ?? scheduled.length;
 }
 

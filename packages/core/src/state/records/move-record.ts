@@ -161,7 +161,7 @@ export function moveHistory(body: RecordBody, move: DecodedMove): (RecordBody & 
  * When the job was transferred or reprioritised, if that is the last that happened to it; else 0. `updatedAtMs` does not tell of these two.
  * @throws RecordError
  */
-export function lastActAtMs(body: RecordBody, move: DecodedMove): number {
+export function lastActionAtMs(body: RecordBody, move: DecodedMove): number {
   const kind = move.historyCount === 0 ? undefined : body.buffer[move.historyAt];
   if (kind !== RECORD.transfer && kind !== RECORD.reprioritise) return 0;
   return new BodyReader(moveHistory(body, move)[0]!).u64();

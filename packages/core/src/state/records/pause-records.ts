@@ -1,4 +1,4 @@
-import type { ActBytes } from './action-records.js';
+import type { ActionBytes } from './action-records.js';
 import { BodyReader, BodyWriter, type RecordBody } from './record-body.js';
 
 /*
@@ -24,20 +24,20 @@ export interface PauseFields {
   readonly untilMs: number;
 }
 
-export function pauseBodyBytes(queue: Uint8Array, act: ActBytes): number {
+export function pauseBodyBytes(queue: Uint8Array, act: ActionBytes): number {
   return 8 + 8 + resumeBodyBytes(queue, act);
 }
 
-export function resumeBodyBytes(queue: Uint8Array, act: ActBytes): number {
+export function resumeBodyBytes(queue: Uint8Array, act: ActionBytes): number {
   return 8 + 1 + queue.length + 1 + act.actor.length + 2 + act.reason.length;
 }
 
-export function encodePause(body: RecordBody, fields: PauseFields, queue: Uint8Array, act: ActBytes): void {
+export function encodePause(body: RecordBody, fields: PauseFields, queue: Uint8Array, act: ActionBytes): void {
   const writer = new BodyWriter(body).u64(fields.atMs).u64(fields.sinceMs).u64(fields.untilMs);
   writer.str8(queue).str8(act.actor).str16(act.reason);
 }
 
-export function encodeResume(body: RecordBody, atMs: number, queue: Uint8Array, act: ActBytes): void {
+export function encodeResume(body: RecordBody, atMs: number, queue: Uint8Array, act: ActionBytes): void {
   new BodyWriter(body).u64(atMs).str8(queue).str8(act.actor).str16(act.reason);
 }
 

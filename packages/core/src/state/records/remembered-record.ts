@@ -1,6 +1,6 @@
 import type { Window } from '../dedupe/key-table.js';
 import { STATES } from '../jobs/job-state.js';
-import { answeredJobs, type EachAnswer, type EnqueueResult, isAllReady, OUTCOMES } from './enqueue-result.js';
+import { type EnqueueResult, isAllReady, OUTCOMES, type PerJobResults, resultCount } from './enqueue-result.js';
 import { BodyReader, BodyWriter, isExactU64, type RecordBody, RecordError } from './record-body.js';
 
 /*
@@ -55,7 +55,7 @@ export function encodeRequests(body: RecordBody, requests: readonly Request[]): 
   const writer = new BodyWriter(body).u8(WHAT.requests).u32(requests.length);
   for (const { id, fingerprint, atMs, order, answer } of requests) {
     writer.u64(order).u64(atMs).text(fingerprint, 'hex').u8(Buffer.byteLength(id)).text(id);
-    writer.u8(formOf(answer)).u32(answeredJobs(answer)).u64(answer.firstId);
+    writer.u8(formOf(answer)).u32(resultCount(answer)).u64(answer.firstId);
     writeAnswer(writer, answer);
   }
 }
@@ -133,7 +133,7 @@ function formOf(answer: EnqueueResult): number {
 function answerBytes(answer: EnqueueResult): number {
   const form = formOf(answer);
   if (form === FORM.allReady) return 0;
-  return answeredJobs(answer) * (form === FORM.each ? EACH_BYTES : 1);
+  return resultCount(answer) * (form === FORM.each ? EACH_BYTES : 1);
 }
 
 function writeAnswer(writer: BodyWriter, answer: EnqueueResult): void {
@@ -156,7 +156,7 @@ function readAnswer(reader: BodyReader): EnqueueResult {
   throw new RecordError(`has an answer of the unknown form ${form}`);
 }
 
-function readEach(reader: BodyReader, jobs: number): EachAnswer {
+function readEach(reader: BodyReader, jobs: number): PerJobResults {
   const each = { ids: new Float64Array(jobs), states: new Uint8Array(jobs), outcomes: new Uint8Array(jobs) };
   for (let index = 0; index < jobs; index++) {
     each.ids[index] = reader.u64();

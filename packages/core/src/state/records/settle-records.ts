@@ -1,7 +1,7 @@
 import type { JobError } from '@holdfast/contract';
 import { cutBytes } from '@holdfast/contract/rules';
 import { LIMITS } from '../../limits.js';
-import type { ActBytes } from './action-records.js';
+import type { ActionBytes } from './action-records.js';
 import { BodyReader, BodyWriter, type RecordBody, RecordError } from './record-body.js';
 import { CAUSE, type Cause } from './record-kinds.js';
 
@@ -79,11 +79,11 @@ export function encodeRelease(body: RecordBody, fields: ReleaseFields): void {
   writeReference(body, fields).u64(fields.runAtMs);
 }
 
-export function redriveBodyBytes(act: ActBytes): number {
+export function redriveBodyBytes(act: ActionBytes): number {
   return REDRIVE_HEAD_BYTES + act.actor.length + act.reason.length;
 }
 
-export function encodeRedrive(body: RecordBody, fields: RedriveFields, act: ActBytes): void {
+export function encodeRedrive(body: RecordBody, fields: RedriveFields, act: ActionBytes): void {
   new BodyWriter(body).u64(fields.atMs).u64(fields.id).u64(fields.previous).str8(act.actor).str16(act.reason);
 }
 

@@ -3,7 +3,7 @@ import { NONE } from '../jobs/job-columns.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { QueueLanes } from '../scheduling/lane.js';
 import { RetentionHeap } from './retention-heap.js';
-import type { KeptRing } from './retention-ring.js';
+import type { RetentionRing } from './retention-ring.js';
 import type { SegmentBytes } from './segment-bytes.js';
 
 /** Jobs that came to an end, each in the ring of its queue and state, and when some of them have to be forgotten. */
@@ -24,7 +24,7 @@ export class EndedJobs {
   }
 
   /** Remembers a job that came to its end. @returns the id of the one that had to be forgotten for it, or 0 */
-  keep(ring: KeptRing, slot: number, token: number, order: number, resultBytes: number): number {
+  keep(ring: RetentionRing, slot: number, token: number, order: number, resultBytes: number): number {
     const overflow = ring.keeps ? ring.takeOverflow() : slot;
     if (overflow !== slot) {
       const { payloadBytes, updatedAtMs } = this.#columns;
@@ -37,14 +37,14 @@ export class EndedJobs {
   }
 
   /** A job goes before its time, or comes back. The ring may be sorted then: `position` is not valid afterwards. */
-  leave(ring: KeptRing | undefined, position: number): void {
+  leave(ring: RetentionRing | undefined, position: number): void {
     if (ring === undefined) return;
     ring.removeAt(position);
     this.#watchOldest(ring);
   }
 
   /** The job that held the others up is gone: where the clock was set back, the next one ended earlier, and goes earlier. */
-  #watchOldest(ring: KeptRing): void {
+  #watchOldest(ring: RetentionRing): void {
     const oldest = ring.oldest;
     const untilMs = oldest === NONE ? undefined : ring.keptUntilMs(this.#columns.updatedAtMs[oldest]!);
     if (untilMs !== undefined) this.dues.watch(ring, untilMs);
@@ -56,13 +56,13 @@ export class EndedJobs {
     { location, recordBytes }: RecordPlace,
   ): void {
     const fact = { completedBelow, cancelledBelow, location, recordBytes };
-    queue.saidForgotten = this.#said(fact, queue.saidForgotten);
+    queue.forgottenRecord = this.#said(fact, queue.forgottenRecord);
     this.#forgetBelow(queue.completed, completedBelow);
     this.#forgetBelow(queue.cancelled, cancelledBelow);
   }
 
   forgottenDead(queue: QueueLanes, { deadBelow }: ForgottenDead, { location, recordBytes }: RecordPlace): void {
-    queue.saidForgottenDead = this.#said({ deadBelow, location, recordBytes }, queue.saidForgottenDead);
+    queue.forgottenDeadRecord = this.#said({ deadBelow, location, recordBytes }, queue.forgottenDeadRecord);
     this.#forgetBelow(queue.dead, deadBelow);
   }
 
@@ -73,7 +73,7 @@ export class EndedJobs {
     return fact;
   }
 
-  #forgetBelow(ring: KeptRing, order: number): void {
+  #forgetBelow(ring: RetentionRing, order: number): void {
     for (let slot = ring.takeBelow(order); slot !== NONE; slot = ring.takeBelow(order)) this.#forget(slot);
   }
 }

@@ -1,13 +1,13 @@
 import { IndexedHeap } from '../collections/indexed-heap.js';
 import { NONE } from '../jobs/job-columns.js';
-import type { KeptRing } from './retention-ring.js';
+import type { RetentionRing } from './retention-ring.js';
 
 /**
  * Rings by the wall-clock time at which a job of them may have to go. The time of a ring may be too early, never too late: it is looked
  * at then, and told anew. So an end of a job costs no more than a comparison.
  */
 export class RetentionHeap extends IndexedHeap {
-  readonly #rings: KeptRing[] = [];
+  readonly #rings: RetentionRing[] = [];
 
   /** The next time at which a ring has to be looked at; 0: at once; Infinity: none. */
   get nextMs(): number {
@@ -15,17 +15,17 @@ export class RetentionHeap extends IndexedHeap {
   }
 
   /** The ring to be looked at first. Only with `size > 0`. */
-  get first(): KeptRing {
+  get first(): RetentionRing {
     return this.#rings[this.top]!;
   }
 
   /** The ring has to be looked at by then. */
-  watch(ring: KeptRing, dueMs: number): void {
+  watch(ring: RetentionRing, dueMs: number): void {
     if (dueMs < ring.dueMs) this.setFor(ring, dueMs);
   }
 
   /** The ring was looked at, and need not be before then; Infinity: not at all. */
-  setFor(ring: KeptRing, dueMs: number): void {
+  setFor(ring: RetentionRing, dueMs: number): void {
     ring.dueMs = dueMs;
     if (ring.number === NONE) ring.number = this.#rings.push(ring) - 1;
     if (dueMs === Number.POSITIVE_INFINITY) {

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NONE } from '../jobs/job-columns.js';
 import { STATE } from '../jobs/job-state.js';
-import { KeptRing } from './retention-ring.js';
+import { RetentionRing } from './retention-ring.js';
 
-function ringOf(kept: number): KeptRing {
-  return new KeptRing('mail', STATE.completed, { count: kept, ageMs: null, bytes: null }, kept);
+function ringOf(kept: number): RetentionRing {
+  return new RetentionRing('mail', STATE.completed, { count: kept, ageMs: null, bytes: null }, kept);
 }
 
-describe('KeptRing', () => {
+describe('RetentionRing', () => {
   it('keeps the last ones, finds the token of each, and gives back the oldest for a new one', () => {
     const ring = ringOf(40);
     const places = new Map<number, number>();
@@ -53,7 +53,12 @@ describe('a ring of jobs that are kept for a time', () => {
   const NOW_MS = 10_000;
   /** Each a moment later in the order of the ends. */
   const ringWith = (endedAtMs: Float64Array) => {
-    const ring = new KeptRing('mail', STATE.dead, { count: 100, ageMs: AGE_MS, bytes: null }, Number.POSITIVE_INFINITY);
+    const ring = new RetentionRing(
+      'mail',
+      STATE.dead,
+      { count: 100, ageMs: AGE_MS, bytes: null },
+      Number.POSITIVE_INFINITY,
+    );
     for (const slot of endedAtMs.keys()) ring.push(slot, 0, slot, 0, () => {});
     return ring;
   };

@@ -17,7 +17,7 @@ const NO_NUMBERS = new Float64Array(0);
  * replay with the same bound keeps the same. All else (their age, their bytes, and any bound of dead jobs, which may come back) is
  * forgotten by a record of its own, `belowDue` says up to where.
  */
-export class KeptRing {
+export class RetentionRing {
   readonly queue: string;
   readonly state: number;
   /** When `belowDue` has to be asked, as RetentionHeap knows it, and where the ring stands there. */

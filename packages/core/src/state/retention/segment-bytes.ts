@@ -39,7 +39,7 @@ export class SegmentBytes {
 }
 
 /** What compaction has to write again before a segment can go. */
-export class KeptBytes {
+export class RetainedBytes {
   /** Records that hold the kept jobs: ENQUEUE, or the last MOVE or REPLACE. */
   readonly homes = new SegmentBytes();
   /** The last word on what stands beside the jobs: requests, keys of forgotten jobs, pauses, and which ended jobs are forgotten. */

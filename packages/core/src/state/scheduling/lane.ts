@@ -5,7 +5,7 @@ import { STATE, STATE_STRIDE } from '../jobs/job-state.js';
 import { ThroughputRings } from '../jobs/throughput.js';
 import type { Forgotten, ForgottenDead, RecordPlace } from '../records/forgotten-record.js';
 import type { Pause } from '../records/pause-records.js';
-import { KeptRing } from '../retention/retention-ring.js';
+import { RetentionRing } from '../retention/retention-ring.js';
 import { LaneHeap } from './lane-heap.js';
 import { ReadyJobs } from './ready-jobs.js';
 
@@ -76,9 +76,9 @@ export class QueueLanes {
   readonly isInternal: boolean;
   readonly readyLanes: LaneHeap;
   readonly throughput = new ThroughputRings();
-  readonly completed: KeptRing;
-  readonly cancelled: KeptRing;
-  readonly dead: KeptRing;
+  readonly completed: RetentionRing;
+  readonly cancelled: RetentionRing;
+  readonly dead: RetentionRing;
   /** How many jobs there are in each state, by its number. */
   readonly stateCounts: number[] = new Array(STATE_STRIDE).fill(0);
   /** Of the scheduled ones: those with attempts. */
@@ -86,8 +86,8 @@ export class QueueLanes {
   /** While it is there, no job of the queue is claimed. */
   pause: Pause | undefined;
   /** What its last FORGOTTEN and FORGOTTEN_DEAD say, and where they are. */
-  saidForgotten: (Forgotten & RecordPlace) | undefined;
-  saidForgottenDead: (ForgottenDead & RecordPlace) | undefined;
+  forgottenRecord: (Forgotten & RecordPlace) | undefined;
+  forgottenDeadRecord: (ForgottenDead & RecordPlace) | undefined;
   /** Got a ready job since waiting claims were last looked at. */
   gained = false;
   readonly #columns: JobColumns;
@@ -98,14 +98,14 @@ export class QueueLanes {
     this.isInternal = isInternalQueue(name);
     this.#columns = columns;
     this.readyLanes = new LaneHeap(columns);
-    this.completed = new KeptRing(name, STATE.completed, completed, completed.count);
-    this.cancelled = new KeptRing(name, STATE.cancelled, cancelled, cancelled.count);
+    this.completed = new RetentionRing(name, STATE.completed, completed, completed.count);
+    this.cancelled = new RetentionRing(name, STATE.cancelled, cancelled, cancelled.count);
     // A dead job may come back, so what is forgotten must not depend on the options that a replay is made with.
-    this.dead = new KeptRing(name, STATE.dead, dead, Number.POSITIVE_INFINITY);
+    this.dead = new RetentionRing(name, STATE.dead, dead, Number.POSITIVE_INFINITY);
   }
 
   /** Where jobs in this state are remembered. */
-  ringOf(state: number): KeptRing | undefined {
+  ringOf(state: number): RetentionRing | undefined {
     if (state === STATE.completed) return this.completed;
     if (state === STATE.cancelled) return this.cancelled;
     return state === STATE.dead ? this.dead : undefined;

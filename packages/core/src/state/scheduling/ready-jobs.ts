@@ -51,7 +51,7 @@ export class ReadyJobs {
    */
   pushBehind(leader: number, slots: Uint32Array, from: number, end: number): boolean {
     const line = this.#line;
-    if (line.size === 0 || line.last !== leader || line.roomInBlock < end - from) return false;
+    if (line.size === 0 || line.last !== leader || line.freeInBlock < end - from) return false;
     const { position } = this.#columns;
     const first = IN_LINE + line.pushAll(slots, from, end);
     for (let index = from; index < end; index++) position[slots[index]!] = first + (index - from);
