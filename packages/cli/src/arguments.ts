@@ -25,7 +25,7 @@ export function storeArgument(word: string | undefined): string {
   return expandHome(word);
 }
 
-export function wholeNumber(option: string, text: string): number {
+export function parseInteger(option: string, text: string): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return value;
   throw new Error(`${option} is "${text}", but must be a whole number.`);

@@ -39,7 +39,7 @@ const FREE_SPACE = 'Free some disk space or raise the disk quota, or choose a ta
 const ANOTHER_PORT = 'Choose another port, or leave --port out.';
 
 /** An error that nobody has foreseen, with all that helps to find it. */
-export function ownMistake(thrown: unknown): CommandError {
+export function internalError(thrown: unknown): CommandError {
   const nextStep =
     'This is a mistake of Holdfast and says nothing about the log. Please report it with the lines above.';
   return new CommandError(EXIT.mistake, 'an error that should not happen.', nextStep, { cause: thrown });

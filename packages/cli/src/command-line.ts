@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { FLAG, HELP, knownPlace, storeArgument, TEXT, wholeNumber } from './arguments.js';
+import { FLAG, HELP, knownPlace, parseInteger, storeArgument, TEXT } from './arguments.js';
 import { CommandError } from './command-error.js';
 import { EXIT } from './exit-code.js';
 import { HELP as HELP_TEXTS, type HelpTopic } from './help.js';
@@ -151,7 +151,7 @@ function parseMove(args: string[]): Command {
     throw new Error('Both are directories: holdfast snapshot copies a log into another one.');
   if (values.keep !== undefined && !isOfLog[0])
     throw new Error('--keep is for logs: a database holds no more than it shows.');
-  const keep = values.keep === undefined ? undefined : wholeNumber('--keep', values.keep);
+  const keep = values.keep === undefined ? undefined : parseInteger('--keep', values.keep);
   return {
     name: 'move',
     from: expandHome(from),
@@ -169,8 +169,8 @@ function parseDump(args: string[]): Command {
   return {
     name: 'dump',
     directory: onlyDirectory(positionals),
-    segment: values.segment === undefined ? undefined : wholeNumber('--segment', values.segment),
-    fromSeq: values.from === undefined ? 0 : wholeNumber('--from', values.from),
+    segment: values.segment === undefined ? undefined : parseInteger('--segment', values.segment),
+    fromSeq: values.from === undefined ? 0 : parseInteger('--from', values.from),
     job: values.job,
     payload: !values['no-payload'],
   };
@@ -187,7 +187,7 @@ function parseDashboard(args: string[]): Command {
   // Not shown: it may be the rest of a password with a space in it.
   if (extra !== undefined) throw new Error('One store is expected, but there are more words.');
   const store = storeArgument(word);
-  const port = values.port === undefined ? 0 : wholeNumber('--port', values.port);
+  const port = values.port === undefined ? 0 : parseInteger('--port', values.port);
   if (port > PORT_MAX) throw new Error(`--port is ${port}, but must be at most ${PORT_MAX}.`);
   const role = ROLES.find((one) => one === (values.role ?? 'admin'));
   if (role === undefined) throw new Error(`--role is "${values.role}", but must be ${ROLES.join(', ')}.`);

@@ -1,6 +1,6 @@
 import { Readable, type Writable } from 'node:stream';
 import type { CommandContext } from './command-context.js';
-import { ownMistake, toCommandError } from './command-error.js';
+import { internalError, toCommandError } from './command-error.js';
 import { type Command, parseCommandLine } from './command-line.js';
 import { dump } from './dump/dump.js';
 import { EXIT, type ExitCode } from './exit-code.js';
@@ -15,7 +15,7 @@ import { Progress } from './terminal/progress.js';
 import { verify } from './verify/verify.js';
 
 /** The process around a command. */
-export interface World {
+export interface ProcessEnvironment {
   /** Default: empty. */
   stdin?(): Readable;
   readonly stdout: Writable & { readonly isTTY?: boolean };
@@ -28,7 +28,7 @@ export interface World {
 }
 
 /** Runs one command line. Never throws. @returns the exit code; every error has been told by then */
-export async function run(words: readonly string[], world: World): Promise<ExitCode> {
+export async function run(words: readonly string[], world: ProcessEnvironment): Promise<ExitCode> {
   const out = new Output(world.stdout, isColoured(world, world.stdout));
   const err = new Output(world.stderr);
   const progress = new Progress({
@@ -46,7 +46,7 @@ export async function run(words: readonly string[], world: World): Promise<ExitC
       stopped: () => world.stopped(),
     });
   } catch (thrown) {
-    const error = toCommandError(thrown) ?? ownMistake(thrown);
+    const error = toCommandError(thrown) ?? internalError(thrown);
     progress.clear();
     // What there is; that it cannot be written may be the very error, and hides no other.
     await out.flush().catch(() => {});
@@ -93,10 +93,10 @@ async function runCommand(command: Command, context: CommandContext): Promise<Ex
   return EXIT.sound;
 }
 
-function isTerminal({ env }: World, stream: { readonly isTTY?: boolean }): boolean {
+function isTerminal({ env }: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {
   return stream.isTTY === true && env.TERM !== 'dumb';
 }
 
-function isColoured(world: World, stream: { readonly isTTY?: boolean }): boolean {
+function isColoured(world: ProcessEnvironment, stream: { readonly isTTY?: boolean }): boolean {
   return isTerminal(world, stream) && (world.env.NO_COLOR ?? '') === '';
 }

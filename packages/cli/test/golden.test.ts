@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { holdfast, jsonLines } from './harness/cli.js';
-import { readAsStranger } from './harness/independent-reader.js';
+import { readIndependently } from './harness/independent-reader.js';
 
 const CORE = fileURLToPath(new URL('../../core/test/golden/v1', import.meta.url));
 const JOBS = fileURLToPath(new URL('golden/jobs-v1', import.meta.url));
@@ -26,14 +26,14 @@ it('says what a reader says that was written from the page of the format alone',
   const shown = lines.map((line) =>
     JSON.parse(JSON.stringify(line, (key, value) => (key === 'job' ? undefined : value))),
   );
-  expect(shown).toEqual(readAsStranger(JOBS));
+  expect(shown).toEqual(readIndependently(JOBS));
 });
 
 it('agrees with it on the headers of a log whose records are none of a job queue', () => {
   const lines = jsonLines(recorded('core-v1'));
   const shown = lines.map(({ problem: _, ...line }) => line);
   expect(lines.filter(({ type }) => type === 'record')).toHaveLength(28);
-  expect(shown).toEqual(readAsStranger(CORE, (_, body) => ({ bodyBase64: body.toString('base64') })));
+  expect(shown).toEqual(readIndependently(CORE, (_, body) => ({ bodyBase64: body.toString('base64') })));
 });
 
 it('finds a golden log sound, and the other one full of records that make no sense', async () => {

@@ -29,7 +29,7 @@ export class BrowserAccess {
 
   /** Stands before everything else. */
   readonly admit = (request: IncomingMessage, response: ServerResponse, next: () => void): void => {
-    if (!leadsHere(request.headers.host)) {
+    if (!isLoopbackHost(request.headers.host)) {
       refuse(response, 'This dashboard answers only to 127.0.0.1 and localhost.');
       return;
     }
@@ -83,7 +83,7 @@ function refuse(response: ServerResponse, why: string): void {
   response.end(`${why}\n`);
 }
 
-function leadsHere(host: string | undefined): boolean {
+function isLoopbackHost(host: string | undefined): boolean {
   const url = `http://${host ?? ''}`;
   return URL.canParse(url) && OWN_NAMES.has(new URL(url).hostname);
 }

@@ -58,7 +58,7 @@ async function makeApplication({ opened, access, err }: DashboardServerOptions):
     abortOnError: false,
     bodyParser: false,
     forceCloseConnections: true,
-    logger: complaintsTo(err),
+    logger: warningLogger(err),
   });
   app.use(access.admit);
   app.useBodyParser('json', { limit: BODY_BYTES_MAX });
@@ -86,7 +86,7 @@ function labelOf(location: string): string {
   return (basename(location) || location).slice(0, LABEL_CHARACTERS_MAX);
 }
 
-function complaintsTo(err: Output): LoggerService {
+function warningLogger(err: Output): LoggerService {
   const tell = (message: unknown) => {
     err.line(String(message));
     void err.flush();

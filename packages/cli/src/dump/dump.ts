@@ -7,7 +7,7 @@ import type { DumpCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { type LogSurvey, type SurveyedSegment, surveyLog } from '../salvage/log-survey.js';
 import { type MissingSegments, walkLog } from '../salvage/log-walk.js';
-import type { Damage, TornEnd, WholeFrame } from '../salvage/segment-walk.js';
+import type { Damage, TornEnd, ValidFrame } from '../salvage/segment-walk.js';
 import { findLiveOwner, openSource, ownerText } from '../source/open-source.js';
 import { rangeText } from '../terminal/format.js';
 import { describeFrame, describeSegment } from './describe-header.js';
@@ -93,7 +93,7 @@ class Dump {
     if (this.#job === undefined) this.#context.out.json(describeSegment(segment));
   }
 
-  async #frame(segment: SurveyedSegment, { frame }: WholeFrame, window: ReadWindow): Promise<void> {
+  async #frame(segment: SurveyedSegment, { frame }: ValidFrame, window: ReadWindow): Promise<void> {
     const { header, headerCrc, at } = frame;
     const { out, progress } = this.#context;
     progress.report(`Reading ${segment.name}`, header.offset, segment.bytes);

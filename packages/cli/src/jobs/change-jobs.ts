@@ -15,7 +15,7 @@ import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { counted, countText } from '../terminal/format.js';
-import { actedBy } from './action-origin.js';
+import { actionOrigin } from './action-origin.js';
 import type { ChangeCommand } from './job-command-line.js';
 import { jobFilter } from './job-filter.js';
 import { stateText } from './job-text.js';
@@ -34,7 +34,7 @@ export async function changeJobs(command: ChangeCommand, store: JobStore, contex
   if (plan === undefined) throw new Error('Every store that the command opens can plan.');
   const states = JOB_STATES.filter((state) => LIFECYCLE[state][method] !== 'refused' && plan.states[state]);
   const eligible = states.reduce((count, state) => count + (plan.states[state] ?? 0), 0);
-  const apply = (selection: Selection) => store[method](selection, actedBy(command, context));
+  const apply = (selection: Selection) => store[method](selection, actionOrigin(command, context));
   const done = command.dryRun ? 0 : await applyAll(target, plan.asOf, states, apply);
 
   const { out } = context;

@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util';
 import type { NewJob } from '@holdfast/contract';
 import { durationMs } from '@holdfast/contract/filter';
 import type { ExportFormat } from '@holdfast/core/job-files';
-import { FLAG, HELP, storeArgument, TEXT, wholeNumber } from '../arguments.js';
+import { FLAG, HELP, parseInteger, storeArgument, TEXT } from '../arguments.js';
 import { expandHome } from '../source/home-path.js';
 
 const JOBS_LIMIT_DEFAULT = 50;
@@ -97,7 +97,7 @@ function parseStats(args: string[]): StatsCommand {
 
 function parseJobs(args: string[]): JobsCommand {
   const { common, words, values } = parseCommon(args, { limit: TEXT, tz: TEXT });
-  const limit = values.limit === undefined ? JOBS_LIMIT_DEFAULT : wholeNumber('--limit', values.limit);
+  const limit = values.limit === undefined ? JOBS_LIMIT_DEFAULT : parseInteger('--limit', values.limit);
   if (limit === 0) throw new Error('--limit must be at least 1.');
   return { name: 'jobs', ...common, ...filterWords(words, values.tz), limit };
 }
@@ -129,8 +129,8 @@ function parseEnqueue(args: string[]): EnqueueCommand {
     name,
     payload: jsonText(payload),
     ...(delay !== undefined && { delayMs: duration('--delay', delay) }),
-    ...(priority !== undefined && { priority: wholeNumber('--priority', priority) }),
-    ...(attempts !== undefined && { maxAttempts: wholeNumber('--attempts', attempts) }),
+    ...(priority !== undefined && { priority: parseInteger('--priority', priority) }),
+    ...(attempts !== undefined && { maxAttempts: parseInteger('--attempts', attempts) }),
     ...(key !== undefined && { dedupe: { key } }),
   };
   return { name: 'enqueue', ...common, queue, newQueue: values['new-queue'] ?? false, job };

@@ -21,7 +21,7 @@ import {
 } from '@holdfast/core/records';
 
 /** What a MOVE of a job says, in the words that all stores share. @throws RecordError */
-export function wholeJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): ExportedJob {
+export function toExportedJob({ fields, enqueue, history }: MoveContents, takesKey: boolean): ExportedJob {
   const body = bodyOf(enqueue);
   const enqueued = enqueuedOf(body);
   const origin = decodeCloneOrigin(body);

@@ -13,7 +13,7 @@ import { LogTarget } from '../repair/target.js';
 import { openSource } from '../source/open-source.js';
 import { visibleJsonLines } from '../terminal/visible-text.js';
 import { LogJobs } from './log-jobs.js';
-import { MOVE_REPORT, movePlace, removeEmptyRest, targetState } from './log-target.js';
+import { MOVE_REPORT, movePlace, removeEmptyLeftover, targetState } from './log-target.js';
 import { writeLog } from './write-log.js';
 
 const WORD = 2 ** 32;
@@ -39,7 +39,7 @@ export class LogDirectory implements MovableStore {
     const state = targetState(this.location);
     if (state !== 'log') return undefined;
     return this.#lockedOut(() => {
-      removeEmptyRest(this.location);
+      removeEmptyLeftover(this.location);
       return this.#reading(openSource(this.location), this.#keep, async ({ identity }) => identity.storeId);
     });
   }

@@ -27,11 +27,11 @@ import {
   storeTag,
 } from '@holdfast/core/records';
 import { countJobs } from '../verify/job-stats.js';
-import { wholeJob } from './exported-job.js';
+import { toExportedJob } from './exported-job.js';
 
 const BATCH_JOBS = 500;
 const BATCH_BYTES = 4 * 1024 * 1024;
-const LOOKED_AT_ONCE = 500;
+const SCAN_BATCH = 500;
 
 /** How far a log has counted: its floors, raised by its records. */
 interface LogReach {
@@ -87,7 +87,7 @@ export class LogJobs implements StoreContents {
     let bytes = 0;
     for (const slot of this.#slots()) {
       const contents = read(slot);
-      batch.push(wholeJob(contents, this.#table.keys.takes(slot)));
+      batch.push(toExportedJob(contents, this.#table.keys.takes(slot)));
       bytes += contents.enqueue.length;
       if (batch.length < BATCH_JOBS && bytes < BATCH_BYTES) continue;
       yield batch;
@@ -98,7 +98,7 @@ export class LogJobs implements StoreContents {
   }
 
   async *keys(): AsyncGenerator<MovedKey[]> {
-    for (const windows of this.#table.keys.in(Number.POSITIVE_INFINITY, this.#nowMs, LOOKED_AT_ONCE)) {
+    for (const windows of this.#table.keys.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
       // The others tell of their keys themselves.
       const forgotten = windows.filter(({ id }) => this.#table.ids.find(id) === NONE);
       if (forgotten.length > 0) yield forgotten.map(({ id, ...window }) => ({ ...window, number: id }));
@@ -106,7 +106,7 @@ export class LogJobs implements StoreContents {
   }
 
   async *requests(): AsyncGenerator<MovedRequest[]> {
-    for (const requests of this.#table.requests.in(Number.POSITIVE_INFINITY, this.#nowMs, LOOKED_AT_ONCE)) {
+    for (const requests of this.#table.requests.in(Number.POSITIVE_INFINITY, this.#nowMs, SCAN_BATCH)) {
       if (requests.length === 0) continue;
       yield requests.map(({ id, fingerprint, atMs, answer }) => ({
         id,

@@ -43,7 +43,7 @@ export function movePlace(directory: string): TargetPlace {
 }
 
 /** A move may have been cut off when all was in place but this. */
-export function removeEmptyRest(directory: string): void {
+export function removeEmptyLeftover(directory: string): void {
   const rest = join(directory, UNFINISHED);
   if (existsSync(rest) && readdirSync(rest).length === 0) rmdirSync(rest);
 }

@@ -23,7 +23,7 @@ import { newJobTable } from '../new-job-table.js';
 import type { RecordSink } from '../repair/record-sink.js';
 import { jobMove } from './job-move.js';
 
-const KEYS_A_RECORD = 500;
+const KEYS_PER_RECORD = 500;
 
 /** Writes all that a store holds as the records that a compaction would leave of it. */
 export async function writeLog(contents: StoreContents, sink: RecordSink): Promise<void> {
@@ -51,8 +51,8 @@ function windowOf({ state, queue, number, dedupe }: ExportedJob): MovedKey[] {
 }
 
 function writeKeys(keys: readonly MovedKey[], sink: RecordSink): void {
-  for (let from = 0; from < keys.length; from += KEYS_A_RECORD) {
-    const some = keys.slice(from, from + KEYS_A_RECORD);
+  for (let from = 0; from < keys.length; from += KEYS_PER_RECORD) {
+    const some = keys.slice(from, from + KEYS_PER_RECORD);
     const windows = some.map(({ queue, key, number, untilMs }) => ({ queue, key, id: number, untilMs }));
     encodeWindows(sink.reserve(RECORD.remembered, windowsBodyBytes(windows), 0), windows);
   }

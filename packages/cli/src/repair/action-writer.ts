@@ -21,15 +21,15 @@ import type { EndOrders } from './end-orders.js';
 import type { Loss } from './loss.js';
 import type { RecordSink } from './record-sink.js';
 
-type ActKind = keyof typeof ACTION_PARTS;
+type ActionName = keyof typeof ACTION_PARTS;
 
-interface ActedJob {
+interface AffectedJob {
   readonly id: number;
   /** NONE for the end of a job whose ENQUEUE was retired. */
   readonly slot: number;
 }
 
-const KINDS = new Map<number, ActKind>([
+const KINDS = new Map<number, ActionName>([
   [RECORD.cancel, 'cancel'],
   [RECORD.runNow, 'runNow'],
   [RECORD.reprioritise, 'reprioritise'],
@@ -39,7 +39,7 @@ const KINDS = new Map<number, ActKind>([
 ]);
 
 /** Writes anew what was done to jobs and queues from outside. What no longer fits a job, since a record of it is lost, is left out. */
-export class ActWriter {
+export class ActionWriter {
   readonly #table: JobTable;
   readonly #sink: RecordSink;
   readonly #loss: Loss;
@@ -67,7 +67,7 @@ export class ActWriter {
     this.#write('remove', { atMs, priority: 0, from: '', to: '', count: 1, ...by }, [{ id, slot }]);
   }
 
-  #act(record: LogRecord, kind: ActKind): number {
+  #act(record: LogRecord, kind: ActionName): number {
     const { items, ...head } = decodeAction(record, ACTION_PARTS[kind]);
     const isEnd = kind === 'cancel' || kind === 'expire';
     const jobs = items
@@ -85,7 +85,7 @@ export class ActWriter {
     return id < this.#loss.retiredBelowId && this.#table.ids.find(id) === NONE;
   }
 
-  #fitting(record: LogRecord, kind: ActKind, id: number): number {
+  #fitting(record: LogRecord, kind: ActionName, id: number): number {
     const { ids, columns, expiries } = this.#table;
     const slot = ids.find(id);
     if (slot === NONE) {
@@ -99,8 +99,8 @@ export class ActWriter {
   }
 
   /** Each from where it is: a job whose earlier TRANSFER is lost is in another queue than the record says. */
-  #transfer(head: ActionHead, jobs: readonly ActedJob[]): void {
-    const queueOf = ({ slot }: ActedJob) => this.#table.shapeOf(slot).queue;
+  #transfer(head: ActionHead, jobs: readonly AffectedJob[]): void {
+    const queueOf = ({ slot }: AffectedJob) => this.#table.shapeOf(slot).queue;
     for (const from of new Set(jobs.map(queueOf))) {
       const there = jobs.filter((job) => queueOf(job) === from);
       if (from !== head.to) this.#write('transfer', { ...head, from }, there);
@@ -108,7 +108,7 @@ export class ActWriter {
   }
 
   /** @returns the location of the record */
-  #write(kind: ActKind, head: ActionHead, jobs: readonly ActedJob[]): number {
+  #write(kind: ActionName, head: ActionHead, jobs: readonly AffectedJob[]): number {
     const table = this.#table;
     const parts = ACTION_PARTS[kind];
     const act = actionBytes(head.actor, head.reason);

@@ -47,7 +47,7 @@ const UNKNOWN_END = errorBytes({
   message: 'How this attempt ended was written in a part of the log that was damaged and could not be repaired.',
 });
 const UNKNOWN_WORKER = new TextEncoder().encode('unknown (history lost)');
-const REPAIR_ACT = actionBytes(
+const REPAIR_ACTION = actionBytes(
   'holdfast repair',
   'The record of this redrive was lost with a damaged part of the log.',
 );
@@ -242,8 +242,8 @@ export class AppliedRecords {
   unknownRedrive(slot: number, atMs: number): void {
     const { id, history } = this.#table.columns;
     const fields = { atMs, id: id[slot]!, previous: history[slot]! };
-    const made = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACT), 0);
-    encodeRedrive(made, fields, REPAIR_ACT);
+    const made = this.#sink.reserve(RECORD.redrive, redriveBodyBytes(REPAIR_ACTION), 0);
+    encodeRedrive(made, fields, REPAIR_ACTION);
     this.#table.redrive(slot, atMs, made.location);
   }
 

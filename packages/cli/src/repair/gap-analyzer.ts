@@ -3,7 +3,7 @@ import { decodeAttemptHead, decodeAttemptItem, type JobTable, RECORD, STATE } fr
 import type { SurveyedSegment } from '../salvage/log-survey.js';
 import { decoding } from './damaged-record.js';
 import type { HistoryWriter } from './history-writer.js';
-import type { ComingBack, JudgedGap, Loss } from './loss.js';
+import type { AnalyzedGap, Loss, RerunCandidates } from './loss.js';
 import type { RecordSink } from './record-sink.js';
 import type { Gap } from './salvaged-log.js';
 
@@ -12,15 +12,15 @@ const TOKENS_PER_EPOCH = 2 ** 32;
 export const ENQUEUE_BYTES_MIN = 60;
 
 /** What may have been in the gaps: follows from the ids and tokens around them, because both are given out without holes. */
-export class GapJudge {
+export class GapAnalyzer {
   readonly #table: JobTable;
   readonly #writer: HistoryWriter;
   readonly #sink: RecordSink;
   readonly #loss: Loss;
   /** Gaps since the last ENQUEUE, and whether the last of them has come to its end. */
-  #openForIds: JudgedGap[] = [];
+  #openForIds: AnalyzedGap[] = [];
   /** Gaps since the last ATTEMPT. */
-  #openForTokens: JudgedGap[] = [];
+  #openForTokens: AnalyzedGap[] = [];
   /** Ids that were found to be lost in those gaps. */
   #foundIds = 0;
   #inGap = false;
@@ -97,7 +97,7 @@ export class GapJudge {
   }
 
   /** Asks the finished table which of its unfinished jobs may have been completed in a gap. */
-  comingBack(): ComingBack {
+  rerunCandidates(): RerunCandidates {
     const { columns, ids, nextId } = this.#table;
     const gaps = this.#loss.gaps.filter(({ recordsLost }) => recordsLost !== 0);
     const likely: number[] = [];
@@ -146,7 +146,7 @@ export class GapJudge {
  * Whether a job that waited could have been leased and completed in these gaps. An ATTEMPT is written before a worker sees its job, so
  * that takes two frames.
  */
-function couldRunIn(gaps: readonly JudgedGap[]): boolean {
+function couldRunIn(gaps: readonly AnalyzedGap[]): boolean {
   let frames = 0;
   for (const { firstSeq, lastSeq } of gaps) frames += lastSeq === undefined ? 2 : lastSeq - firstSeq + 1;
   return frames >= 2 && gaps.some(({ attemptsLost }) => attemptsLost !== 0);

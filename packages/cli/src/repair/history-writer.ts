@@ -30,7 +30,7 @@ import {
   STATE,
   stateName,
 } from '@holdfast/core/records';
-import { ActWriter } from './action-writer.js';
+import { ActionWriter } from './action-writer.js';
 import { type AckedItem, AppliedRecords, type AttemptFacts, type LeasedItem } from './applied-records.js';
 import { decoding, leftOut } from './damaged-record.js';
 import { EndOrders } from './end-orders.js';
@@ -41,7 +41,7 @@ import type { RecordSink } from './record-sink.js';
 const WORKER_AT = 13;
 
 /** What the first reading has found. */
-export interface Foreknown {
+export interface FirstPassResult {
   readonly orphans: readonly OrphanedLease[];
   /** Ascending. */
   readonly namedOrders: ArrayLike<number>;
@@ -58,7 +58,7 @@ export interface Foreknown {
 export class HistoryWriter {
   readonly #table: JobTable;
   readonly #write: AppliedRecords;
-  readonly #acts: ActWriter;
+  readonly #acts: ActionWriter;
   readonly #loss: Loss;
   readonly #orphans: readonly OrphanedLease[];
   /** By id: the `endedOrder` that the last death of a job had in the source. */
@@ -72,11 +72,11 @@ export class HistoryWriter {
   readonly read = { attempts: 0, lastToken: 0 };
   #lastAtMs = 0;
 
-  constructor(table: JobTable, sink: RecordSink, loss: Loss, { orphans, namedOrders }: Foreknown) {
+  constructor(table: JobTable, sink: RecordSink, loss: Loss, { orphans, namedOrders }: FirstPassResult) {
     this.#table = table;
     const orders = new EndOrders(namedOrders);
     this.#write = new AppliedRecords(sink, table, orders);
-    this.#acts = new ActWriter(table, sink, loss, orders);
+    this.#acts = new ActionWriter(table, sink, loss, orders);
     this.#loss = loss;
     this.#orphans = orphans;
   }

@@ -24,7 +24,7 @@ export interface AttemptCount {
 }
 
 /** A gap, and what could have been in it. */
-export interface JudgedGap extends Gap {
+export interface AnalyzedGap extends Gap {
   /** Attempts that began in it and that no record names; `undefined`: nobody knows. */
   attemptsLost: number | undefined;
   /** Jobs with a key that waited when it began: a REPLACE of one of them may have been in it. */
@@ -35,7 +35,7 @@ export interface JudgedGap extends Gap {
 
 /** Everything that is not as it was, gathered while the log is written anew. */
 export class Loss {
-  readonly gaps: JudgedGap[] = [];
+  readonly gaps: AnalyzedGap[] = [];
   readonly leftOut: LeftOutRecord[] = [];
   readonly skipped = { records: 0 };
   readonly historyGaps: HistoryGap[] = [];
@@ -107,7 +107,7 @@ function without(named: readonly number[], { firstId, lastId }: IdRange): IdRang
 }
 
 /** Jobs that the repaired log holds as unfinished, and that may have been completed in a part that is lost. */
-export interface ComingBack {
+export interface RerunCandidates {
   /** Were leased when the lost part began, and nothing was heard of them since. */
   readonly likely: readonly number[];
   /** Were waiting then; attempts of jobs that nobody can name are lost. */

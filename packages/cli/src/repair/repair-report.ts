@@ -3,14 +3,14 @@ import type { IdRange } from './loss.js';
 import type { Repair } from './repair.js';
 
 /** Everything of the source that had been durable is in the copy, and stands there as it stood. */
-export function isWhole({ loss, survey }: Repair): boolean {
+export function isIntact({ loss, survey }: Repair): boolean {
   const noRecordLost = loss.gaps.every(({ recordsLost }) => recordsLost === 0);
   return noRecordLost && loss.leftOut.length === 0 && loss.skipped.records === 0 && survey.foreign.length === 0;
 }
 
 /** The whole report, with ids as they are shown elsewhere. */
 export function repairJson(repair: Repair) {
-  const { source, target, survey, storeId, torn, loss, comingBack, jobs } = repair;
+  const { source, target, survey, storeId, torn, loss, rerunCandidates, jobs } = repair;
   const tag = storeTag(storeId);
   const idText = (id: number) => formatId(tag, id);
   const range = ({ firstId, lastId }: IdRange) => ({
@@ -21,7 +21,7 @@ export function repairJson(repair: Repair) {
   return {
     source,
     target: target ?? null,
-    nothingLost: isWhole(repair),
+    nothingLost: isIntact(repair),
     storeIdKept: survey.newest !== undefined,
     jobsKept: jobs.counts,
     damage: loss.gaps.map(({ attemptsLost, boundary: _, lastSeq, recordsLost, ...gap }) => ({
@@ -41,6 +41,6 @@ export function repairJson(repair: Repair) {
     completedJobsWithoutBeginning: loss.completedJobs,
     historyGaps: loss.historyGaps.map(({ id, what }) => ({ job: idText(id), lost: what })),
     attemptCounts: [...loss.attemptCounts.values()].map(({ id, ...counts }) => ({ job: idText(id), ...counts })),
-    mayComeBack: { likely: comingBack.likely.map(idText), possible: comingBack.possible.map(idText) },
+    mayComeBack: { likely: rerunCandidates.likely.map(idText), possible: rerunCandidates.possible.map(idText) },
   };
 }

@@ -2,9 +2,9 @@ import { formatId, storeTag } from '@holdfast/core/records';
 import { bytesText, counted, countText, rangeText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import { countsText } from '../verify/job-stats.js';
-import type { JudgedGap } from './loss.js';
+import type { AnalyzedGap } from './loss.js';
 import type { Repair } from './repair.js';
-import { isWhole } from './repair-report.js';
+import { isIntact } from './repair-report.js';
 
 const LISTED_MAX = 20;
 
@@ -24,7 +24,7 @@ export function printRepair(repair: Repair, target: string, out: Output): void {
     out.line('What operators did in a lost part (cancel, remove, pause and so on) is undone.');
     out.line('A job that was replaced in a lost part has its former payload and options.');
   }
-  if (isWhole(repair)) out.line('Nothing is lost.', 'good');
+  if (isIntact(repair)) out.line('Nothing is lost.', 'good');
   else if (loss.gaps.length + loss.leftOut.length > 0) out.line('Not all could be saved: see above.', 'warning');
   if (isDry) return;
   out.line(`${source} is as it was. ${target} can be opened as a store; repair-report.json in it lists everything.`);
@@ -49,7 +49,7 @@ function printDamage({ loss, torn, survey }: Repair, out: Output): void {
   );
 }
 
-function gapText(gap: JudgedGap): string {
+function gapText(gap: AnalyzedGap): string {
   const { file, offset, bytes, problem, firstSeq, lastSeq, recordsSaved, recordsLost, keyedJobsWaiting: keyed } = gap;
   const place = bytes === 0 && offset === 0 ? file : `${file}, byte ${offset}, ${bytesText(bytes)}`;
   const frames =
@@ -90,9 +90,9 @@ function printHistory({ loss, storeId }: Repair, out: Output): void {
   printList(out, 'Jobs whose attempts are counted from what is left', counts);
 }
 
-function printComingBack({ comingBack, storeId }: Repair, out: Output): void {
+function printComingBack({ rerunCandidates, storeId }: Repair, out: Output): void {
   const tag = storeTag(storeId);
-  const { likely, possible } = comingBack;
+  const { likely, possible } = rerunCandidates;
   const names = (ids: readonly number[]) => ids.map((id) => formatId(tag, id));
   printList(out, 'May run again although completed: leased when the lost part began', names(likely), 'warning');
   printList(out, 'Could run again although completed: waiting when the lost part began', names(possible), 'warning');

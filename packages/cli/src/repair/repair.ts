@@ -12,15 +12,15 @@ import type { TornEnd } from '../salvage/segment-walk.js';
 import { openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
 import { visibleJsonLines } from '../terminal/visible-text.js';
-import { countJobs, type JobFigures } from '../verify/job-stats.js';
+import { countJobs, type JobStats } from '../verify/job-stats.js';
 import { verifyLog } from '../verify/verify.js';
-import { ENQUEUE_BYTES_MIN, GapJudge } from './gap-analyzer.js';
-import { type Foreknown, HistoryWriter } from './history-writer.js';
+import { ENQUEUE_BYTES_MIN, GapAnalyzer } from './gap-analyzer.js';
+import { type FirstPassResult, HistoryWriter } from './history-writer.js';
 import { LeaseSurvey } from './lease-survey.js';
-import { type ComingBack, Loss } from './loss.js';
+import { Loss, type RerunCandidates } from './loss.js';
 import { OrderSurvey } from './order-survey.js';
 import { EmptySink, LogSink, type RecordSink } from './record-sink.js';
-import { isWhole, repairJson } from './repair-report.js';
+import { isIntact, repairJson } from './repair-report.js';
 import { printRepair } from './repair-text.js';
 import { readSalvaged } from './salvaged-log.js';
 import { LogTarget, type Origin, requireEmptyTarget } from './target.js';
@@ -42,8 +42,8 @@ export interface Repair {
   /** The end that was never answered as durable, if there is one. */
   readonly torn: (TornEnd & { readonly file: string }) | undefined;
   readonly loss: Loss;
-  readonly comingBack: ComingBack;
-  readonly jobs: JobFigures;
+  readonly rerunCandidates: RerunCandidates;
+  readonly jobs: JobStats;
 }
 
 /** Copies all of a log that is provably whole into a new one. The source is kept from being opened meanwhile, and never changed. */
@@ -59,7 +59,7 @@ export async function repair(command: RepairCommand, context: CommandContext): P
     if (command.json) context.out.jsonLines(repairJson(done));
     else printRepair(done, target, context.out);
     await context.out.flush();
-    return isWhole(done) ? EXIT.sound : EXIT.damaged;
+    return isIntact(done) ? EXIT.sound : EXIT.damaged;
   } finally {
     if (lock !== undefined && 'unlock' in lock) lock.unlock();
     snapshot.close();
@@ -68,17 +68,17 @@ export async function repair(command: RepairCommand, context: CommandContext): P
 
 function repairLog(snapshot: LogSnapshot, target: string | undefined, context: CommandContext): Repair {
   const survey = surveyLog(snapshot);
-  const { origin, foreknown, torn } = readFirst(survey, context.progress);
+  const { origin, firstPass, torn } = readFirst(survey, context.progress);
   const base = { source: snapshot.directory, target, survey, storeId: origin.storeId, torn };
   if (target === undefined) {
-    return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), foreknown, context.progress) };
+    return { ...base, ...writeHistory(survey, new EmptySink(origin.segmentNumber), firstPass, context.progress) };
   }
   const requireFree = () => requireEmptyTarget(snapshot.directory, target);
   const place = { directory: target, unfinished: 'unfinished', requireFree };
   const made = LogTarget.begin(place, origin, { now: context.now, monotonicMs: () => performance.now() });
   try {
     const sink = new LogSink(made.log, origin.idFloor);
-    const done = { ...base, ...writeHistory(survey, sink, foreknown, context.progress) };
+    const done = { ...base, ...writeHistory(survey, sink, firstPass, context.progress) };
     made.log.close();
     requireSound(made.unfinished, done.jobs, context.progress);
     made.place('repair-report.json', `${visibleJsonLines(repairJson(done))}\n`);
@@ -116,7 +116,7 @@ function readFirst(survey: LogSurvey, progress: Progress) {
     },
   });
   const origin = originOf(survey, { lastSeq, lostBytes, missingEnd, lastId: leases.lastId });
-  return { origin, foreknown: { orphans: leases.orphans, namedOrders: orders.orders }, torn };
+  return { origin, firstPass: { orphans: leases.orphans, namedOrders: orders.orders }, torn };
 }
 
 interface Reached {
@@ -157,12 +157,12 @@ function retiredBelowId({ segments, newest }: LogSurvey): number {
   return first === 1 ? 0 : (segments.find(({ number }) => number === first)?.header?.idFloor ?? 0);
 }
 
-function writeHistory(survey: LogSurvey, sink: RecordSink, foreknown: Foreknown, progress: Progress) {
+function writeHistory(survey: LogSurvey, sink: RecordSink, firstPass: FirstPassResult, progress: Progress) {
   const table = newJobTable(KEEP_ALL);
   const loss = new Loss();
   loss.retiredBelowId = retiredBelowId(survey);
-  const writer = new HistoryWriter(table, sink, loss, foreknown);
-  const judge = new GapJudge(table, writer, sink, loss);
+  const writer = new HistoryWriter(table, sink, loss, firstPass);
+  const judge = new GapAnalyzer(table, writer, sink, loss);
   readSalvaged(survey, progress, 'Copying', {
     segment: (segment) => judge.segment(segment),
     record: (record) => {
@@ -177,11 +177,11 @@ function writeHistory(survey: LogSurvey, sink: RecordSink, foreknown: Foreknown,
   writer.finish();
   sink.endFrame();
   judge.finish();
-  return { loss, comingBack: judge.comingBack(), jobs: countJobs(table) };
+  return { loss, rerunCandidates: judge.rerunCandidates(), jobs: countJobs(table) };
 }
 
 /** Reads the new log again as an open will. Anything but the expected is a mistake of this program: nothing is put in its place. */
-function requireSound(directory: string, jobs: JobFigures, progress: Progress): void {
+function requireSound(directory: string, jobs: JobStats, progress: Progress): void {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   try {
     const { verdict, jobs: found } = verifyLog(snapshot, progress, KEEP_ALL);

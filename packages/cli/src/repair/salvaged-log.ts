@@ -7,10 +7,10 @@ import {
   RecordCursor,
   walkRecords,
 } from '@holdfast/core/log';
-import { findWholeRecords } from '../salvage/intact-records.js';
+import { findIntactRecords } from '../salvage/intact-records.js';
 import type { LogSurvey, SurveyedSegment } from '../salvage/log-survey.js';
 import { type MissingSegments, type SegmentBegins, walkLog } from '../salvage/log-walk.js';
-import type { Damage, SegmentEvent, TornEnd, WholeFrame } from '../salvage/segment-walk.js';
+import type { Damage, SegmentEvent, TornEnd, ValidFrame } from '../salvage/segment-walk.js';
 import type { Progress } from '../terminal/progress.js';
 
 /** A place of the log whose records are not all there. */
@@ -28,7 +28,7 @@ export interface Gap {
 }
 
 /** Reads what is left of a log, in order. Records are valid during the call. */
-export interface SalvageReader {
+export interface SalvageVisitor {
   segment?(segment: SurveyedSegment): void;
   record(record: LogRecord): void;
   /** A whole frame begins. */
@@ -41,7 +41,7 @@ export interface SalvageReader {
   torn?(segment: SurveyedSegment, end: TornEnd): void;
 }
 
-export function readSalvaged(survey: LogSurvey, progress: Progress, doing: string, reader: SalvageReader): void {
+export function readSalvaged(survey: LogSurvey, progress: Progress, doing: string, reader: SalvageVisitor): void {
   const all = survey.segments.reduce((sum, { bytes }) => sum + bytes, 0);
   const { window, events } = walkLog(survey);
   const salvage = new Salvage(reader, window, (done) => progress.report(doing, done, all));
@@ -52,14 +52,14 @@ export function readSalvaged(survey: LogSurvey, progress: Progress, doing: strin
 }
 
 class Salvage {
-  readonly #reader: SalvageReader;
+  readonly #reader: SalvageVisitor;
   readonly #window: ReadWindow;
   readonly #report: (doneBytes: number) => void;
   readonly #cursor = new RecordCursor();
   /** Bytes of the segments so far, this one included. */
   #begun = 0;
 
-  constructor(reader: SalvageReader, window: ReadWindow, report: (doneBytes: number) => void) {
+  constructor(reader: SalvageVisitor, window: ReadWindow, report: (doneBytes: number) => void) {
     this.#reader = reader;
     this.#window = window;
     this.#report = report;
@@ -83,7 +83,7 @@ class Salvage {
     }
   }
 
-  #frame(segment: SurveyedSegment, { frame: { header, at } }: WholeFrame): void {
+  #frame(segment: SurveyedSegment, { frame: { header, at } }: ValidFrame): void {
     this.#reader.frame?.(header.seq);
     if (header.type !== FRAME_TYPE.records) return;
     this.#pointAtWindow();
@@ -95,7 +95,7 @@ class Salvage {
   }
 
   #damage(segment: SurveyedSegment, damage: Damage): void {
-    const left = findWholeRecords(this.#window, damage);
+    const left = findIntactRecords(this.#window, damage);
     this.#pointAtWindow();
     const { offset, end, problem, firstSeq, lastSeq } = damage;
     const noFrame = lastSeq !== undefined && lastSeq < firstSeq;

@@ -98,7 +98,7 @@ export class LogTarget {
     }
     const unfinished = join(place.directory, place.unfinished);
     try {
-      removeRest(place.directory);
+      removeLeftovers(place.directory);
       fileSystem.createDirectory(unfinished);
       return new LogTarget(
         place.directory,
@@ -173,7 +173,7 @@ function lockTarget(directory: string, fileSystem: FileSystem): FileLock {
   throw new StoreLockedError(directory, undefined);
 }
 
-function removeRest(directory: string): void {
+function removeLeftovers(directory: string): void {
   for (const name of readdirSync(directory)) {
     if (name !== LOCK_NAME) rmSync(join(directory, name), { recursive: true, force: true });
   }

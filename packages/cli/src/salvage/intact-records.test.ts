@@ -1,6 +1,6 @@
 import { crc32c, FRAME_HEADER_BYTES, FRAME_TYPE, type LogFile, ReadWindow } from '@holdfast/core/log';
 import { expect, it } from 'vitest';
-import { findWholeRecords } from './intact-records.js';
+import { findIntactRecords } from './intact-records.js';
 
 const OFFSET = 512;
 
@@ -36,7 +36,7 @@ function salvage(
     offset: OFFSET,
     recordsCrc: 0,
   };
-  const { whole, lost, at } = findWholeRecords(window, {
+  const { whole, lost, at } = findIntactRecords(window, {
     type: 'damage',
     offset: OFFSET,
     end: bytes.length,

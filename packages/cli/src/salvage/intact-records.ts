@@ -5,7 +5,7 @@ import type { Damage } from './segment-walk.js';
 const FRAME_BYTES_MAX = 64 * 1024 * 1024;
 
 /** What is left of the records of a damaged place. The bytes are those of the window until it is moved. */
-export interface LeftRecords {
+export interface SalvagedRecords {
   /** Where the bytes of `offset` are in the window. */
   readonly at: number;
   /** Places of the headers of whole records in the window, in order. */
@@ -26,7 +26,7 @@ interface Region {
  * at the start of a frame, behind a whole record, or in front of a row of whole records that has the right number and ends
  * exactly where the frame ends. Never where it just looks like a record: a payload may hold what looks like one.
  */
-export function findWholeRecords(window: ReadWindow, damage: Damage): LeftRecords {
+export function findIntactRecords(window: ReadWindow, damage: Damage): SalvagedRecords {
   const { offset, end, header, heldNoRecords } = damage;
   const none = { at: 0, whole: [], lost: heldNoRecords ? 0 : undefined };
   const bytes = Math.min(end - offset, FRAME_BYTES_MAX);
@@ -43,7 +43,7 @@ function ofKnownFrame(region: Region, header: { readonly recordsBytes: number; r
   const isComplete = region.end - region.start === header.recordsBytes;
   const chain = isComplete ? chainFrom(region, region.start, header.recordCount) : undefined;
   if (chain !== undefined) {
-    const whole = chain.filter((at) => isWhole(region, at));
+    const whole = chain.filter((at) => isIntact(region, at));
     return { whole, lost: header.recordCount - whole.length };
   }
   const first = wholeFrom(region, region.start, header.recordCount);
@@ -64,7 +64,7 @@ function ofUnknownFrame(region: Region, { firstSeq, lastSeq }: Damage) {
 function wholeFrom(region: Region, from: number, limit: number): { readonly whole: number[]; readonly end: number } {
   const whole: number[] = [];
   let at = from;
-  while (whole.length < limit && isWhole(region, at)) {
+  while (whole.length < limit && isIntact(region, at)) {
     whole.push(at);
     at = recordEnd(region, at);
   }
@@ -77,7 +77,7 @@ function rowAtEnd(region: Region, after: number, count: number): readonly number
   let found: readonly number[] | undefined;
   for (let at = after + 1; at + RECORD_HEADER_BYTES <= region.end; at++) {
     const row = isPossible(region, at) ? chainFrom(region, at, count) : undefined;
-    if (row === undefined || !row.every((record) => isWhole(region, record))) continue;
+    if (row === undefined || !row.every((record) => isIntact(region, record))) continue;
     if (found !== undefined) return [];
     found = row;
   }
@@ -96,7 +96,7 @@ function chainFrom(region: Region, from: number, count: number): number[] | unde
   return at === region.end ? chain : undefined;
 }
 
-function isWhole(region: Region, at: number): boolean {
+function isIntact(region: Region, at: number): boolean {
   if (!isPossible(region, at)) return false;
   return recordMatches(region.bytes, region.view, at, recordEnd(region, at) - at);
 }

@@ -13,7 +13,7 @@ import {
 import type { SurveyedSegment } from './log-survey.js';
 
 /** A valid frame. Its bytes are in the window until the walk goes on. */
-export interface WholeFrame {
+export interface ValidFrame {
   readonly type: 'frame';
   readonly frame: Frame;
 }
@@ -43,7 +43,7 @@ export interface TornEnd {
   readonly firstSeq: number;
 }
 
-export type SegmentEvent = WholeFrame | Damage | TornEnd;
+export type SegmentEvent = ValidFrame | Damage | TornEnd;
 
 /**
  * Walks a segment from its first frame to its end, whatever is damaged in it. What counts as damage and what as a torn end is as in

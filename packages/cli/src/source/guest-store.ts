@@ -7,7 +7,7 @@ const KEEP: RetentionBounds = { count: STORE_LIMITS.retentionCountMax, ageMs: nu
 export const KEEP_ALL: RetentionOptions = { completed: KEEP, cancelled: KEEP, dead: KEEP };
 
 /** The application owns the tables, and has decided whether the database's durability settings are acceptable. */
-const AS_A_GUEST = { migrate: false, acceptDataLoss: true, retention: KEEP_ALL } as const;
+const GUEST_OPTIONS = { migrate: false, acceptDataLoss: true, retention: KEEP_ALL } as const;
 
 interface DatabaseSource {
   /** Without a password. */
@@ -17,7 +17,7 @@ interface DatabaseSource {
 
 /** The store at a PostgreSQL or MySQL URL. Opening it creates and changes no tables. Loads only the driver it needs. */
 export async function databaseSource(url: string, schema: string | undefined): Promise<DatabaseSource> {
-  const options = { ...AS_A_GUEST, ...(schema === undefined ? {} : { schema }) };
+  const options = { ...GUEST_OPTIONS, ...(schema === undefined ? {} : { schema }) };
   if (storePlace(url) === 'postgres') {
     const { postgresStore } = await import('@holdfast/store-postgres');
     return postgresStore({ ...options, connectionString: url });

@@ -1,7 +1,7 @@
 import type { Writable } from 'node:stream';
 import { visibleJson, visibleJsonLines, visibleText } from './visible-text.js';
 
-const PIECE_CHARACTERS = 64 * 1024;
+const CHUNK_CHARACTERS = 64 * 1024;
 /** Of the terminal's own palette, so that it fits light and dark. */
 const COLOURS = { good: '\u001b[32m', warning: '\u001b[33m', bad: '\u001b[31m' } as const;
 const PLAIN = '\u001b[0m';
@@ -58,7 +58,7 @@ export class Output {
 
   /** Waits until the reader has taken enough to go on, if more than one piece is pending. Keeps memory bounded. @param before it is written */
   async settle(before: () => void = () => {}): Promise<void> {
-    if (this.#pending.length < PIECE_CHARACTERS) return;
+    if (this.#pending.length < CHUNK_CHARACTERS) return;
     before();
     await this.flush();
   }

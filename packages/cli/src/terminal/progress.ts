@@ -6,7 +6,7 @@ import { visibleText } from './visible-text.js';
 const SHOWN_AFTER_MS = 1000;
 const REFRESH_MS = 200;
 /** Looking at the clock costs more than counting. */
-const CALLS_PER_LOOK = 64;
+const CALLS_PER_CLOCK_READ = 64;
 const CLEAR_LINE = '\r\u001b[K';
 
 export interface ProgressSettings {
@@ -39,7 +39,7 @@ export class Progress {
 
   #show(doing: string, done: number, all: number, textOf: (amount: number) => string): void {
     const { terminal } = this.#settings;
-    if (terminal === undefined || ++this.#calls % CALLS_PER_LOOK !== 0) return;
+    if (terminal === undefined || ++this.#calls % CALLS_PER_CLOCK_READ !== 0) return;
     const nowMs = this.#settings.monotonicMs();
     if (nowMs < this.#nextMs) return;
     this.#nextMs = nowMs + REFRESH_MS;

@@ -1,13 +1,13 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobTable } from '@holdfast/core/records';
 
-export interface JobFigures {
+export interface JobStats {
   readonly counts: Readonly<Record<JobState, number>>;
   readonly queues: readonly { readonly queue: string; readonly counts: Readonly<Record<JobState, number>> }[];
 }
 
 /** How many jobs a replay ended with, by state and by queue. */
-export function countJobs(table: JobTable): JobFigures {
+export function countJobs(table: JobTable): JobStats {
   const queues = [...table.shapes.queues()].map((queue) => ({ queue: queue.name, counts: queue.counts() }));
   const counts = { scheduled: 0, ready: 0, leased: 0, completed: 0, dead: 0, cancelled: 0 };
   for (const queue of queues) {

@@ -11,7 +11,7 @@ import {
 } from '@holdfast/core/log';
 
 /** What was counted in one segment. */
-export interface SegmentFigures {
+export interface SegmentStats {
   readonly file: string;
   readonly segment: number;
   readonly epoch: number;
@@ -22,8 +22,8 @@ export interface SegmentFigures {
 }
 
 /** Counts what an examination reads, and checks the checksum of each record besides that of its frame. */
-export class LogFigures implements LogVisitor {
-  readonly segments: SegmentFigures[] = [];
+export class LogStats implements LogVisitor {
+  readonly segments: SegmentStats[] = [];
   storeId: Uint8Array | undefined;
   readonly #eachRecord: (record: LogRecord) => void;
   readonly #eachFrame: (file: string, header: FrameHeader) => void;
@@ -48,20 +48,20 @@ export class LogFigures implements LogVisitor {
   }
 
   frame(file: string, header: FrameHeader): void {
-    const figures = this.#last;
-    figures.frames++;
-    figures.lastSeq = header.seq;
+    const stats = this.#last;
+    stats.frames++;
+    stats.lastSeq = header.seq;
     this.#eachFrame(file, header);
   }
 
   record(record: LogRecord): void {
     const { buffer, view, offset, recordBytes, location } = record;
-    const figures = this.#last;
+    const stats = this.#last;
     if (!recordMatches(buffer, view, offset - RECORD_HEADER_BYTES, recordBytes)) {
-      throw new LogCorruptError(figures.file, locationOffset(location), 'a record does not match its own checksum');
+      throw new LogCorruptError(stats.file, locationOffset(location), 'a record does not match its own checksum');
     }
     this.#eachRecord(record);
-    figures.records++;
+    stats.records++;
   }
 
   get frames(): number {
@@ -72,7 +72,7 @@ export class LogFigures implements LogVisitor {
     return this.segments.reduce((sum, { records }) => sum + records, 0);
   }
 
-  get #last(): SegmentFigures {
+  get #last(): SegmentStats {
     const last = this.segments.at(-1);
     if (last === undefined) throw new Error('A frame is read before its segment.');
     return last;

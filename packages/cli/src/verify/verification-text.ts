@@ -10,9 +10,9 @@ const QUEUES_SHOWN_MAX = 20;
 const SEGMENTS_SHOWN_MAX = 20;
 
 export function verificationJson(verification: Verification) {
-  const { directory, owner, bytes, figures, jobs, unusedSegment, lastSegment, retired, temporary, verdict } =
+  const { directory, owner, bytes, stats, jobs, unusedSegment, lastSegment, retired, temporary, verdict } =
     verification;
-  const { storeId, segments, frames, records } = figures;
+  const { storeId, segments, frames, records } = stats;
   return {
     directory,
     owner: owner ?? null,
@@ -32,16 +32,16 @@ export function verificationJson(verification: Verification) {
 }
 
 export function printVerification(verification: Verification, out: Output): void {
-  const { directory, owner, figures, bytes, jobs, verdict } = verification;
+  const { directory, owner, stats, bytes, jobs, verdict } = verification;
   const isCut = verdict.kind === 'damaged' || verdict.kind === 'unknownFormat';
-  const tag = figures.storeId === undefined ? '' : `, ids begin with ${storeTag(figures.storeId)}-`;
+  const tag = stats.storeId === undefined ? '' : `, ids begin with ${storeTag(stats.storeId)}-`;
   out.line(`Log in ${directory}${tag}`);
   if (owner !== undefined)
     out.line(`Open: ${ownerText(owner)}. The very end may look torn while it writes.`, 'warning');
   out.line();
   printSegments(verification, out);
   const read = isCut ? 'Before the damage' : 'In all';
-  const counts = [segmentsText(verification), counted(figures.frames, 'frame'), counted(figures.records, 'record')];
+  const counts = [segmentsText(verification), counted(stats.frames, 'frame'), counted(stats.records, 'record')];
   out.line(`${read}: ${counts.join(', ')}; ${bytesText(bytes)} on disk`);
   out.line(`Jobs: ${countsText(jobs.counts)}`);
   printQueues(verification, out);
@@ -51,13 +51,13 @@ export function printVerification(verification: Verification, out: Output): void
 }
 
 /** The one without a frame is listed, but neither `--json` nor the report of a snapshot counts it among the segments. */
-function segmentsText({ figures, unusedSegment }: Verification): string {
-  const used = counted(figures.segments.length, 'segment');
+function segmentsText({ stats, unusedSegment }: Verification): string {
+  const used = counted(stats.segments.length, 'segment');
   return unusedSegment === undefined ? used : `${used} and an empty one`;
 }
 
-function printSegments({ figures, unusedSegment, retired, temporary }: Verification, out: Output): void {
-  const { segments } = figures;
+function printSegments({ stats, unusedSegment, retired, temporary }: Verification, out: Output): void {
+  const { segments } = stats;
   const hidden = Math.max(0, segments.length - SEGMENTS_SHOWN_MAX);
   if (hidden > 0) out.line(`  (${counted(hidden, 'earlier segment')} not listed; --json lists all)`);
   for (const { file, epoch, firstSeq, lastSeq, frames, records } of segments.slice(hidden)) {

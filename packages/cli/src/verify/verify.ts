@@ -7,8 +7,8 @@ import type { ExitCode } from '../exit-code.js';
 import { newJobTable } from '../new-job-table.js';
 import { findLiveOwner, type LiveOwner, openSource } from '../source/open-source.js';
 import type { Progress } from '../terminal/progress.js';
-import { countJobs, type JobFigures } from './job-stats.js';
-import { LogFigures } from './log-stats.js';
+import { countJobs, type JobStats } from './job-stats.js';
+import { LogStats } from './log-stats.js';
 import { judge, VERDICT_CODES, type Verdict, verdictOf } from './verdict.js';
 import { printVerification, verificationJson } from './verification-text.js';
 
@@ -17,8 +17,8 @@ export interface Verification {
   readonly directory: string;
   readonly owner: LiveOwner | undefined;
   readonly bytes: number;
-  readonly figures: LogFigures;
-  readonly jobs: JobFigures;
+  readonly stats: LogStats;
+  readonly jobs: JobStats;
   readonly unusedSegment: string | undefined;
   /** The next open makes the one behind it; `undefined` where the log could not be read to its end. */
   readonly lastSegment: number | undefined;
@@ -49,7 +49,7 @@ export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention =
   let readBefore = 0;
   let lastFile = '';
   let lastEnd = 0;
-  const figures = new LogFigures(
+  const stats = new LogStats(
     (file, { offset }) => {
       if (file !== lastFile) readBefore += lastEnd;
       lastFile = file;
@@ -60,9 +60,9 @@ export function verifyLog(snapshot: LogSnapshot, progress: Progress, retention =
     (header) => replay.segment(header),
   );
   const owner = findLiveOwner(directory);
-  const base = { directory, owner, bytes, figures };
+  const base = { directory, owner, bytes, stats };
   try {
-    const found = examineLog(snapshot, directory, figures);
+    const found = examineLog(snapshot, directory, stats);
     const { temporary, unused } = found;
     const retired = found.retired.map(({ name }) => name);
     const files = { unusedSegment: unused?.name, lastSegment: lastSegmentOf(found), retired, temporary };

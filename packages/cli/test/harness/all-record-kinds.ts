@@ -7,7 +7,7 @@ const BYTES = Uint8Array.from({ length: 512 }, (_, index) => index % 256);
 const NASTY = `\u0000\u0001\u202e'"\\x41 \\u0000 {"a":[1]} ${'\u{1f600}'} \u2028 $1 hf.job NULL\n\r\t`;
 
 /** Ids by what was done to the jobs. */
-export interface FullLife {
+export interface SampleJobs {
   readonly leased: readonly string[];
   readonly keyed: string;
   readonly windowed: string;
@@ -24,7 +24,7 @@ export const REQUEST_ID = `r ${NASTY}`.slice(0, 40);
 const BY = { actor: 'Anna \u0000', reason: `because ${NASTY}` };
 
 /** Jobs in every state that there is, with every field, and all that stands beside them. The last ones are leased still. */
-export async function leadFullLife(store: JobStore): Promise<FullLife> {
+export async function createSampleJobs(store: JobStore): Promise<SampleJobs> {
   await waiting(store);
   await ended(store);
   await acted(store);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 type Line = Record<string, unknown>;
 
 /** @param readBody what to make of the body of a record; the records of a log need not be those of a job queue */
-export function readAsStranger(
+export function readIndependently(
   directory: string,
   readBody: (kind: number, body: Buffer) => Line = readJobRecord,
 ): Line[] {

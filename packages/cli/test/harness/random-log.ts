@@ -9,7 +9,7 @@ const QUEUES = ['mail', 'files'];
 const STEP_MS = 700;
 
 /** Numbers from a seed: the same seed gives the same run. */
-export class Dice implements Random {
+export class SeededRandom implements Random {
   #state: number;
 
   constructor(seed: number) {
@@ -35,7 +35,7 @@ export class Dice implements Random {
 }
 
 /** Only its wall time moves, by what the test adds. No timer fires or becomes late, so nothing is compacted. */
-class StillClock implements Clock {
+class FrozenClock implements Clock {
   elapsedMs = 0;
 
   now(): number {
@@ -61,9 +61,9 @@ export interface JobFacts {
 /** A log after a random life over several opens, cut off without a close, and each job as its engine saw it last. */
 export async function makeRandomLog(
   parent: string,
-  dice: Dice,
+  dice: SeededRandom,
 ): Promise<{ directory: string; jobs: Map<string, JobFacts> }> {
-  const clock = new StillClock();
+  const clock = new FrozenClock();
   const payloads = new Map<string, string>();
   let directory = join(parent, 'log-0');
   for (let life = 1; ; life++) {
@@ -89,8 +89,8 @@ export function open(directory: string, clock: Clock, random: Random): Promise<L
   return openInThreadStore({ directory, fileSystem: new NodeFileSystem(), clock, random, segmentBytes: 4096 });
 }
 
-export async function openStill(directory: string, random: Random = new Dice(1)): Promise<LogStore> {
-  return open(directory, new StillClock(), random);
+export async function openFrozen(directory: string, random: Random = new SeededRandom(1)): Promise<LogStore> {
+  return open(directory, new FrozenClock(), random);
 }
 
 export async function statesOf(store: LogStore): Promise<Map<string, JobState>> {
@@ -103,7 +103,12 @@ export async function statesOf(store: LogStore): Promise<Map<string, JobState>> 
   }
 }
 
-async function step(store: LogStore, clock: StillClock, dice: Dice, payloads: Map<string, string>): Promise<void> {
+async function step(
+  store: LogStore,
+  clock: FrozenClock,
+  dice: SeededRandom,
+  payloads: Map<string, string>,
+): Promise<void> {
   clock.elapsedMs += dice.below(STEP_MS);
   if (dice.below(3) === 0) await enqueue(store, 1 + dice.below(6), dice, payloads);
   const leased = await store.claim({ queues: QUEUES, limit: 1 + dice.below(5), leaseMs: 3_600_000, worker: 'w' });
@@ -120,7 +125,12 @@ async function step(store: LogStore, clock: StillClock, dice: Dice, payloads: Ma
   if (dice.below(4) === 0) await store.redrive({ all: { state: 'dead' } }, { actor: 'a' });
 }
 
-async function enqueue(store: LogStore, count: number, dice: Dice, payloads: Map<string, string>): Promise<void> {
+async function enqueue(
+  store: LogStore,
+  count: number,
+  dice: SeededRandom,
+  payloads: Map<string, string>,
+): Promise<void> {
   const jobs = Array.from({ length: count }, () => ({
     queue: QUEUES[dice.below(2)] ?? '',
     name: 'n',

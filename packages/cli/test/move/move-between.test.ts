@@ -1,21 +1,21 @@
 import type { JobStore } from '@holdfast/contract';
 import { expect, it, type TestContext } from 'vitest';
-import { type FullLife, leadFullLife, REQUEST_ID, REQUESTED } from '../harness/all-record-kinds.js';
+import { createSampleJobs, REQUEST_ID, REQUESTED, type SampleJobs } from '../harness/all-record-kinds.js';
 import { until } from '../harness/cli.js';
 import { MYSQL, move, POSTGRES, type Schema, type StoreView, viewOf } from './move-harness.js';
-import { NO_SERVER, ownMariadb } from './private-mariadb.js';
+import { NO_SERVER, startPrivateMariadb } from './private-mariadb.js';
 
-async function made(source: Schema): Promise<{ readonly life: FullLife; readonly view: StoreView }> {
+async function made(source: Schema): Promise<{ readonly life: SampleJobs; readonly view: StoreView }> {
   const store = await source.open();
-  const life = await leadFullLife(store);
+  const life = await createSampleJobs(store);
   const view = await viewOf(store);
   await store.close();
-  await source.forgetTellers();
-  await source.leasesAreOver();
+  await source.forgetWorkers();
+  await source.expireLeases();
   return { life, view };
 }
 
-async function expectSame(store: JobStore, { life, view }: { life: FullLife; view: StoreView }): Promise<void> {
+async function expectSame(store: JobStore, { life, view }: { life: SampleJobs; view: StoreView }): Promise<void> {
   await until(async () => (await store.leases(10)).length === 0);
   const found = await viewOf(store);
   expect([...found.jobs.keys()]).toEqual([...view.jobs.keys()]);
@@ -38,7 +38,7 @@ async function expectMoves(source: Schema, target: Schema): Promise<void> {
   const store = await target.open();
   await expectSame(store, life);
   await store.close();
-  await target.forgetTellers();
+  await target.forgetWorkers();
   expect(await move(words)).toMatchObject({ code: 5, out: '' });
 }
 
@@ -59,7 +59,7 @@ it('moves a store from MySQL or MariaDB into PostgreSQL with all that is known o
 
 it('moves a store from one server of MySQL or MariaDB to another', { timeout: 120_000 }, async (context) => {
   const source = MYSQL.schemaFor(context);
-  const url = await ownMariadb();
+  const url = await startPrivateMariadb();
   if (url === undefined) return context.skip(NO_SERVER);
   await expectMoves(source, MYSQL.schemaAt(url, source));
 });

@@ -82,11 +82,11 @@ export abstract class Schema {
   }
 
   /** As if the last process that told of its workers had ended long ago. */
-  async forgetTellers(): Promise<void> {
+  async forgetWorkers(): Promise<void> {
     await this.query(`delete from ${this.name}.crew`);
   }
 
-  async leasesAreOver(): Promise<void> {
+  async expireLeases(): Promise<void> {
     await this.query(`update ${this.name}.lease set deadline_ms = 1`);
   }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Dice, makeRandomLog, openStill } from '../harness/random-log.js';
+import { makeRandomLog, openFrozen, SeededRandom } from '../harness/random-log.js';
 import { DATABASES, move, viewOf } from './move-harness.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
@@ -17,7 +17,7 @@ it.for(DATABASES)(
       const schema = schemaFor(context);
       const seed = `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1`;
       try {
-        const { directory } = await makeRandomLog(parent, new Dice(SEED + round));
+        const { directory } = await makeRandomLog(parent, new SeededRandom(SEED + round));
         const back = join(parent, 'back');
         expect(await move([directory, schema.url, '--schema', schema.name]), seed).toMatchObject({ code: 0, err: '' });
         expect(await move([schema.url, back, '--schema', schema.name]), seed).toMatchObject({ code: 0, err: '' });
@@ -34,7 +34,7 @@ const EVEN = { fraction: () => 0.5, bytes: (count: number) => new Uint8Array(cou
 
 /** As an open at one and the same moment shows it. */
 async function view(directory: string) {
-  const store = await openStill(directory, EVEN);
+  const store = await openFrozen(directory, EVEN);
   try {
     return await viewOf(store);
   } finally {

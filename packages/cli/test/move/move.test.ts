@@ -3,33 +3,40 @@ import { join } from 'node:path';
 import type { JobStore } from '@holdfast/contract';
 import { type LogStore, openLogStore } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
-import { type FullLife, KEYED, leadFullLife, REQUEST_ID, REQUESTED, WINDOWED } from '../harness/all-record-kinds.js';
+import {
+  createSampleJobs,
+  KEYED,
+  REQUEST_ID,
+  REQUESTED,
+  type SampleJobs,
+  WINDOWED,
+} from '../harness/all-record-kinds.js';
 import { flipByte, holdfast, scratchDirectory, segmentsOf, stateOf, until } from '../harness/cli.js';
 import { DATABASES, move, type Schema, type StoreView, viewOf } from './move-harness.js';
 
 /** A log with jobs in all states, as a process leaves it that is killed while two of them are leased. */
-async function makeLog(): Promise<{ directory: string; life: FullLife; view: StoreView }> {
+async function makeLog(): Promise<{ directory: string; life: SampleJobs; view: StoreView }> {
   const live = join(scratchDirectory(), 'live');
   const directory = join(scratchDirectory(), 'log');
   const store = await openLogStore({ directory: live, segmentBytes: 64 * 1024 });
-  const life = await leadFullLife(store);
+  const life = await createSampleJobs(store);
   const view = await viewOf(store);
   cpSync(live, directory, { recursive: true });
   await store.close();
   return { directory, life, view };
 }
 
-async function makeDatabase(schema: Schema): Promise<{ life: FullLife; view: StoreView }> {
+async function makeDatabase(schema: Schema): Promise<{ life: SampleJobs; view: StoreView }> {
   const store = await schema.open();
-  const life = await leadFullLife(store);
+  const life = await createSampleJobs(store);
   const view = await viewOf(store);
   await store.close();
-  await schema.forgetTellers();
+  await schema.forgetWorkers();
   return { life, view };
 }
 
 /** All that is seen of a moved store is as it was; but the leased jobs have been given back. */
-async function expectMoved(store: JobStore, { life, view }: { life: FullLife; view: StoreView }): Promise<void> {
+async function expectMoved(store: JobStore, { life, view }: { life: SampleJobs; view: StoreView }): Promise<void> {
   await until(async () => (await store.leases(10)).length === 0);
   const found = await viewOf(store);
   expect([...found.jobs.keys()]).toEqual([...view.jobs.keys()]);
@@ -41,7 +48,7 @@ async function expectMoved(store: JobStore, { life, view }: { life: FullLife; vi
   await expectGivenBack(found, view, life);
 }
 
-async function expectGivenBack(found: StoreView, view: StoreView, { leased }: FullLife): Promise<void> {
+async function expectGivenBack(found: StoreView, view: StoreView, { leased }: SampleJobs): Promise<void> {
   const [tried, last] = leased.map((id) => found.jobs.get(id));
   expect(tried).toMatchObject({ attempts: 1, queue: 'leased' });
   expect(last).toMatchObject({ state: 'dead', attempts: 1 });
@@ -55,7 +62,7 @@ async function expectGivenBack(found: StoreView, view: StoreView, { leased }: Fu
 }
 
 /** What callers rely on goes on where it was. */
-async function expectGoesOn(store: JobStore, { life, view }: { life: FullLife; view: StoreView }): Promise<void> {
+async function expectGoesOn(store: JobStore, { life, view }: { life: SampleJobs; view: StoreView }): Promise<void> {
   expect(await store.enqueue(REQUESTED, { requestId: REQUEST_ID })).toMatchObject(
     life.requested.map((id) => ({ id, outcome: 'created' })),
   );
@@ -90,7 +97,7 @@ async function withDatabase<Answer>(schema: Schema, work: (store: JobStore) => P
     return await work(store);
   } finally {
     await store.close();
-    await schema.forgetTellers();
+    await schema.forgetWorkers();
   }
 }
 
@@ -119,7 +126,7 @@ describe.each(DATABASES)('a log into $kind', ({ schemaFor }) => {
     expect(again.code).toBe(0);
     expect(JSON.parse(again.out)).toMatchObject({ wasThere: true });
     await withDatabase(schema, (store) => store.enqueue([{ queue: 'more', name: 'n', payload: '' }]));
-    await schema.leasesAreOver();
+    await schema.expireLeases();
     expect(await move(words)).toMatchObject({ code: 5, out: '' });
   });
 
@@ -202,7 +209,7 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
   it('takes everything along, and leaves the database as it was', async (context) => {
     const schema = schemaFor(context);
     const made = await makeDatabase(schema);
-    await schema.leasesAreOver();
+    await schema.expireLeases();
     const directory = join(scratchDirectory(), 'moved');
     const moved = await move([schema.url, directory, '--schema', schema.name]);
     expect(moved).toMatchObject({ code: 0, err: '' });
@@ -227,13 +234,13 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     await store.enqueue([{ queue: 'q', name: 'n', payload: '' }]);
     await store.claim({ queues: ['q'], limit: 1, leaseMs: 60_000, worker: 'w' });
     await store.close();
-    await schema.forgetTellers();
+    await schema.forgetWorkers();
     expect(await move(words)).toMatchObject({
       code: 5,
       err: expect.stringContaining('a lease that has not run out, of the worker w'),
     });
     expect(existsSync(directory)).toBe(false);
-    await schema.leasesAreOver();
+    await schema.expireLeases();
     expect(await move(words)).toMatchObject({ code: 0 });
   });
 

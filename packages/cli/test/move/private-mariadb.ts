@@ -16,7 +16,7 @@ const BESIDE_THE_PATH = ['/usr/sbin', '/usr/local/sbin'];
 export const NO_SERVER = 'no mariadb-install-db and mariadbd in PATH, /usr/sbin or /usr/local/sbin';
 
 /** A MariaDB server that belongs to the test that runs now. @returns its URL; `undefined` where none can be started on this machine */
-export async function ownMariadb(): Promise<string | undefined> {
+export async function startPrivateMariadb(): Promise<string | undefined> {
   const [install, server] = [find('mariadb-install-db'), find('mariadbd')];
   if (install === undefined || server === undefined) return undefined;
   const directory = await mkdtemp('/tmp/hf-maria-');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { holdfast, jsonLines, segmentsOf, stateOf } from '../harness/cli.js';
-import { Dice, type JobFacts, makeRandomLog, openStill, statesOf } from '../harness/random-log.js';
+import { type JobFacts, makeRandomLog, openFrozen, SeededRandom, statesOf } from '../harness/random-log.js';
 
 const SEED = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 32));
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 15);
@@ -25,7 +25,7 @@ interface Damage {
 
 it(`repairs ${RUNS} random logs with random damage (HOLDFAST_SEED=${SEED})`, async () => {
   for (let round = 0; round < RUNS; round++) {
-    const dice = new Dice(SEED + round);
+    const dice = new SeededRandom(SEED + round);
     const parent = mkdtempSync(join(tmpdir(), 'holdfast-random-'));
     try {
       const { directory, jobs } = await makeRandomLog(parent, dice);
@@ -59,7 +59,7 @@ async function expectRepair(directory: string, target: string, expected: Expecte
   const reread = join(target, '..', 'reread');
   cpSync(target, reread, { recursive: true });
   const kept = keptStates((await holdfast(['dump', target])).out);
-  const store = await openStill(reread);
+  const store = await openFrozen(reread);
   const states = await statesOf(store);
   expect(new Set(states.keys()), context).toEqual(new Set(kept.keys()));
   for (const id of states.keys()) {
@@ -142,7 +142,7 @@ function numberOf(id: string): number {
 }
 
 /** One to three places: a flipped bit, a range of zeros or garbage, or a file that is gone. */
-function hurt(directory: string, dice: Dice): Damage[] {
+function hurt(directory: string, dice: SeededRandom): Damage[] {
   return Array.from({ length: 1 + dice.below(3) }, () => {
     const files = segmentsOf(directory);
     // The last two may end torn, which is no damage.
