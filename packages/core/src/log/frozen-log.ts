@@ -10,29 +10,33 @@ import { examineLog, type LogExamination, replayVisitor } from './recovery/log-e
 
 export interface FrozenLogOptions {
   readonly directory: string;
-  /** Whose files do not change any more: a LogSnapshot. */
+  /** Must present files that no longer change, as a LogSnapshot does. */
   readonly fileSystem: FileSystem;
   monotonicMs(): number;
 }
 
-/** A log as it was at one moment, whoever owns it. Takes no lock and writes nothing. */
+/** A read-only, point-in-time view of a log that another process may own. Takes no lock and writes nothing. */
 export class FrozenLog implements RecordSource {
   /**
-   * Reads all of it. A frame at the end that is not whole is left out: its owner is still writing it.
+   * Replays the whole log. An incomplete last frame is ignored, since the owner may still be writing it.
    * @throws LogCorruptError, LogVersionError, StoreOpenError
    */
   static read(options: FrozenLogOptions, replay: LogReplay): FrozenLog {
     const startedMs = options.monotonicMs();
     const found = examineLog(options.fileSystem, options.directory, replayVisitor(replay));
     const last = (found.unused ?? found.segments.at(-1))?.header;
-    if (last === undefined) throw new StoreOpenError(options.directory, 'it holds no log.');
+    if (last === undefined)
+      throw new StoreOpenError(
+        options.directory,
+        'it holds no log. Check that the path is the directory of a log store.',
+      );
     return new FrozenLog(options, found, last, options.monotonicMs() - startedMs);
   }
 
   readonly storeId: Uint8Array;
-  /** The next id is at least this. */
+  /** A lower bound for the next ID. */
   readonly idFloor: number;
-  /** Where the next record would have come. */
+  /** The location just past the last valid frame. */
   readonly nextLocation: number;
   readonly #options: FrozenLogOptions;
   readonly #found: LogExamination;
@@ -79,12 +83,12 @@ export class FrozenLog implements RecordSource {
     }));
   }
 
-  /** The last commit of which the log itself says that it is on stable storage. */
+  /** The last commit that the log's own frame headers prove durable. */
   get durableSeq(): number {
     return this.#found.segments.at(-1)?.last?.durableUpTo ?? 0;
   }
 
-  /** Of this reading: what its owner found as it opened the log only the owner knows. */
+  /** Describes this read as a recovery report. The owner's own recovery report is not stored in the log. */
   reading(atMs: number): RecoveryReport {
     const { segments, unused, bytesRead, records } = this.#found;
     return {

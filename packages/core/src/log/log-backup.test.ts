@@ -26,7 +26,7 @@ const NEXT = {
   rankFloor: 0,
 };
 
-/** Backups of two segments, all into the same directory, each as a process of its own would make it. */
+/** Returns a factory for independent backups of the same two segments into one target directory. */
 function backups(bytes = 300) {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-backup-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -45,7 +45,7 @@ function backups(bytes = 300) {
   return { target, begin };
 }
 
-it('leaves alone what another one makes in the same place, which is whole in the end', () => {
+it('does not disturb a concurrent backup to the same target', () => {
   const { target, begin } = backups();
   const [one, other] = [begin(), begin()];
   expect(one.step()).toBe(true);
@@ -56,11 +56,11 @@ it('leaves alone what another one makes in the same place, which is whole in the
   expect(readFileSync(join(target, segmentName(1)), 'utf8')).toBe('1'.repeat(300));
 });
 
-it('leaves nothing that passes for an empty directory when it is cut off in its first segment', () => {
+it('leaves a directory that fails to open if it is interrupted during the first segment', () => {
   const { target, begin } = backups(2 * 1024 * 1024);
   const backup = begin();
   onTestFinished(() => backup.undo());
   backup.step();
-  const refusal = { code: 'LOG_CORRUPT', problem: expect.stringContaining('backup that was cut off') };
+  const refusal = { code: 'LOG_CORRUPT', problem: expect.stringContaining('interrupted backup') };
   expect(() => examineLog(new NodeFileSystem(), target, {})).toThrow(expect.objectContaining(refusal));
 });

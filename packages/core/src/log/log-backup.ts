@@ -2,20 +2,20 @@ import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import type { Random, SnapshotReport } from '@holdfast/contract';
 import { LIMITS } from '../limits.js';
 import type { FileSystem, LogFile } from './disk/file-system.js';
-import { codeOf } from './error-code.js';
+import { codeOf } from './disk/system-error.js';
 import type { SegmentHeader } from './format/segment-header.js';
 import { COPY_SUFFIX, segmentName, TEMPORARY_SUFFIX } from './format/segment-name.js';
 import { randomSalt } from './recovery/recovery.js';
 import { createSegment, writeFully } from './writing/segment-writer.js';
 
-/** Segments that nobody changes any more, oldest first, and the facts for the one that a copy of them goes on with. */
+/** The sealed segments to copy, oldest first, and the header of the empty segment that will follow them. */
 export interface BackupPlan {
   readonly segments: readonly { readonly file: string; readonly bytes: number; readonly mayLink: boolean }[];
   readonly next: Omit<SegmentHeader, 'salt'>;
 }
 
 export interface BackupPlace {
-  /** Reads the segments. */
+  /** The file system from which the segments are read. */
   readonly source: Pick<FileSystem, 'open'>;
   readonly fileSystem: FileSystem;
   readonly target: string;
@@ -23,41 +23,49 @@ export interface BackupPlace {
 }
 
 /**
- * The log goes on after the backup, and a restored one goes on from the backup: neither gives out what the other one may have. So
- * many opens and ids are left to the log, which is more than it uses while a backup is worth keeping.
+ * A restored backup must not reuse tokens or IDs that the original log issues after the backup. The backup therefore
+ * skips this many epochs and IDs, which is more than the original will use in the backup's useful lifetime.
  */
 const EPOCHS_LEFT = 1000;
 const IDS_LEFT = 2 ** 30;
 
 const PIECE_BYTES = 1024 * 1024;
-/** Links and small files made in one step. */
+/** The maximum number of hard links created per step. */
 const FILES_A_STEP = 64;
-/** The disk cannot make such a link, or not between these places: the file is copied. EISDIR: FAT on Windows. */
+/** Errors that mean that hard links are unavailable, so the file must be copied. EISDIR comes from FAT on Windows. */
 const NO_LINK = ['EXDEV', 'EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'EMLINK', 'ENOSYS', 'EACCES', 'EISDIR'];
 
-/** A header from which a copy goes on apart from its log. */
+/**
+ * Returns a header for a copy of a log, with its epoch and ID floor advanced so that they cannot collide with the
+ * original's.
+ */
 export function headerApart(next: Omit<SegmentHeader, 'salt'>, minSegment: number): Omit<SegmentHeader, 'salt'> {
   const epoch = Math.max(next.epoch, Math.min(next.epoch + EPOCHS_LEFT, LIMITS.epochMax - 2));
   return { ...next, epoch, idFloor: next.idFloor + IDS_LEFT, tokenFloor: epoch * 2 ** 32, minSegment };
 }
 
-/** Whether `path` is `directory` or lies below it. Follows symbolic links, and ignores case on Windows. */
+/** Whether `path` is `directory` or is inside it. Follows symbolic links, and ignores case on Windows. */
 export function isWithin(fileSystem: FileSystem, directory: string, path: string): boolean {
   const away = relative(fileSystem.realPath(directory), fileSystem.realPath(path));
   return away.split(sep)[0] !== '..' && !isAbsolute(away);
 }
 
-/** Makes the directory if it is absent. @throws Error if something is in it, or it lies in that of the log */
+/**
+ * Creates the backup directory if necessary.
+ * @throws Error if the target is not empty or is inside the log's directory
+ */
 export function prepareTarget(fileSystem: FileSystem, directory: string, target: string): void {
-  if (isWithin(fileSystem, directory, target)) throw new Error('it lies in the directory of the store');
+  if (isWithin(fileSystem, directory, target))
+    throw new Error("it is inside the store's directory; choose a directory outside it");
   fileSystem.createDirectory(target);
-  if (fileSystem.list(target).length > 0) throw new Error('it exists and is not empty');
+  if (fileSystem.list(target).length > 0)
+    throw new Error('it exists and is not empty; choose a new or empty directory');
 }
 
 /**
- * Makes a copy of whole segments in an empty directory, a piece at a time. Each file gets its name when it is whole and durable, and the
- * last one, a segment without frames, when all others have theirs: until then what is there is refused
- * as damaged, so that no half of a backup is ever taken for a whole one.
+ * Copies sealed segments into an empty directory, one chunk per step. Each file gets its final name only once it is
+ * complete and durable. An empty last segment is created after all the others; without it the directory is rejected as
+ * corrupt, so a partial backup can never be mistaken for a complete one.
  */
 export class LogBackup {
   readonly #plan: BackupPlan;
@@ -80,13 +88,13 @@ export class LogBackup {
     return { directory: this.#place.target, segments: segments.length, bytes, linkedBytes: this.#linkedBytes };
   }
 
-  /** So far, of `report.bytes`. */
+  /** Progress so far, out of `report.bytes`. */
   get copiedBytes(): number {
     const whole = this.#plan.segments.slice(0, this.#next).reduce((sum, { bytes }) => sum + bytes, 0);
     return whole + (this.#copying?.done ?? 0);
   }
 
-  /** @returns whether there is more to do. @throws as the file system does: nothing but `undo` may follow */
+  /** Does one step and returns whether more remain. After it throws, only `undo` may be called. */
   step(): boolean {
     for (let files = 0; files < FILES_A_STEP && this.#next < this.#plan.segments.length; files++) {
       if (this.#copying === undefined && this.#link()) continue;
@@ -98,7 +106,7 @@ export class LogBackup {
     return false;
   }
 
-  /** Takes away what was made, as far as that is possible; what stays is refused by every open. */
+  /** Removes the partial backup, best effort. Whatever remains cannot be opened. */
   undo(): void {
     if (this.#isDone) return;
     const { fileSystem } = this.#place;
@@ -110,12 +118,12 @@ export class LogBackup {
       try {
         fileSystem.remove(path);
       } catch {
-        // The error that led here says more.
+        // Ignored: the error that caused the undo is more informative.
       }
     }
   }
 
-  /** @returns whether the next segment has become a link */
+  /** Tries to hard-link the next segment, and returns whether it succeeded. */
   #link(): boolean {
     const { file, bytes, mayLink } = this.#plan.segments[this.#next]!;
     if (!mayLink || !this.#isLinking) return false;
@@ -140,11 +148,11 @@ export class LogBackup {
     this.#copying = copying;
     const piece = new Uint8Array(Math.min(PIECE_BYTES, bytes - copying.done));
     const count = copying.from.read(piece, copying.done);
-    if (count === 0 && piece.length > 0) throw new Error(`${file} is shorter than it was`);
+    if (count === 0 && piece.length > 0) throw new Error(`${file} was truncated while it was being copied`);
     writeFully(copying.to, piece.subarray(0, count), copying.done);
     copying.done += count;
     if (copying.done === bytes) this.#endCopy(join(this.#place.target, basename(file)), copying.temporary);
-    // Left to the end, the sync would hold up whoever waits for the store by as long as the disk takes for a whole segment.
+    // Sync each chunk: a single sync at the end would block the store while a whole segment is flushed.
     else copying.to.syncData();
   }
 
@@ -161,8 +169,9 @@ export class LogBackup {
   }
 
   /**
-   * Another backup may be made in the same place at this moment: each would replace files of the other one, and take them away when it fails.
-   * Nobody else has the temporary name now; whoever had it before has given the file its own name, or has removed it.
+   * Guards against a concurrent backup to the same target, since each would replace the other's files and delete them
+   * on failure. Creating the temporary file is exclusive, and any earlier holder of that name has already renamed or
+   * removed it, so checking for the final name afterwards is free of races.
    */
   #create(temporary: string, name: string): LogFile {
     const { fileSystem, target } = this.#place;
@@ -170,7 +179,7 @@ export class LogBackup {
     if (!fileSystem.list(target).some((entry) => entry.name === name)) return made;
     made.close();
     fileSystem.remove(temporary);
-    const problem = `EEXIST: ${join(target, name)} was made by somebody else at this moment`;
+    const problem = `EEXIST: another backup created ${join(target, name)} at the same time; give each backup its own directory`;
     throw Object.assign(new Error(problem), { code: 'EEXIST' });
   }
 
@@ -187,7 +196,7 @@ export class LogBackup {
 
   #finish(): void {
     const { fileSystem, target, random } = this.#place;
-    // All names before the last one.
+    // All other entries must be durable before the last segment is created.
     fileSystem.syncDirectory(target);
     const header = { ...this.#plan.next, salt: randomSalt(random) };
     const path = join(target, segmentName(header.segmentNumber));

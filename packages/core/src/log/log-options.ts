@@ -6,21 +6,24 @@ export interface LogOptions {
   readonly directory: string;
   readonly fileSystem: FileSystem;
   readonly random: Random;
-  /** Wall-clock epoch milliseconds, for the segment headers. */
+  /** Wall-clock time in epoch milliseconds, recorded in segment headers. */
   now(): number;
   monotonicMs(): number;
-  /** A segment that has reached this size is followed by the next one. */
+  /** The size at which the log rotates to a new segment. */
   readonly segmentBytes: number;
-  /** Kept back on the disk for a time when it is full; none if absent. */
+  /** Disk space to set aside for use when the disk is full. Default: none. */
   readonly reserveBytes?: number | undefined;
-  /** What the owner may have to write to be done with what it has taken: see DiskSpace. */
+  /** Estimates the bytes that the owner still has to write to finish the work it has accepted. See DiskSpace. */
   neededBytes?: (() => number) | undefined;
-  /** Told when the disk becomes full or exhausted and when it has room again, perhaps in the middle of a call. */
+  /** Called when the disk becomes full or exhausted, and when it recovers. May run in the middle of another call. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
-  /** Refuses a log whose tail is ambiguous, instead of cutting it. */
+  /** Rejects a log whose torn tail may have been a commit, instead of truncating it. */
   readonly strictTail?: boolean | undefined;
-  /** Without it the opening thread reads everything by itself. */
+  /** Starts a thread that reads ahead during replay. Without it, the opening thread does all the reading. */
   readonly startPrefetch?: StartPrefetch | undefined;
-  /** To open again what was open before: any other store, or none, is refused, and nothing is made. */
+  /**
+   * Set when reopening; returns whether `storeId` is the store that was open before. An empty directory or a different
+   * store is then rejected, and nothing is created.
+   */
   readonly isFormer?: ((storeId: Uint8Array) => boolean) | undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * One record as it lies in a larger buffer: its body is `buffer` (the same bytes: `view`) from `offset` on, `bodyBytes`
- * long. The log hands out one such object again and again, so that a record costs no allocation: it is valid only until
- * the next call of the log (replay: only during the call).
+ * A record inside a larger buffer. Its body is the `bodyBytes` bytes at `offset` in `buffer`; `view` covers the same
+ * memory. The log reuses one object to avoid allocations, so a record is valid only until the next call to the log or,
+ * during replay, until the callback returns.
  */
 export interface LogRecord {
   readonly kind: number;
@@ -10,26 +10,26 @@ export interface LogRecord {
   readonly view: DataView;
   readonly offset: number;
   readonly bodyBytes: number;
-  /** Segment number × 2^32 + offset of the record's header in its file. Stays the same for ever. */
+  /** Segment number × 2^32 + the file offset of the record's header. Never changes. */
   readonly location: number;
-  /** Header and body. */
+  /** The size of the header plus the body. */
   readonly recordBytes: number;
 }
 
-/** The records of a valid frame: after each `next` that answers true it is the next one. */
+/** A cursor over the records of a valid frame. `next` advances it and returns `false` at the end. */
 export interface FrameRecords extends LogRecord {
   next(): boolean;
   /**
-   * Passes over the records of this one's kind that follow it, as many as `offsets` has room for. That gets the `offset` of this one, of each of them,
-   * and the one that another would have.
-   * @returns how many they are, with this one
+   * Consumes the following records of the same kind, as many as fit in `offsets`. Stores the `offset` of the current
+   * record, of each consumed record, and finally the offset that one more record would have.
+   * @returns the number of records, including the current one
    */
   gather(offsets: Int32Array): number;
-  /** It is the gathered record with this offset now. `next` goes on behind all of them. */
+  /** Points the cursor at a gathered record. `next` still continues after the last gathered record. */
   revisit(offset: number): void;
 }
 
-/** What reads single records by where they lie. */
+/** Random access to records by location. */
 export interface RecordSource {
   /** @throws LogCorruptError */
   readRecord(location: number, recordBytes?: number): LogRecord;
@@ -38,45 +38,48 @@ export interface RecordSource {
 /** Record flag: a reader that does not know the kind may skip the record. */
 export const SKIPPABLE = 1;
 
-/** What an open tells its caller. */
+/** Callbacks through which opening a log replays its contents. */
 export interface LogReplay {
-  /** Each record of each valid frame, in order. Throws to end the open. Nothing has been written by then. */
+  /** Receives every record of every valid frame, in order. Throwing aborts the open before anything is written. */
   record(record: LogRecord): void;
-  /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
+  /** Can consume a frame's records in bulk. Any that it leaves are passed to `record`. */
   frameRecords?(frame: FrameRecords): void;
-  /** Asked after each frame of a long log: memory that it will write soon, and has not named before. */
+  /**
+   * Called after each frame of a large log. Returns memory that replay will soon write, for prefaulting; each range is
+   * returned only once.
+   */
   memoryAhead?(): readonly ArrayBufferView[] | undefined;
-  /** Called before the records of each segment, with what its header says about all that was before it, also where that is gone. */
+  /** Called before each segment's records. The floors cover all earlier segments, including deleted ones. */
   segment?(floors: SegmentFloors): void;
-  /** Asked once, after the last record: every id given out so far is below it. */
+  /** Called once, after the last record. Returns a number greater than every ID issued so far. */
   nextId(): number;
-  /** Asked once, after the last record. */
+  /** Called once, after the last record. See `SegmentFloors.rankFloor`. */
   rankFloor?(): number;
 }
 
-/** What a segment's header keeps of the segments before it. */
+/** High-water marks that a segment's header carries over from earlier segments. */
 export interface SegmentFloors {
   readonly segmentNumber: number;
-  /** Every id given out before is below it. */
+  /** Greater than every ID issued before this segment. */
   readonly idFloor: number;
-  /** The highest number that the owner had given to `write` before. */
+  /** The highest `rankFloor` passed to `write` before this segment. */
   readonly rankFloor: number;
 }
 
-/** What the last open found and did. */
+/** What recovery found and did when the log was opened. */
 export interface LogRecovery {
-  /** `new`: an empty directory. `clean`: closed in order. `unclean`: the last owner was cut off. */
+  /** `new`: the directory was empty. `clean`: the log was closed properly. `unclean`: it was not. */
   readonly kind: 'new' | 'clean' | 'unclean';
   readonly tookMs: number;
   readonly segments: number;
   readonly bytesRead: number;
   readonly records: number;
   readonly tornTail?: TornTail;
-  /** What was cut off may have held records. */
+  /** Set if the truncated bytes may have contained records. */
   readonly ambiguousTail?: true;
 }
 
-/** The bytes after the last valid frame, cut off and kept. */
+/** The bytes after the last valid frame, which recovery truncated and saved in the file `keptAs`. */
 export interface TornTail {
   readonly file: string;
   readonly offset: number;

@@ -9,7 +9,7 @@ const requireNothing = Object.assign(
   createRequire(import.meta.url),
 );
 
-it('loads the checksum addon, and reports its absence without an error', () => {
+it('loads the checksum addon, and returns undefined when it is missing', () => {
   expect(loadCrc32c()?.(new TextEncoder().encode('123456789'), 0)).toBe(0xe3069283);
   expect(loadCrc32c(requireNothing)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import process from 'node:process';
-import { codeOf } from './error-code.js';
+import { codeOf } from './disk/system-error.js';
 
 // Native addons are loaded on first use, so a program that never opens a log runs on platforms that have none.
 

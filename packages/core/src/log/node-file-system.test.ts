@@ -38,14 +38,14 @@ it('writes and reads at positions', () => {
   file.close();
 });
 
-it('keeps its files from other users', () => {
+it('creates files and directories that only their owner can access', () => {
   fileSystem.createDirectory(join(directory, 'a', 'b'));
   fileSystem.open(join(directory, 'a', 'b', 'file'), 'create').close();
   expect(statSync(join(directory, 'a', 'b', 'file')).mode & 0o777).toBe(0o600);
   expect(statSync(join(directory, 'a')).mode & 0o777).toBe(0o700);
 });
 
-it('makes the name of each new directory durable', () => {
+it('syncs the parent of each new directory', () => {
   const synced: string[] = [];
   fileSystem.syncDirectory = (path) => synced.push(path);
   fileSystem.createDirectory(join(directory, 'a', 'b', 'c'));
@@ -54,7 +54,7 @@ it('makes the name of each new directory durable', () => {
   expect(synced).toHaveLength(3);
 });
 
-it('makes nothing behind a link that leads nowhere, and nothing in a file', () => {
+it('does not create a directory under a dangling link or a file', () => {
   symlinkSync(join(directory, 'absent'), join(directory, 'link'));
   writeFileSync(join(directory, 'file'), '');
   expect(() => fileSystem.createDirectory(join(directory, 'link'))).toThrow(/ENOENT/);
@@ -64,7 +64,7 @@ it('makes nothing behind a link that leads nowhere, and nothing in a file', () =
   expect(readdirSync(directory).sort()).toEqual(['file', 'link']);
 });
 
-it('creates a file only where there is none, and a directory also where there is one', () => {
+it('rejects creating an existing file, but accepts an existing directory', () => {
   const path = join(directory, 'file');
   fileSystem.open(path, 'create').close();
   expect(() => fileSystem.open(path, 'create')).toThrow(/EEXIST/);
@@ -72,7 +72,7 @@ it('creates a file only where there is none, and a directory also where there is
   expect(() => fileSystem.createDirectory(directory)).not.toThrow();
 });
 
-it('follows no link and opens no folder or pipe', () => {
+it('does not open symbolic links, directories or pipes', () => {
   writeFileSync(join(directory, 'target'), 'x');
   symlinkSync(join(directory, 'target'), join(directory, 'link'));
   mkdirSync(join(directory, 'folder'));
@@ -86,7 +86,7 @@ it('follows no link and opens no folder or pipe', () => {
   expect(files.map(({ name }) => name)).toEqual(['target']);
 });
 
-it('replaces and removes files, and syncs their names', () => {
+it('replaces and removes files, and syncs the directory', () => {
   writeFileSync(join(directory, 'old'), 'old');
   writeFileSync(join(directory, 'new'), 'new');
   fileSystem.rename(join(directory, 'new'), join(directory, 'old'));
@@ -103,14 +103,14 @@ it('counts free blocks in the fragment size where Node reports one', () => {
   expect(availableBytes({ bavail: 10, bsize: 512 })).toBe(5120);
 });
 
-it('removes beside this thread, and asks nothing of a file that is gone', async () => {
+it('removes files in the background and ignores missing ones', async () => {
   writeFileSync(join(directory, 'old'), 'old');
   fileSystem.removeInBackground(join(directory, 'gone'));
   fileSystem.removeInBackground(join(directory, 'old'));
   await expect.poll(() => fileSystem.list(directory)).toEqual([]);
 });
 
-it('syncs beside this thread, one file or several, also when they are closed meanwhile', async () => {
+it('syncs several files in the background, even if they are closed meanwhile', async () => {
   const files = ['a', 'b'].map((name) => fileSystem.open(join(directory, name), 'create'));
   for (let round = 0; round < 30; round++) {
     const syncs = files.map((file) => {
@@ -121,11 +121,11 @@ it('syncs beside this thread, one file or several, also when they are closed mea
   }
   const last = files.map((file) => new Promise((resolve) => file.syncDataInBackground(resolve)));
   for (const file of files) file.close();
-  // The first may have been done before it was closed; both answer.
+  // The first sync may finish before its file is closed. Either way, both callbacks must run.
   expect(await Promise.all(last)).toHaveLength(2);
 });
 
-it('locks once, notes its process, and lets go', () => {
+it('takes an exclusive lock, records its PID and releases it', () => {
   const path = join(directory, 'lock');
   const lock = fileSystem.lock(path);
   expect(new NodeFileSystem().lock(path)).toEqual({ holderPid: process.pid });
@@ -136,7 +136,7 @@ it('locks once, notes its process, and lets go', () => {
   if ('unlock' in next) next.unlock();
 });
 
-it('says nothing about a holder whose note cannot be read', () => {
+it('reports no PID if the lock file is unreadable', () => {
   const path = join(directory, 'lock');
   const lock = fileSystem.lock(path);
   for (const note of ['', '{', 'null', '{"pid":"1"}']) {
@@ -146,7 +146,7 @@ it('says nothing about a holder whose note cannot be read', () => {
   if ('unlock' in lock) lock.unlock();
 });
 
-it('takes no holder for this process that held it before this process began: the first process of another container', () => {
+it('ignores its own PID in a lock taken before it started, as by another container', () => {
   const path = join(directory, 'lock');
   const lock = fileSystem.lock(path);
   const beganMs = Date.now() - process.uptime() * 1000;

@@ -24,9 +24,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { findDataEnd } from './disk/data-end.js';
 import type { DirectoryEntry, FileLock, FileSystem, LockHolder, LogFile } from './disk/file-system.js';
-import { isDiskFull } from './disk/system-error.js';
+import { codeOf, isDiskFull } from './disk/system-error.js';
 import { cannotFlushDirectory, retryWhileInUse } from './disk/windows-files.js';
-import { codeOf } from './error-code.js';
 import { tryLockFile } from './locking/file-lock.js';
 import { readHolderPid } from './locking/holder-pid.js';
 import { type SyncDone, SyncThreadOwner } from './sync-thread-owner.js';
@@ -34,17 +33,17 @@ import { type SyncDone, SyncThreadOwner } from './sync-thread-owner.js';
 const IS_WINDOWS = process.platform === 'win32';
 // Windows has no O_NOFOLLOW or O_NONBLOCK; there they are undefined and add nothing to the flags.
 const { O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_NONBLOCK, O_RDONLY, O_RDWR } = constants;
-// O_NONBLOCK: opening a pipe that lies there under a segment's name must not hang.
+// O_NONBLOCK prevents a hang if a named pipe has a segment's name.
 const OPEN_FLAGS = {
   read: O_RDONLY | O_NOFOLLOW | O_NONBLOCK,
   write: O_RDWR | O_NOFOLLOW | O_NONBLOCK,
   create: O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW,
 } as const;
-/** Payloads may be anybody's personal data: only the owner of the process reads them. */
+/** Payloads may contain personal data, so only the process's user can read them. */
 const FILE_MODE = 0o600;
 const DIRECTORY_MODE = 0o700;
 
-/** The real disk, through synchronous calls. */
+/** The real file system, accessed through Node's synchronous API. */
 export class NodeFileSystem implements FileSystem {
   readonly pinsOpenFiles = IS_WINDOWS;
   #syncThread: SyncThreadOwner | undefined;
@@ -90,7 +89,7 @@ export class NodeFileSystem implements FileSystem {
     unlinkSync(path);
   }
 
-  /** In the thread pool of libuv: an application that fills it puts off nothing but this. */
+  /** Uses the libuv thread pool. An application that saturates the pool delays only this removal. */
   removeInBackground(path: string): void {
     unlink(path, () => {});
   }
@@ -126,7 +125,6 @@ export class NodeFileSystem implements FileSystem {
     return { isAt: (at) => leadsTo(at, identity), unlock: () => closeSync(descriptor) };
   }
 
-  /** For the files of this file system. */
   tellSyncs(): void {
     this.#syncThread?.tellDone();
   }
@@ -136,7 +134,7 @@ export class NodeFileSystem implements FileSystem {
     this.#syncThread.sync(descriptor, done);
   }
 
-  /** For the files of this file system: the last one that could be written takes the thread with it. */
+  /** Called by NodeLogFile. Stops the sync thread when the last writable file is closed. */
   closedForWriting(): void {
     this.#openForWriting--;
     if (this.#openForWriting > 0) return;
@@ -145,7 +143,7 @@ export class NodeFileSystem implements FileSystem {
   }
 }
 
-/** Made when they are first needed, and shared: nobody writes to them. */
+/** A shared buffer of zeros, allocated on demand and never modified. */
 let zeros = new Uint8Array(0);
 
 class NodeLogFile implements LogFile {
@@ -195,7 +193,7 @@ class NodeLogFile implements LogFile {
   }
 
   syncDataInBackground(done: SyncDone): void {
-    if (this.#owner === undefined) throw new Error('A file opened for reading has nothing to sync.');
+    if (this.#owner === undefined) throw new Error('Cannot sync a file that was opened read-only.');
     this.#owner.syncInBackground(this.#descriptor, done);
   }
 
@@ -254,15 +252,15 @@ function syncDirectoryOnWindows(directory: string): void {
 }
 
 /**
- * Parents first. Not Node's own `recursive`: it never returns where a directory that is there says that it is not when something is to be
- * made in it, as /proc and mount points without their mount do. Nothing could end that but the end of the process.
- * @param made gets each that was made here
+ * Creates a directory, parents first. Node's `recursive` option is avoided because it loops forever when mkdir in an
+ * existing directory fails with ENOENT, as in /proc or an unmounted mount point.
+ * @param made collects the directories that were created
  */
 function makeDirectory(path: string, made: string[]): void {
   try {
     mkdirSync(path, { mode: DIRECTORY_MODE });
   } catch (error) {
-    // Where there is a link that leads nowhere this throws, and says so better than that something is there.
+    // For a dangling symbolic link, statSync throws ENOENT, which is more helpful than EEXIST.
     if (statSync(path, { throwIfNoEntry: codeOf(error) === 'EEXIST' })?.isDirectory() === true) return;
     const parent = dirname(path);
     const isForWantOfParent = codeOf(error) === 'ENOENT' && parent !== path;

@@ -8,12 +8,15 @@ export interface PrefetchThreadData extends Omit<FilledSegments, 'open'> {
   readonly memory: RingMemory;
 }
 
-/** The entry of the thread that reads ahead while a log is opened. It imports little: until it runs, it is of no help. */
+/** Entry point of the thread that reads ahead during replay. It has few imports so that it starts quickly. */
 const { memory, ...segments }: PrefetchThreadData = workerData;
 
 const ring = new PieceRing(memory);
 
-/** Only with time to spare: where the disk is what an open waits for, the other thread has that time. */
+/**
+ * Prefaults only while this thread is ahead. When the disk is the bottleneck, the replay thread has time to take the
+ * page faults itself.
+ */
 function prefaultWhatWasSent(): void {
   while (ring.isWellFilled) {
     const sent = receiveMessageOnPort(parentPort!);

@@ -58,7 +58,7 @@ function textOf(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }
 
-/** The process is gone; the next one sees what it wrote. */
+/** Simulates a process kill and reopens the log. Unsynced writes survive. */
 function killAndOpen(found: string[] = []): SegmentedLog {
   system.disk.kill();
   return open(found);
@@ -68,14 +68,14 @@ function file(segment: number) {
   return system.open(`${DIRECTORY}/000000000${segment}.segment`, 'write');
 }
 
-it('begins empty', () => {
+it('starts empty', () => {
   const log = open();
   expect(log.recovery).toMatchObject({ kind: 'new', segments: 0, records: 0 });
   expect([log.epoch, log.idFloor, log.writtenSeq, log.durableSeq]).toEqual([1, 1, 0, 0]);
   expect(log.storeId).toHaveLength(16);
 });
 
-it('writes the padding of a frame that just fits the buffer which a large one left behind', () => {
+it('pads a frame that barely fits in a buffer grown by an earlier frame', () => {
   const log = open();
   const lengths = [...Array.from({ length: 24 }, (_, more) => 200_001 + more), 5];
   for (const length of lengths) commit(log, 'x'.repeat(length));
@@ -86,7 +86,7 @@ it('writes the padding of a frame that just fits the buffer which a large one le
   expect(found.map(({ length }) => length)).toEqual(lengths);
 });
 
-it('gives back records in order, of all kinds of frames, after close and after a kill', () => {
+it('replays records in order after a close and after a kill', () => {
   const log = open();
   append(log, 'one');
   append(log, 'two');
@@ -108,7 +108,7 @@ it('gives back records in order, of all kinds of frames, after close and after a
   ]);
 });
 
-it('writes zeros behind small frames, ahead of what comes, and leaves none behind a SEAL or a CLOSE', () => {
+it('preallocates zeros after small frames, and leaves none after a SEAL or CLOSE', () => {
   const log = open();
   const behind = (segment: number) => file(segment).size() - file(segment).dataEnd();
   commit(log, 'one');
@@ -117,14 +117,14 @@ it('writes zeros behind small frames, ahead of what comes, and leaves none behin
   commit(log, 'two');
   expect(file(1).size()).toBe(size);
   while (log.activeSegment === 1) commit(log, 'more');
-  // The last bytes of a SEAL are a checksum, whose own last byte may be zero.
+  // A SEAL ends with a checksum, whose last bytes may happen to be zero.
   expect(behind(1)).toBeLessThan(4);
   log.close();
   expect(behind(2)).toBeLessThan(4);
   expect(open().recovery).toMatchObject({ kind: 'clean' });
 });
 
-it('takes zeros behind the last frame of a process that was killed for the end of the log', () => {
+it('treats preallocated zeros after a kill as the end of the log', () => {
   const log = open();
   commit(log, 'one');
   commit(log, 'two');
@@ -137,7 +137,7 @@ it('takes zeros behind the last frame of a process that was killed for the end o
   expect(recovery.tornTail).toBeUndefined();
 });
 
-it('refuses zeros where a commit had been durable, when a later frame proves it', () => {
+it('rejects a zeroed commit that a later frame proves was durable', () => {
   const log = open();
   commit(log, 'one');
   const from = log.bytes;
@@ -149,13 +149,13 @@ it('refuses zeros where a commit had been durable, when a later frame proves it'
   expect(() => open()).toThrow(expect.objectContaining({ code: 'LOG_CORRUPT', offset: from }));
 });
 
-it('cuts zeros off again where the sync after the first cut failed', () => {
+it('repeats the truncation of preallocated zeros if its sync failed', () => {
   let taken = 0;
   for (let way = 0; way < 20; way++) {
     system = new SimFileSystem(new SimDisk(), new SeededRandom(way));
     const log = open();
     commit(log, 'one');
-    // The room is synced, cut off, the CLOSE written: then the disk fails.
+    // Closing syncs the zeros, truncates them and writes the CLOSE. The step after that fails.
     system.plan = { atStep: system.steps + 3, fault: 'EIO' };
     expect(() => log.close()).toThrow(StoreFailedError);
     const second = killAndOpen();
@@ -169,7 +169,7 @@ it('cuts zeros off again where the sync after the first cut failed', () => {
   expect(taken).toBeGreaterThan(3);
 });
 
-it('keeps no zeros among the bytes that it cuts off', () => {
+it('excludes trailing zeros from the torn tail', () => {
   const log = open();
   commit(log, 'one');
   const { bytes } = log;
@@ -177,7 +177,7 @@ it('keeps no zeros among the bytes that it cuts off', () => {
   expect(killAndOpen().recovery.tornTail).toMatchObject({ offset: bytes, bytes: 4 });
 });
 
-it('goes on without room ahead where the disk has none', () => {
+it('continues without preallocation when the disk is nearly full', () => {
   const log = open();
   system.disk.capacityBytes = system.disk.usedBytes + 400;
   append(log, 'one');
@@ -189,7 +189,7 @@ it('goes on without room ahead where the disk has none', () => {
   expect(found).toEqual(['one']);
 });
 
-it('counts frames across opens and gives each open an epoch', () => {
+it('continues sequence numbers across opens and increments the epoch', () => {
   const log = open();
   commit(log, 'one');
   log.close();
@@ -198,12 +198,12 @@ it('counts frames across opens and gives each open an epoch', () => {
   expect([second.epoch, second.writtenSeq, second.durableSeq, second.idFloor]).toEqual([2, 3, 3, 500]);
   expect(second.storeId).toEqual(log.storeId);
   commit(second, 'two');
-  // 4 RECORDS, 5 SEAL. An id floor never goes back.
+  // 4 RECORDS, 5 SEAL. The ID floor never decreases.
   const third = killAndOpen();
   expect([third.epoch, third.writtenSeq, third.idFloor]).toEqual([3, 5, 500]);
 });
 
-it('tells where a record lies before it is written, and reads it there for ever', () => {
+it('assigns a record a permanent location before it is written', () => {
   const log = open();
   const records = ['pending', 'in the same frame', 'x'.repeat(3000)].map((text) => ({ text, ...append(log, text) }));
   const check = (at: SegmentedLog) => {
@@ -222,7 +222,7 @@ it('tells where a record lies before it is written, and reads it there for ever'
   check(killAndOpen());
 });
 
-it('refuses to read a record that changed, or that was never there', () => {
+it('rejects reading a corrupted or nonexistent record', () => {
   const log = open();
   const { location, recordBytes } = commit(log, 'payload');
   expect(() => log.read(location, recordBytes - 1)).toThrow(LogCorruptError);
@@ -233,7 +233,7 @@ it('refuses to read a record that changed, or that was never there', () => {
   expect(() => log.readRecord(location)).toThrow(/does not match its checksum/);
 });
 
-it('is durable up to the frame before which a sync began', () => {
+it('marks only the frames written before a sync started as durable', () => {
   const log = open();
   append(log, 'one');
   log.write(1);
@@ -246,7 +246,7 @@ it('is durable up to the frame before which a sync began', () => {
   expect([answers, log.durableSeq, log.writtenSeq, log.syncing]).toEqual([[undefined, 1], 1, 2, false]);
 });
 
-it('starts the next segment when one is full, no sync is under way and nothing is pending', () => {
+it('rotates a full segment once no sync is running and no records are pending', () => {
   const log = open();
   append(log, 'x'.repeat(SEGMENT_BYTES));
   log.write(77);
@@ -269,7 +269,7 @@ it('starts the next segment when one is full, no sync is under way and nothing i
   expect(found).toEqual(['x'.repeat(SEGMENT_BYTES), 'pending']);
 });
 
-it('writes an idle frame once', () => {
+it('does not write consecutive idle frames', () => {
   const log = open();
   commit(log, 'one');
   expect([log.writeIdle(), log.writeIdle()]).toEqual([2, 2]);
@@ -282,7 +282,7 @@ it('writes an idle frame once', () => {
   expect(() => log.writeIdle()).toThrow(/pending records/);
 });
 
-it('holds a frame as large as the limit, and none that is larger', () => {
+it('accepts a frame of the maximum size and rejects a larger one', () => {
   const log = open();
   expect(() => log.reserve(KIND, LIMITS.frameBytesMax)).toThrow(/fit into one frame/);
   const { location, recordBytes } = log.reserve(KIND, LIMITS.frameBytesMax - 64 - 12);
@@ -291,22 +291,19 @@ it('holds a frame as large as the limit, and none that is larger', () => {
   expect(killAndOpen().recovery.records).toBe(1);
 });
 
-it.each(['EIO', 'ENOSPC'] as const)(
-  'is poisoned by a write that fails with %s, and whole after the next open',
-  (fault) => {
-    const log = open();
-    const { location, recordBytes } = commit(log, 'durable');
-    append(log, 'lost');
-    system.plan = { atStep: system.steps, fault };
-    expect(() => log.write(1)).toThrow(StoreFailedError);
-    expectPoisoned(log);
-    expect(textOf(log.read(location, recordBytes))).toBe('durable');
-    log.abandon();
-    const found: string[] = [];
-    open(found);
-    expect(found[0]).toBe('durable');
-  },
-);
+it.each(['EIO', 'ENOSPC'] as const)('is poisoned by a write that fails with %s, and recovers on reopening', (fault) => {
+  const log = open();
+  const { location, recordBytes } = commit(log, 'durable');
+  append(log, 'lost');
+  system.plan = { atStep: system.steps, fault };
+  expect(() => log.write(1)).toThrow(StoreFailedError);
+  expectPoisoned(log);
+  expect(textOf(log.read(location, recordBytes))).toBe('durable');
+  log.abandon();
+  const found: string[] = [];
+  open(found);
+  expect(found[0]).toBe('durable');
+});
 
 it.each(['here', 'in the background'])('is poisoned by a sync that fails %s', (where) => {
   const log = open();
@@ -332,7 +329,7 @@ function expectPoisoned(log: SegmentedLog): void {
   for (const call of [...calls, () => log.writeIdle()]) expect(call).toThrow(StoreFailedError);
 }
 
-it('gives the lock back when it is closed, also when closing fails', () => {
+it('releases the lock on close, even if closing fails', () => {
   const log = open();
   expect(() => open()).toThrow(StoreLockedError);
   system.plan = { atStep: system.steps, fault: 'EIO' };
@@ -341,9 +338,9 @@ it('gives the lock back when it is closed, also when closing fails', () => {
   open();
 });
 
-it('gives the lock back when an open fails', () => {
+it('releases the lock if opening fails', () => {
   const fail = () => {
-    throw new Error('the caller does not like this record');
+    throw new Error('the replay callback rejected this record');
   };
   commit(open(), 'one');
   system.disk.kill();
@@ -353,7 +350,7 @@ it('gives the lock back when an open fails', () => {
   expect(open().recovery.records).toBe(1);
 });
 
-it('cuts a torn tail, keeps its bytes and says so', () => {
+it('truncates, quarantines and reports a torn tail', () => {
   const log = open();
   commit(log, 'kept');
   const { bytes } = log.segments()[0]!;
@@ -368,7 +365,7 @@ it('cuts a torn tail, keeps its bytes and says so', () => {
   expect(killAndOpen().recovery.tornTail).toBeUndefined();
 });
 
-it('takes a CLOSE for torn that was lost while an open wrote it again with the SEAL', () => {
+it('treats a CLOSE that was lost while recovery rewrote it as a torn tail', () => {
   const log = open();
   commit(log, 'kept');
   log.close();
@@ -380,7 +377,7 @@ it('takes a CLOSE for torn that was lost while an open wrote it again with the S
   expect(found).toEqual(['kept']);
 });
 
-it('refuses a log of which a segment is missing, at the front, in the middle or at the end', () => {
+it('rejects a log whose first, middle or last segment is missing', () => {
   const log = open();
   for (let index = 0; index < 3; index++) commit(log, 'x'.repeat(SEGMENT_BYTES));
   commit(log, 'last');
@@ -395,7 +392,7 @@ it('refuses a log of which a segment is missing, at the front, in the middle or 
   open();
 });
 
-it('refuses a segment of another store, of a newer version, or that is a folder', () => {
+it('rejects a segment that is from another store, from a newer version or a directory', () => {
   const log = open();
   commit(log, 'one');
   log.close();
@@ -419,7 +416,7 @@ function headerLike(log: SegmentedLog) {
   return { ...features, ...floors, ...previous, storeId: new Uint8Array(16), salt: 1n, epoch: log.epoch, firstSeq: 1 };
 }
 
-it('removes what was being made, and segments that are retired', () => {
+it('removes temporary files and keeps unrelated ones', () => {
   const log = open();
   commit(log, 'one');
   log.close();
@@ -430,7 +427,7 @@ it('removes what was being made, and segments that are retired', () => {
   expect(names.toSorted()).toEqual(['0000000001.segment', '0000000002.segment', 'notes.txt']);
 });
 
-it('opens also where a file that is being removed goes in the moment when it is seen', () => {
+it('opens even if a leftover file disappears just before it is removed', () => {
   commit(open(), 'one');
   system.disk.kill();
   const goesByItself = new SimFileSystem(system.disk, system.random);
@@ -446,7 +443,7 @@ it('opens also where a file that is being removed goes in the moment when it is 
   expect(found).toEqual(['one']);
 });
 
-describe('where open files are pinned, as on Windows', () => {
+describe('when open files are pinned, as on Windows', () => {
   beforeEach(() => {
     system.pinsOpenFiles = true;
   });
@@ -472,17 +469,20 @@ describe('where open files are pinned, as on Windows', () => {
     expect(system.list(DIRECTORY).filter(({ name }) => name.startsWith('0000000001'))).toEqual([]);
   });
 
-  it.each([false, true])('recovers beside a snapshot once its tail is detached (unused segment: %s)', (hasUnused) => {
-    const log = open();
-    commit(log, 'one');
-    log.abandon();
-    if (hasUnused) reopened();
-    const snapshot = LogSnapshot.take(system, DIRECTORY);
-    expect(reopened).toThrow(/EPERM/);
-    snapshot.detachTail();
-    expect(reopened()).toEqual(['one']);
-    expect(examineLog(snapshot, DIRECTORY, {}).records).toBe(1);
-  });
+  it.each([false, true])(
+    'recovers while a snapshot is open, once its tail is detached (unused segment: %s)',
+    (hasUnused) => {
+      const log = open();
+      commit(log, 'one');
+      log.abandon();
+      if (hasUnused) reopened();
+      const snapshot = LogSnapshot.take(system, DIRECTORY);
+      expect(reopened).toThrow(/EPERM/);
+      snapshot.detachTail();
+      expect(reopened()).toEqual(['one']);
+      expect(examineLog(snapshot, DIRECTORY, {}).records).toBe(1);
+    },
+  );
 
   it('makes a backup whose last segment can be replaced while the log reads its own', () => {
     const log = open();
@@ -496,7 +496,7 @@ describe('where open files are pinned, as on Windows', () => {
   });
 });
 
-it('takes a retired segment out of the log at once, and leaves the file to another thread', () => {
+it('renames a retired segment immediately and deletes it in the background', () => {
   const log = open();
   for (const text of ['gone', 'first']) commit(log, text.padEnd(SEGMENT_BYTES, '.'));
   log.sealed.letGo();
@@ -508,7 +508,7 @@ it('takes a retired segment out of the log at once, and leaves the file to anoth
   expect(system.list(DIRECTORY).map(({ name }) => name)).not.toContain('0000000001.segment');
   expect(later).toEqual([`${DIRECTORY}/0000000001.segment.gone.tmp`]);
   expect(log.sealed.retired).toBe(0);
-  // As a process leaves it that ends before the file is removed.
+  // The process exits before the background deletion runs.
   system.disk.kill();
   system = new SimFileSystem(system.disk, system.random);
   const found: string[] = [];
@@ -517,7 +517,10 @@ it('takes a retired segment out of the log at once, and leaves the file to anoth
   expect(system.list(DIRECTORY).some(({ name }) => name.endsWith('.tmp'))).toBe(false);
 });
 
-/** Three segments, of which the first is let go, and how far the header that retires it has come when the process ends. */
+/**
+ * Writes three segments, releases the first, and kills the process at `step` of the rotation that retires it. Returns
+ * whether that step was reached.
+ */
 function endedWhileRetiring(step: number): boolean {
   const log = open();
   for (const text of ['gone', 'first', 'second']) commit(log, text.padEnd(SEGMENT_BYTES, '.'));
@@ -545,7 +548,7 @@ it('removes retired segments only when the header that retires them is durable',
           open();
           opened = true;
         } catch {
-          // Nothing of what the recovery did need be on the disk, and nothing of what it read.
+          // Expected. The crash below may lose both what recovery wrote and what it read.
         }
         system.disk.crash(new SeededRandom(100 * chance + opening));
         system = new SimFileSystem(system.disk, new SeededRandom(chance));
@@ -558,7 +561,7 @@ it('removes retired segments only when the header that retires them is durable',
   }
 });
 
-it('ignores and removes segments below the lowest that still counts', () => {
+it('ignores and removes segments below minSegment', () => {
   const retired = { ...headerLike(open()), segmentNumber: 1 };
   system.disk.kill();
   file(1).write(encodeSegmentHeader(retired), 0);
@@ -583,7 +586,7 @@ it('ignores and removes segments below the lowest that still counts', () => {
   expect(found).toEqual(['goes on']);
 });
 
-it('opens again what was open before, and nothing else', () => {
+it('reopens only the store that was open before', () => {
   const { storeId } = open();
   const reopen = (isFormer: (id: Uint8Array) => boolean, directory = DIRECTORY) =>
     SegmentedLog.open(
@@ -607,12 +610,13 @@ it('opens again what was open before, and nothing else', () => {
   expect(reopen((id) => Buffer.compare(id, storeId) === 0).storeId).toEqual(storeId);
 });
 
-it('takes no payload for a frame, whatever it holds', () => {
+it('never mistakes a payload for a frame header', () => {
   const log = open();
   commit(log, 'one');
   const header = new Uint8Array(256);
   file(1).read(header, 0);
-  // A frame of this very file that says that all is durable, at a place where frames may begin, in the payload of one that is torn.
+  // Embed in a torn frame's payload a valid-looking header that has this file's salt, is aligned, and claims that
+  // everything is durable.
   const proof = new Uint8Array(64);
   const salt = new DataView(header.buffer).getBigUint64(48, true);
   const place = { salt, seq: 99, durableUpTo: 98, offset: 4096 };

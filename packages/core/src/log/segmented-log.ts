@@ -20,16 +20,16 @@ import { startNextSegment } from './writing/segment-rotation.js';
 import type { SegmentWriter } from './writing/segment-writer.js';
 
 /**
- * The log of one directory. Records are reserved and filled in place, then written together as one frame. All calls are
- * synchronous but `sync`.
+ * An append-only log in one directory. Callers reserve records and fill them in place; `write` then appends them as one
+ * frame. Every method except `sync` is synchronous.
  *
- * After a failed write or sync the log is poisoned: what is on the disk is unknown until the next open has looked, so every later
- * `reserve`, `write` and `sync` throws StoreFailedError. Reads go on. The owner calls `abandon` and opens again.
+ * A failed write or sync poisons the log: the state on disk is unknown until recovery, so `reserve`, `write` and `sync`
+ * throw StoreFailedError from then on. Reads still work. The owner must call `abandon` and reopen.
  */
 export class SegmentedLog {
   /**
-   * Takes the lock, reads the whole log, and starts a new segment (docs/internals/log-format.md, "Opening").
-   * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError; the lock is free again then.
+   * Takes the lock, replays the log and starts a new segment (see docs/internals/log-format.md).
+   * @throws StoreLockedError, LogCorruptError, LogVersionError or StoreOpenError, after releasing the lock
    */
   static open(options: LogOptions, replay: LogReplay): SegmentedLog {
     return new SegmentedLog(options, openLog(options, replay));
@@ -38,9 +38,9 @@ export class SegmentedLog {
   readonly storeId: Uint8Array;
   readonly epoch: number;
   readonly recovery: LogRecovery;
-  /** The next id is at least this: the largest floor of the segment headers. */
+  /** A lower bound for the next ID: the highest floor in any segment header. */
   readonly idFloor: number;
-  /** Who adds to what is kept, and does not only change it, asks it first. */
+  /** Admission control. Consult it before any write that adds retained data. */
   readonly space: DiskSpace;
   readonly #options: LogOptions;
   readonly #lock: FileLock;
@@ -48,7 +48,7 @@ export class SegmentedLog {
   readonly #poison: Poison;
   readonly #reader: RecordReader;
   readonly #ahead = new ReadAhead();
-  /** Which segments are on their way out: the owner says so with `letGo`. */
+  /** The owner calls `sealed.letGo()` when it no longer needs the oldest segment. */
   readonly sealed: SealedSegments;
   readonly #frame = new FrameBuffer();
   #active: SegmentWriter;
@@ -84,15 +84,15 @@ export class SegmentedLog {
   }
 
   /**
-   * Appends a record to the coming frame. The caller fills all `bodyBytes` from `offset` on before it calls the log again.
-   * The location is final.
+   * Adds a record to the pending frame and assigns its final location. The caller must fill the whole body before its
+   * next call to the log.
    */
   reserve(kind: number, bodyBytes: number, flags = 0): LogRecord {
     this.#requireUsable();
     return this.#frame.reserve(kind, flags, bodyBytes, this.#endLocation());
   }
 
-  /** All records so far lie before it, and all to come at it or behind. */
+  /** Every existing record is before this location, and every future one is at or after it. */
   get nextLocation(): number {
     return this.#endLocation() + this.#frame.length;
   }
@@ -101,15 +101,15 @@ export class SegmentedLog {
     return this.#frame.records;
   }
 
-  /** Size of the coming frame. A caller writes before it would pass LIMITS.frameBytesMax. */
+  /** The pending frame's size. The caller must `write` before it exceeds LIMITS.frameBytesMax. */
   get pendingBytes(): number {
     return this.#frame.length;
   }
 
   /**
-   * Writes the pending records as one frame; does not sync. Does nothing if nothing is pending.
-   * @param nextId every id given out so far is below it
-   * @param rankFloor kept in the headers of later segments: LogReplay.segment
+   * Writes any pending records as one frame, without syncing.
+   * @param nextId a number greater than every ID issued so far
+   * @param rankFloor stored in later segment headers; see LogReplay.segment
    * @returns the sequence number of the last frame written
    */
   write(nextId: number, rankFloor = 0): number {
@@ -125,8 +125,8 @@ export class SegmentedLog {
   }
 
   /**
-   * Writes a frame without records, whose sync proves all commits before it. Call it when all is durable. Does nothing where the last
-   * frame is one already. Returns as `write` does.
+   * Writes an empty frame whose header proves that all earlier commits were durable, unless the last frame is already
+   * one. Call it when everything is synced. Returns the last sequence number.
    */
   writeIdle(): number {
     this.#requireUsable();
@@ -143,7 +143,7 @@ export class SegmentedLog {
     return this.#durableSeq;
   }
 
-  /** Bytes of all frames that were written since the open, and of the coming one. */
+  /** Bytes written since the log was opened, including the pending frame. */
   get appendedBytes(): number {
     return this.#appendedBytes + this.#frame.length;
   }
@@ -153,31 +153,31 @@ export class SegmentedLog {
   }
 
   /**
-   * Makes all written frames durable, beside this thread. One at a time. `done` is called in a later turn or by `tellSyncs`, with how long the disk took where
-   * that is known. Starts the next segment first when this one is full and no records are pending (that part is synchronous).
+   * Syncs all written frames on a background thread; only one sync may run at a time. `done` is called in a later event
+   * loop turn or from `tellSyncs`. If the segment is full and no records are pending, rotates first, synchronously.
    */
   sync(done: (error: StoreFailedError | undefined, durableSeq: number, diskMs: number | undefined) => void): void {
     this.#requireUsable();
-    invariant(!this.#syncing, 'one sync is under way at a time');
+    invariant(!this.#syncing, 'only one sync may run at a time');
     this.#requirePresence();
     this.#rotateWhenFull();
     const { file } = this.#active;
     const upTo = this.#writtenSeq;
     this.#syncing = true;
-    this.#poison.guard('start to sync', () => {
+    this.#poison.guard('start a sync', () => {
       file.syncDataInBackground((error, tookMs) => {
         this.#syncing = false;
         if (error !== undefined) this.#poison.failed('sync', error);
         if (!this.failed) this.#durableSeq = Math.max(this.#durableSeq, upTo);
-        // After an orderly close all is durable, whatever this sync of a closed file says.
+        // After a clean close everything is durable, whatever this sync of a closed file returns.
         done(this.#poison.failure, this.#durableSeq, tookMs);
       });
     });
   }
 
   /**
-   * The same on this thread: a lone commit takes 0.20 ms instead of 0.25 ms at the median (test/log/measure-log.mjs; ext4 on virtio, 2
-   * cores, Node 20), but nothing else happens meanwhile, which on a slow disk is a long time. Returns durableSeq.
+   * Syncs on the calling thread and returns `durableSeq`. A single commit is faster this way (median 0.20 vs. 0.25 ms
+   * with test/log/measure-log.mjs on ext4, virtio, 2 cores, Node 20), but the thread is blocked meanwhile.
    */
   syncNow(): number {
     this.#requireUsable();
@@ -186,25 +186,26 @@ export class SegmentedLog {
     return this.#durableSeq;
   }
 
-  /** The body of one record, pending, written or old. Checks its length and CRC. @throws LogCorruptError */
+  /** Returns the body of a pending or written record, after checking its length and CRC. @throws LogCorruptError */
   read(location: number, recordBytes: number): Uint8Array {
     const { buffer, offset, bodyBytes } = this.#find(location, recordBytes);
     return buffer.subarray(offset, offset + bodyBytes);
   }
 
-  /** A record of which only the location is known. It stays valid. @throws LogCorruptError */
+  /** Reads a record whose length may be unknown. The result stays valid after later calls. @throws LogCorruptError */
   readRecord(location: number, recordBytes?: number): LogRecord {
     return this.#find(location, recordBytes);
   }
 
-  /** The next sync starts a segment also where this one is not full, so that those that wait are retired. */
+  /** Makes the next sync rotate even if the segment is not full, which retires the waiting segments. */
   rotateSoon(): void {
     this.#rotationWanted = true;
   }
 
   /**
-   * A copy of all sealed segments, in which everything is that was written before the last rotation. Until `endBackup` no file is removed.
-   * @throws Error that says what is wrong with the target
+   * Starts a backup of the sealed segments, which hold everything written before the last rotation. No file is removed
+   * until `endBackup`.
+   * @throws Error if the target is unsuitable
    */
   beginBackup(target: string): LogBackup {
     const { directory, fileSystem, random, now } = this.#options;
@@ -223,7 +224,7 @@ export class SegmentedLog {
     this.sealed.isHeld = false;
   }
 
-  /** Set by the first failure: nothing is written any more. */
+  /** Whether the log is poisoned. */
   get failed(): boolean {
     return this.#poison.failure !== undefined;
   }
@@ -241,8 +242,8 @@ export class SegmentedLog {
   }
 
   /**
-   * Removes the oldest retired file. A file that cannot be removed stays: the error passes through and the log goes on. Nothing is synced: a
-   * name that comes back after a power cut is below `minSegment`.
+   * Removes the oldest retired file. An error propagates but does not poison the log. No sync is needed: a file that
+   * reappears after a power failure is below `minSegment` and is ignored.
    */
   removeRetired(): void {
     this.#requireUsable();
@@ -266,14 +267,14 @@ export class SegmentedLog {
     }));
   }
 
-  /** Bytes of all segments. */
+  /** The total size of all segments. */
   get bytes(): number {
     return this.sealed.bytes + this.#active.end;
   }
 
   /**
-   * Makes everything durable, marks the log as closed in order, and gives the lock back. Pending records must be written before.
-   * @throws StoreFailedError; files and lock are given back all the same
+   * Syncs, marks the log as cleanly closed and releases the lock. Pending records must be written first.
+   * @throws StoreFailedError, after releasing the files and the lock
    */
   close(): void {
     if (this.#ended) return;
@@ -288,7 +289,7 @@ export class SegmentedLog {
     }
   }
 
-  /** After a failure: gives files and lock back and writes nothing. May be called twice. */
+  /** Releases the files and the lock without writing anything. Use it after a failure. Idempotent. */
   abandon(): void {
     if (this.#ended) return;
     this.#poison.giveUp();
@@ -313,7 +314,8 @@ export class SegmentedLog {
 
   #append(frame: Uint8Array, isLast = false): void {
     this.#poison.guard('write', () => {
-      if (this.#active.end + frame.length > OFFSETS_END) throw new Error('the segment is full while its sync hangs');
+      if (this.#active.end + frame.length > OFFSETS_END)
+        throw new Error('the segment reached 4 GiB while waiting for a sync to finish');
       if (isLast) this.#active.appendLast(frame);
       else this.#active.append(frame);
     });
@@ -322,8 +324,8 @@ export class SegmentedLog {
   }
 
   #appendEmpty(type: typeof FRAME_TYPE.close | typeof FRAME_TYPE.idle): void {
-    // It would stand where the pending records were told that they will be.
-    invariant(this.#frame.records === 0, 'pending records are written before');
+    // The empty frame would occupy the locations already assigned to pending records.
+    invariant(this.#frame.records === 0, 'pending records must be written first');
     const bytes = new Uint8Array(FRAME_HEADER_BYTES);
     const header = { ...this.#nextPlace(), type, recordsBytes: 0, recordCount: 0, recordsCrc: 0 };
     encodeFrameHeader(bytes, new DataView(bytes.buffer), 0, header);
@@ -373,7 +375,7 @@ export class SegmentedLog {
     return makeLocation(this.#active.header.segmentNumber, this.#active.end);
   }
 
-  /** Asked for with each record that is read: of the same segment mostly. */
+  /** Caches the last path, because consecutive reads usually hit the same segment. */
   #path(segmentNumber: number): string {
     if (segmentNumber === this.#lastPath.segmentNumber) return this.#lastPath.path;
     const path = join(this.#options.directory, segmentName(segmentNumber));
@@ -382,12 +384,12 @@ export class SegmentedLog {
   }
 
   #requireUsable(): void {
-    invariant(!this.#ended || this.failed, 'a closed log is not used');
+    invariant(!this.#ended || this.failed, 'a closed log must not be used');
     if (this.#poison.failure !== undefined) throw this.#poison.failure;
   }
 
   #requirePresence(): void {
-    this.#poison.guard('go on', () => this.#presence.check(this.#active));
+    this.#poison.guard('continue', () => this.#presence.check(this.#active));
   }
 
   #release(): void {

@@ -6,12 +6,12 @@ import { Prefetch, type StartPrefetch } from './prefetch/prefetch.js';
 import type { PrefetchThreadData } from './prefetch-thread.js';
 
 const MIB = 1024 * 1024;
-/** A shorter log is read before another thread has made up for its start. */
+/** For a smaller log, starting the thread costs more time than it saves. */
 const LOG_BYTES_MIN = 192 * MIB;
 const RING = { pieces: 8, pieceBytes: MIB };
 const PATIENCE_MS = 2000;
 
-/** The thread ends by itself. If it cannot start, or dies, the open only takes longer. */
+/** The thread exits when it is done. If it fails to start or dies, opening the log is merely slower. */
 export const startPrefetchThread: StartPrefetch = (segments) => {
   const bytes = segments.reduce((sum, { size }) => sum + size, 0);
   if (bytes < LOG_BYTES_MIN || availableParallelism() < 2) return undefined;
@@ -19,7 +19,7 @@ export const startPrefetchThread: StartPrefetch = (segments) => {
   const files = segments.map(({ file }) => file);
   const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
   try {
-    // By way of the parent folder: this code is also part of the bundle in host/.
+    // The path goes through `../log/` so that it also resolves from the bundle in host/.
     const thread = new Worker(new URL('../log/prefetch-thread.js', import.meta.url), {
       workerData,
       execArgv: [],

@@ -26,7 +26,7 @@ function sync(of = descriptor): Promise<Error | undefined> {
   return new Promise((resolve) => owner.sync(of, resolve));
 }
 
-/** Syncs until the thread has taken over. @returns the thread */
+/** Syncs until the background thread has taken over, and returns that thread. */
 async function untilThreadRuns(): Promise<Worker> {
   const notify = vi.spyOn(Atomics, 'notify');
   const started = vi.spyOn(Worker.prototype, 'unref');
@@ -34,7 +34,7 @@ async function untilThreadRuns(): Promise<Worker> {
   return started.mock.contexts[0] as Worker;
 }
 
-it('answers in a later turn and in order, before and after its thread runs', async () => {
+it('completes syncs asynchronously and in order, before and after the thread starts', async () => {
   const order: number[] = [];
   for (let round = 0; round < 2; round++) {
     const both = [1, 2].map((number) => sync().then(() => order.push(number)));
@@ -45,7 +45,7 @@ it('answers in a later turn and in order, before and after its thread runs', asy
   expect(order).toEqual([1, 2, 1, 2]);
 });
 
-it('says how long the disk took, as its thread measured it', async () => {
+it('reports the disk latency measured by the thread', async () => {
   const took = () => new Promise((resolve) => owner.sync(descriptor, (_error, tookMs) => resolve(tookMs)));
   expect(await took()).toBeUndefined();
   await untilThreadRuns();
@@ -54,14 +54,14 @@ it('says how long the disk took, as its thread measured it', async () => {
   expect(tookMs).toBeLessThan(60_000);
 });
 
-it('tells of a sync that is done as soon as it is asked, and once', async () => {
+it('reports a completed sync exactly once when polled', async () => {
   await untilThreadRuns();
   let told = 0;
   const untilDone = (): void => {
     while (told === 0) owner.tellDone();
   };
   owner.sync(descriptor, () => told++);
-  // In one turn of this thread: no message can arrive meanwhile.
+  // Polling within one event loop turn ensures that no message arrives first.
   untilDone();
   expect(told).toBe(1);
   await sync();
@@ -69,7 +69,7 @@ it('tells of a sync that is done as soon as it is asked, and once', async () => 
   expect(told).toBe(1);
 });
 
-it('tells as soon as it is asked of a sync that was done before its thread ran, and once', async () => {
+it('reports a sync that ran before the thread started exactly once when polled', async () => {
   const told: number[] = [];
   for (const number of [1, 2]) owner.sync(descriptor, () => told.push(number));
   owner.tellDone();
@@ -78,7 +78,7 @@ it('tells as soon as it is asked of a sync that was done before its thread ran, 
   expect(told).toEqual([1, 2]);
 });
 
-it('believes a thread that died before its message came, and takes what that had done for no other sync', async () => {
+it("credits a dead thread's last successful sync to the right request only", async () => {
   const thread = await untilThreadRuns();
   const notify = vi.spyOn(Atomics, 'notify');
   // The spy has the type of another overload.
@@ -87,7 +87,7 @@ it('believes a thread that died before its message came, and takes what that had
   vi.spyOn(Atomics, 'store').mockReturnValue(0n);
   const first = sync();
   const second = sync(99_999);
-  // As the thread does after a sync, before it posts its message.
+  // Mimic the thread after a sync, just before it posts its message.
   Atomics.add(shared, 1, 1);
   await thread.terminate();
   expect(await first).toBeUndefined();
@@ -95,16 +95,16 @@ it('believes a thread that died before its message came, and takes what that had
   expect(await second).toMatchObject({ code: 'EBADF' });
 });
 
-it('reports the error of a sync with its code, here and from the thread', async () => {
+it('reports a sync error with its code, both inline and from the thread', async () => {
   expect(await sync(99_999)).toMatchObject({ code: 'EBADF' });
   await untilThreadRuns();
   expect(await sync(99_999)).toMatchObject({ code: 'EBADF', message: expect.stringContaining('fdatasync') });
   expect(await sync()).toBeUndefined();
 });
 
-it('fails the sync under way when its thread dies, and goes on with another', async () => {
+it('fails the running sync if the thread dies, then starts a new thread', async () => {
   const thread = await untilThreadRuns();
-  // The request is left undone, as if the thread had died before it saw it.
+  // Drop the request, as if the thread had died before seeing it.
   vi.spyOn(Atomics, 'notify').mockReturnValue(0);
   vi.spyOn(Atomics, 'store').mockReturnValue(0n);
   const lost = sync();
@@ -115,7 +115,7 @@ it('fails the sync under way when its thread dies, and goes on with another', as
   await untilThreadRuns();
 });
 
-it('tells of no sync before it is done when more than 2^31 were counted', async () => {
+it('does not report a sync early when the counter wraps at 2^31', async () => {
   owner = new SyncThreadOwner(2 ** 31 - 1);
   await untilThreadRuns();
   const failing = sync(1_000_000);

@@ -7,7 +7,7 @@ const DESCRIPTOR = 0;
 const DONE = 1;
 const TOOK_MICROSECONDS = 2;
 
-/** @param tookMs what the thread measured, without the way to it and back; `undefined` for a sync that failed or was not done there */
+/** @param tookMs the duration of the system call; `undefined` if the sync failed or did not run on the sync thread */
 export type SyncDone = (error: Error | undefined, tookMs: number | undefined) => void;
 
 interface SyncFailure {
@@ -26,40 +26,40 @@ interface DoneHere {
 }
 
 /**
- * A thread that does `fdatasync` for this one, so that this one can go on. Not the thread pool of libuv: an app that fills that
- * with hashing or file work would stall every commit.
+ * Runs `fdatasync` on a dedicated thread. The libuv pool is avoided because an application that saturates it with
+ * hashing or file I/O would stall every commit.
  *
- * It keeps the process alive only while a sync is under way. A thread that dies fails the sync under way; the next sync starts
- * another.
+ * The thread keeps the process alive only during a sync. If it dies, the running sync fails and the next one starts a
+ * new thread.
  */
 export class SyncThreadOwner {
-  /** See sync-thread.js. */
+  /** The layout is described in sync-thread.js. */
   readonly #shared = new Int32Array(new SharedArrayBuffer(12));
-  /** Of the syncs that the thread has done well, how many were told here. */
+  /** How many of the thread's successful syncs have been reported to callers. */
   #told: number;
-  /** The first one is under way. */
+  /** A FIFO queue. The first request is running. */
   readonly #requests: Request[] = [];
-  /** The request that this thread does itself. */
+  /** A sync that ran on the calling thread and has not been reported yet. */
   #doneHere: DoneHere | undefined;
   #worker: Worker | undefined;
   #ready = false;
   #closed = false;
 
-  /** @param syncs where the count begins: for tests */
+  /** @param syncs the counter's initial value, for tests */
   constructor(syncs = 0) {
     this.#told = syncs;
     this.#shared[DONE] = syncs;
     this.#shared[DESCRIPTOR] = NO_REQUEST;
   }
 
-  /** `done` is called in a later turn, or by `tellDone`. */
+  /** `done` is called in a later event loop turn or from `tellDone`. */
   sync(descriptor: number, done: SyncDone): void {
-    invariant(!this.#closed, 'nothing is synced after the end');
+    invariant(!this.#closed, 'no sync may start after close');
     this.#requests.push({ descriptor, done });
     if (this.#requests.length === 1) this.#next();
   }
 
-  /** Tells of a sync that has ended well, before the event loop comes round to it: this thread may take long to get there. */
+  /** Reports a successful sync immediately, without waiting for a possibly busy event loop to deliver the message. */
   tellDone(): void {
     if (this.#doneHere !== undefined && this.#doneHere.failure === undefined) this.#tellDoneHere(this.#doneHere);
     else this.#tellDoneThere();
@@ -67,12 +67,12 @@ export class SyncThreadOwner {
 
   #tellDoneThere(): void {
     if (Atomics.load(this.#shared, DONE) === this.#told) return;
-    // It wraps as the count of the thread does, which has 32 bits.
+    // Wrap around like the thread's 32-bit counter.
     this.#told = (this.#told + 1) | 0;
     this.#finish(this.#requests[0], undefined, Atomics.load(this.#shared, TOOK_MICROSECONDS) / 1000);
   }
 
-  /** Ends the thread, after the syncs asked for. */
+  /** Stops the thread once the queued syncs have finished. */
   close(): void {
     this.#closed = true;
     if (this.#requests.length === 0) this.#stop();
@@ -86,7 +86,7 @@ export class SyncThreadOwner {
       return;
     }
     this.#worker ??= this.#start();
-    // A thread needs some 15 ms to start: what comes before that is not made to wait for it.
+    // The thread takes about 15 ms to start. Until then, sync inline instead of waiting for it.
     if (this.#ready) this.#syncThere(this.#worker, request);
     else this.#syncHere(request);
   }
@@ -98,7 +98,7 @@ export class SyncThreadOwner {
   }
 
   #start(): Worker {
-    // By way of the parent folder: this code is also part of the bundle in host/.
+    // The path goes through `../log/` so that it also resolves from the bundle in host/.
     const worker = new Worker(new URL('../log/sync-thread.js', import.meta.url), {
       workerData: this.#shared.buffer,
       execArgv: [],
@@ -111,7 +111,7 @@ export class SyncThreadOwner {
       else this.#finish(this.#requests[0], Object.assign(new Error(message.message), { code: message.code }));
     });
     worker.on('error', (error) => this.#lose(worker, asError(error)));
-    worker.on('exit', () => this.#lose(worker, new Error('The thread that syncs the log ended.')));
+    worker.on('exit', () => this.#lose(worker, new Error("The log's sync thread ended unexpectedly.")));
     return worker;
   }
 
@@ -134,7 +134,7 @@ export class SyncThreadOwner {
   }
 
   #finish(request: Request | undefined, failure: Error | undefined, tookMs?: number): void {
-    invariant(request !== undefined && this.#requests[0] === request, 'each sync ends once');
+    invariant(request !== undefined && this.#requests[0] === request, 'each sync must complete exactly once');
     this.#requests.shift();
     this.#next();
     request.done(failure, tookMs);
@@ -145,7 +145,7 @@ export class SyncThreadOwner {
     this.#worker = undefined;
     this.#ready = false;
     Atomics.store(this.#shared, DESCRIPTOR, NO_REQUEST);
-    // Its last sync may have ended well before it did: what it counted must not be taken for the sync of another thread.
+    // The thread may have completed a sync before dying. Report it now, so that it is not credited to a later request.
     this.#tellDoneThere();
     const request = this.#requests[0];
     if (request !== undefined && request !== this.#doneHere?.request) this.#finish(request, error);

@@ -1,11 +1,10 @@
-// The whole program of the thread that syncs. It is JavaScript because a thread starts from a file that Node can run as it is,
-// from the sources (tests) and from dist alike.
+// Entry point of the sync thread. It is plain JavaScript so that Node can run it from both src (in tests) and dist.
 import { fdatasyncSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 
 /**
- * request[0] is the file descriptor to sync, or -1. File descriptors belong to the process, so they work here too. [1] counts the syncs
- * that ended well; [2] is how many microseconds the last of them took.
+ * request[0] is the file descriptor to sync, or -1 (descriptors are shared by all threads). request[1] counts
+ * successful syncs, and request[2] is the duration of the last one in microseconds.
  */
 const request = new Int32Array(workerData);
 
@@ -21,7 +20,7 @@ for (;;) {
     Atomics.add(request, 1, 1);
     parentPort?.postMessage('done');
   } catch (error) {
-    // An Error loses its code on the way, so what matters is sent by name.
+    // Structured cloning drops an Error's `code`, so send a plain object.
     parentPort?.postMessage(error instanceof Error ? { message: error.message, code: Reflect.get(error, 'code') } : {});
   }
 }

@@ -5,8 +5,8 @@ import { Worker } from 'node:worker_threads';
 
 const built = (/** @type {string} */ file) => new URL(`../../dist/log/${file}`, import.meta.url);
 const { SEGMENT_HEADER_BYTES } = await import(built('index.js').href);
-const { PieceRing, ringMemory } = await import(built('piece-ring.js').href);
-const { Prefetch } = await import(built('prefetch.js').href);
+const { PieceRing, ringMemory } = await import(built('prefetch/chunk-ring.js').href);
+const { Prefetch } = await import(built('prefetch/prefetch.js').href);
 
 const WAIT_MS = 30_000;
 const memory = ringMemory({ pieces: 4, pieceBytes: 512 });

@@ -80,7 +80,7 @@ describe.each(DEEDS)('a log when %s', (_, deed, name) => {
     nowMs += 100;
     const failure = failureOf(() => act(log));
     expect(failure.outcome).toBe('unknown');
-    expect(failure.message).toContain(`${join(directory, name)} is not the file any more`);
+    expect(failure.message).toContain(`${join(directory, name)} was removed, moved or replaced`);
     expect(failureOf(() => commit(log))).toBe(failure);
     log.abandon();
   });

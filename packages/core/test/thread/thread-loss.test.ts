@@ -115,7 +115,7 @@ describe('an engine thread that is ended under load', () => {
     };
     await vi.waitUntil(isRefused, { timeout: 50_000 });
     expect(healths).toContainEqual(
-      expect.objectContaining({ detail: expect.stringContaining(`${lock} is not the file any more`) }),
+      expect.objectContaining({ detail: expect.stringContaining(`${lock} was removed, moved or replaced`) }),
     );
     expect(await other.job(job!.id)).toMatchObject({ state: 'ready' });
     await other.close();

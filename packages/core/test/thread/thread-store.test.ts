@@ -197,7 +197,7 @@ it('makes no backup in its own directory, whichever of the two is named through 
   for (const name of ['one', 'other']) symlinkSync(directory, join(parent, name));
   const store = await openStore(join(parent, 'one'));
   for (const way of [join(parent, 'other'), directory]) {
-    await expect(store.snapshot(join(way, 'backups', 'today'))).rejects.toThrow('lies in the directory of the store');
+    await expect(store.snapshot(join(way, 'backups', 'today'))).rejects.toThrow('is inside the store');
   }
   expect(readdirSync(directory)).not.toContain('backups');
 });

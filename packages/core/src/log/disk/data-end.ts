@@ -4,7 +4,7 @@ import type { LogFile } from './file-system.js';
 const FIRST_PIECE_BYTES = 4 * 1024;
 const PIECE_BYTES = 64 * 1024;
 
-/** Where the last byte of a file ends that is not zero; 0 when there is none. Reads from its end backwards. */
+/** Returns the offset just past the file's last non-zero byte, or 0 if there is none. Scans backwards from the end. */
 export function findDataEnd(file: Pick<LogFile, 'read'>, size: number): number {
   let end = size;
   for (let most = FIRST_PIECE_BYTES; end > 0; most = PIECE_BYTES) {

@@ -3,16 +3,19 @@ import type { Random } from '@holdfast/contract';
 import type { FileSystem, LogFile } from './file-system.js';
 
 export const RESERVE_NAME = 'disk.reserve';
-/** Written at once: well under a millisecond. */
+/** Bytes written per `grow` call, which takes well under a millisecond. */
 const STEP_BYTES = 512 * 1024;
-/** Repeated in the file; larger than what file systems compress or share as one. */
+/**
+ * The size of the random block that repeats through the file. It exceeds the unit in which file systems compress or
+ * deduplicate.
+ */
 const BLOCK_BYTES = 64 * 1024;
-/** A rest of this size is given up as a whole. */
+/** At or below this size, the remaining reserve is released all at once. */
 const REST_BYTES = 16 * 1024;
 
 /**
- * A file whose bytes are worth only the room that they take: given up when the disk is full. They are random, because a file system
- * may store others as a hole. Nothing of it is ever synced or read.
+ * A placeholder file that occupies disk space so that the space can be released when the disk is full. Its contents are
+ * random, because a file system could store zeros as a hole. It is never synced or read.
  */
 export class DiskReserve {
   readonly #fileSystem: FileSystem;
@@ -22,7 +25,7 @@ export class DiskReserve {
   #heldBytes = 0;
   #block: Uint8Array | undefined;
 
-  /** Finds what a former owner of the directory left. @param bytes what is more than this is given back */
+  /** Reuses the reserve file of a previous owner, if there is one, and truncates it to at most `bytes`. */
   constructor(fileSystem: FileSystem, directory: string, random: Random, bytes: number) {
     this.#fileSystem = fileSystem;
     this.#path = join(directory, RESERVE_NAME);
@@ -41,7 +44,7 @@ export class DiskReserve {
     return this.#heldBytes;
   }
 
-  /** Writes some more of it, up to `bytes` in all. @throws as the disk says */
+  /** Extends the file by one step towards a total of `bytes`. File system errors propagate. */
   grow(bytes: number): void {
     this.#file ??= this.#fileSystem.open(this.#path, 'create');
     this.#block ??= this.#random.bytes(BLOCK_BYTES);
@@ -53,7 +56,7 @@ export class DiskReserve {
     if (end === bytes) this.#block = undefined;
   }
 
-  /** Gives up half of it. @returns whether there was anything to give up */
+  /** Releases half of the reserve. Returns `false` if it was already empty. */
   giveUp(): boolean {
     if (this.#heldBytes === 0) return false;
     this.#cutTo(this.#heldBytes <= REST_BYTES ? 0 : Math.floor(this.#heldBytes / 2));

@@ -8,60 +8,75 @@ export interface DiskSpaceOptions {
   readonly fileSystem: FileSystem;
   readonly directory: string;
   readonly random: Random;
-  /** What is kept back; 0: nothing, and a full disk is an error as any other. */
+  /** The size of the reserve. With 0 there is no reserve, and a full disk is an ordinary write error. */
   readonly reserveBytes: number;
-  /** As wanted where there is room. */
+  /** The configured segment size, used while space is plentiful. */
   readonly segmentBytes: number;
   now(): number;
   monotonicMs(): number;
-  /** What the owner may have to write to be done with what it has taken. Nothing is admitted into that room. */
+  /**
+   * Estimates the bytes that the owner still has to write to finish the work it has accepted. New data is not admitted
+   * into that space.
+   */
   neededBytes?: (() => number) | undefined;
-  /** The disk has become full or exhausted, or is not any more. */
+  /** Called when the disk becomes full or exhausted, and when it recovers. */
   onFullChange?: ((isFull: boolean) => void) | undefined;
 }
 
-/** Beside the reserve so much of it must be free, for what others write between two looks. */
+/**
+ * This fraction of the reserve size must stay free on top of the reserve, to absorb what other programs write between
+ * two free-space checks.
+ */
 const FLOOR_PART = 0.25;
-/** With less of it left the disk is exhausted. The rest is for what is under way, and for what makes room. */
+/**
+ * The disk is exhausted when less than this fraction of the reserve is left. The remainder is kept for work in progress
+ * and for writes that free space.
+ */
 const EXHAUSTED_PART = 1 / 3;
-/** No segment has to be smaller than so much of it. */
+/** Segments never shrink below this fraction of the reserve. */
 const SEGMENT_PART_MIN = 1 / 8;
-/** Beside room for the copy that an open makes: for its next segment, and for short records that nobody holds back. */
+/**
+ * The fraction of the reserve kept on top of recovery's copy of the tail: for the new segment, and for small records
+ * that bypass admission.
+ */
 const COPY_SPARE_PART = 1 / 16;
-/** What the system said is believed for this long. */
+/** How long a free-space reading stays valid. */
 const LOOK_AGAIN_MS = 1000;
 const LOOK_BYTES_MIN = 64 * 1024;
-/** The reserve is begun so long after the open, and filled up in steps with such pauses. */
+/** The reserve starts growing FIRST_STEP_MS after the log opens, in steps that are STEP_PAUSE_MS apart. */
 const FIRST_STEP_MS = 20;
 const STEP_PAUSE_MS = 2;
-/** While the disk is full. */
+/** Backoff limits for rechecking a full disk. */
 const RETRY_MS_MIN = 250;
 const RETRY_MS_MAX = 5000;
-/** A disk that is full again sooner than this is said to be full until it has had room for so long. */
+/**
+ * A disk that fills up again within this time is flapping. It is then reported as full until it has had free space for
+ * this long.
+ */
 const CALM_MS = 5000;
 
 /**
- * How much may still be written to the disk of a log (docs/internals/recovery.md, "A full disk"): who wants to add to what is kept asks `admits`; all
- * others write as long as the disk and the reserve last.
+ * Tracks how much the log may still write to its disk. Writes that add retained data must pass `admits`; all other
+ * writes proceed until both the free space and the reserve run out. See docs/internals/recovery.md.
  */
 export class DiskSpace {
-  /** For all writes to the log: it gives up the reserve where the disk is full. */
+  /** Use this for every write to the log: it releases the reserve and retries when the disk is full. */
   readonly fileSystem: FileSystem;
   readonly #options: DiskSpaceOptions;
   readonly #reserve: DiskReserve;
   readonly #floorBytes: number;
-  /** What may still be added; Infinity where the system does not say. */
+  /** Bytes of new data that can still be admitted; Infinity if the OS does not report free space. */
   #roomBytes = 0;
   #freeBytes: number | undefined;
-  /** At the last look: free bytes and reserve together, and what the owner needed of them. */
+  /** As of the last refresh: free space plus the reserve, and how much of that the owner needs. */
   #leftBytes = Number.POSITIVE_INFINITY;
   #neededBytes = 0;
   #toldExhausted = false;
-  /** Admitted, and not written yet. */
+  /** Bytes admitted but not yet written. */
   #promisedBytes = 0;
-  /** Written since the last look. */
+  /** Bytes written since the last refresh. */
   #unseenBytes = 0;
-  /** The last segment when it could last have been followed by the next one, and what was written since. */
+  /** The active segment's size at the last opportunity to rotate it, and the bytes written since. */
   #tailBytes = 0;
   #burstBytes = 0;
   #refusedBytes = Number.NEGATIVE_INFINITY;
@@ -91,22 +106,34 @@ export class DiskSpace {
     return this.#fullSinceMs !== undefined;
   }
 
-  /** Full by turns of late, whatever it is at this moment: to tell each turn would be noise. */
+  /**
+   * Whether the disk has recently been flapping between full and not full. Individual transitions are not reported
+   * during that time.
+   */
   get isWavering(): boolean {
     return this.#isWavering;
   }
 
-  /** Full, or still without room for what was refused last: where all that comes is large, the disk never becomes full. */
+  /**
+   * Whether the disk is full or still cannot fit the last rejected request. If every request is large, all of them can
+   * be rejected without `isFull` ever becoming true.
+   */
   get isShort(): boolean {
     return this.isFull || this.#roomBytes < this.#refusedBytes;
   }
 
-  /** So little is left that nothing should be begun: what is under way must still be ended, and the log be opened. */
+  /**
+   * Whether space is so low that no new work should start. What is left is needed to finish work in progress and to
+   * reopen the log.
+   */
   get isExhausted(): boolean {
     return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_PART;
   }
 
-  /** The size at which a segment is followed by the next one: smaller than wanted where an open after a crash would find no room for its copy. */
+  /**
+   * The size at which to rotate. It drops below the configured size when crash recovery would otherwise lack the space
+   * to copy the last segment.
+   */
   get segmentBytes(): number {
     const { segmentBytes, reserveBytes } = this.#options;
     if (reserveBytes === 0) return segmentBytes;
@@ -115,59 +142,69 @@ export class DiskSpace {
   }
 
   /**
-   * What may be written before the next sync, which is when a segment can end, so that an open after a crash still has room to copy the last
-   * one. Each byte counts twice: it makes the copy larger and the room smaller.
+   * Bytes that may be written before the next sync (the next opportunity to rotate) while still leaving crash recovery
+   * enough space to copy the last segment. Each byte counts twice: it enlarges the copy and reduces the free space.
    */
   get copyableBytes(): number {
     const { reserveBytes } = this.#options;
     if (reserveBytes === 0) return Number.POSITIVE_INFINITY;
     const leftBytes = this.#leftBytes - this.#unseenBytes;
-    // A larger one is so because others have taken the room: the next sync ends it, and only a write leads to that.
+    // The tail exceeds this cap only if other programs took the space. The next sync rotates it, and only a write
+    // triggers a sync, so writes must remain possible.
     const tailBytes = Math.min(this.#tailBytes, (leftBytes + this.#burstBytes) / 2) + this.#burstBytes;
     return (leftBytes - tailBytes - reserveBytes * COPY_SPARE_PART) / 2;
   }
 
-  /** So little more may be written before the next sync that it should not be put off. */
+  /** Whether the next sync should not be delayed, because little more can be written before it. */
   get wantsSync(): boolean {
     return this.#burstBytes > 0 && this.isTightAfter(0);
   }
 
-  /** Whether little more could be written before the next sync, after so many bytes. */
+  /** Whether writing `bytes` would leave little capacity before the next sync. */
   isTightAfter(bytes: number): boolean {
     return this.copyableBytes - bytes < this.#options.reserveBytes * COPY_SPARE_PART;
   }
 
-  /** A sync begins, and the last segment goes on with so many bytes. */
+  /** Records the active segment's size at the start of a sync. */
   noteTail(bytes: number): void {
     this.#tailBytes = bytes;
     this.#burstBytes = 0;
   }
 
-  /** Without the reserve; `undefined` where the system does not say. */
+  /** Free space, not counting the reserve; `undefined` if the OS does not report it. */
   freeBytes(): number | undefined {
     this.#look();
     return this.#freeBytes;
   }
 
-  /** What those may write in all who write at one go, and free more than that: all but the copy of the smallest segment. */
+  /**
+   * The budget for an operation that writes in one step and frees more than it writes: everything except the space to
+   * copy a minimum-size segment.
+   */
   available(): number {
     this.#look();
     return this.#leftBytes - this.#options.reserveBytes * SEGMENT_PART_MIN;
   }
 
-  /** As `available`, for what may be cut short before it has freed anything: that must not leave the disk exhausted. */
+  /**
+   * A smaller budget than `available`, for an operation that may be interrupted before it frees anything and must not
+   * leave the disk exhausted.
+   */
   spare(): number {
     this.#look();
     return this.#leftBytes - 2 * this.#floorBytes;
   }
 
-  /** What is left beyond so much of the reserve, unless others have written since the last look; Infinity without a reserve. */
+  /**
+   * Bytes left above the fraction `part` of the reserve, ignoring what other programs wrote since the last refresh.
+   * Infinity if there is no reserve.
+   */
   beyond(part: number): number {
     const { reserveBytes } = this.#options;
     return reserveBytes === 0 ? Number.POSITIVE_INFINITY : this.#leftBytes - this.#unseenBytes - reserveBytes * part;
   }
 
-  /** Asks the system now, and tells if the disk has become full or exhausted. */
+  /** Refreshes the free space now, and notifies the owner if the disk has become full or exhausted. */
   check(): void {
     if (this.#options.reserveBytes === 0) return;
     this.#look();
@@ -176,8 +213,8 @@ export class DiskSpace {
   }
 
   /**
-   * Whether so many bytes may be added. They count as written from then on.
-   * @param frameBytes of the coming frame, with those of them that are written now
+   * Decides whether `bytes` of new data may be added. Admitted bytes count as written from then on.
+   * @param frameBytes the size of the pending frame, including the part of `bytes` that is written now
    */
   admits(bytes: number, frameBytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
@@ -185,7 +222,8 @@ export class DiskSpace {
     if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
       this.#look();
       if (!this.#fits(bytes, frameBytes)) {
-        // Nothing is admitted beyond the room, so it does not run out: what is left may be too little for any record.
+        // Admission keeps the space from reaching zero, so a remainder that may be too small for any record counts as
+        // full.
         if (this.#roomBytes < this.#floorBytes) this.#setFull();
         this.#refusedBytes = bytes;
         return false;
@@ -196,14 +234,14 @@ export class DiskSpace {
     return true;
   }
 
-  /** Monotonic time of the next step; Infinity when there is nothing to do. */
+  /** The monotonic time at which `step` is next due; Infinity if there is nothing to do. */
   nextMs(): number {
     const { reserveBytes } = this.#options;
     if (this.isFull || this.#reserve.heldBytes < reserveBytes) return this.#stepAtMs;
     return this.#isWavering ? this.#roomySinceMs + CALM_MS : Number.POSITIVE_INFINITY;
   }
 
-  /** Fills up the reserve a little, or looks whether there is room again, if it is time for that. */
+  /** When due, grows the reserve by one step or checks whether a full disk has free space again. */
   step(): void {
     const nowMs = this.#options.monotonicMs();
     if (nowMs < this.nextMs()) return;
@@ -236,14 +274,14 @@ export class DiskSpace {
     return bytes <= this.#roomBytes && frameBytes <= this.copyableBytes;
   }
 
-  /** `yes`: the reserve is larger than before, or whole. */
+  /** Returns `yes` if the reserve grew or is already complete. */
   #grow(): 'yes' | 'diskFull' | 'failed' {
     const { reserveBytes } = this.#options;
     try {
       if (this.#reserve.heldBytes < reserveBytes) this.#reserve.grow(reserveBytes);
       return 'yes';
     } catch (error) {
-      // What else may be wrong with the disk is told by the next write to the log.
+      // Any other disk problem will surface on the next write to the log.
       return isDiskFull(error) ? 'diskFull' : 'failed';
     }
   }

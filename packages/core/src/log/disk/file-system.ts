@@ -1,9 +1,9 @@
 /**
- * The seam between the log and a disk. Everything the log does to files goes through here, so that a simulated disk can
- * tear writes, drop what was never synced and fail on purpose. Calls are synchronous: the engine has a thread of its own
- * and wants to know at once; only the sync of a commit can run beside it.
+ * The log's only interface to the disk, so that tests can substitute a simulated disk that tears writes, drops unsynced
+ * data and injects errors. Calls are synchronous because the engine has its own thread; only a commit's sync and file
+ * removal can run in the background.
  *
- * Errors are thrown as the operating system gives them (`code`: ENOSPC, EIO, …).
+ * Operating system errors propagate unchanged (`code` is ENOSPC, EIO and so on).
  */
 export interface FileSystem {
   /**
@@ -11,40 +11,43 @@ export interface FileSystem {
    * name can outlast `remove`. The file can still be renamed.
    */
   readonly pinsOpenFiles?: boolean;
-  /** Names in a directory; an absent directory is an error (ENOENT). */
+  /** Lists a directory. Throws ENOENT if it does not exist. */
   list(directory: string): readonly DirectoryEntry[];
-  /** Makes the directory and its parents where they are absent, and makes their names durable. */
+  /** Creates the directory and any missing parents, and makes the new entries durable. */
   createDirectory(directory: string): void;
-  /** The absolute path without symbolic links, as far as it exists. */
+  /** Returns the absolute path, with symbolic links resolved in the part that exists. */
   realPath(path: string): string;
   /**
-   * `read`: an existing file; `write`: an existing file, both ways; `create`: a new one, both ways (EEXIST if it exists). Links
-   * are not followed, and anything but a regular file is refused.
+   * Opens a regular file without following symbolic links. `read` (read-only) and `write` (read-write) need an existing
+   * file; `create` (read-write) throws EEXIST if the file exists.
    */
   open(path: string, mode: 'read' | 'write' | 'create'): LogFile;
-  /** Gives an existing file a second name, which must be free. Fails where the disk has no such links, or between two disks (EXDEV, EPERM, …). */
+  /**
+   * Creates a hard link; `to` must not exist. Throws EXDEV, EPERM or similar across devices or if links are
+   * unsupported.
+   */
   link(from: string, to: string): void;
-  /** Replaces `to` where it exists, in one step. The caller must not have `to` open. */
+  /** Atomically replaces `to` if it exists. The caller must not have `to` open. */
   rename(from: string, to: string): void;
   remove(path: string): void;
   /**
-   * Begins to remove a file beside the caller's thread, because a large one takes a file system many milliseconds. Nobody is told how that
-   * ends: what the disk does not let go, or a crash leaves, stays there.
+   * Removes a file on another thread, because unlinking a large file can take many milliseconds. Best effort: errors
+   * are ignored, and a crash may leave the file behind.
    */
   removeInBackground(path: string): void;
-  /** Makes the names in a directory durable (created, renamed and removed files). */
+  /** Makes the directory's entries durable, including creations, renames and removals. */
   syncDirectory(directory: string): void;
-  /** Bytes that may still be written to the disk of this directory; `undefined` where that cannot be known. */
+  /** Returns the free space on the directory's file system, or `undefined` if it is unknown. */
   freeBytes(directory: string): number | undefined;
   /**
-   * Calls `done` of the syncs in the background that have ended well, which otherwise waits for the caller's thread to be free: calls that follow
-   * each other without a pause would keep it from that. Not to be called from within one.
+   * Runs the `done` callbacks of background syncs that have succeeded, without waiting for the event loop, which
+   * back-to-back calls could starve. Must not be called from such a callback.
    */
   tellSyncs(): void;
   /**
-   * Takes the exclusive lock of a file (made if absent) and notes in it who holds it, for people. The lock ends with `unlock` or
-   * with the process, however that ends; a second taker fails also inside the same process.
-   * @returns the lock, or who holds it at present, where that can be read.
+   * Takes an exclusive lock on a file, creating the file if necessary, and records the holder's PID for diagnostics.
+   * The lock lasts until `unlock` or process exit, and also excludes other callers in this process.
+   * @returns the lock, or the current holder if the file is already locked
    */
   lock(path: string): FileLock | LockHolder;
 }
@@ -56,36 +59,35 @@ export interface DirectoryEntry {
 
 export interface LogFile {
   size(): number;
-  /** Where its last byte ends that is not zero: behind it lies at most room that was made ahead. */
+  /** Returns the offset just past the last non-zero byte. Only preallocated zeros can follow it. */
   dataEnd(): number;
-  /** Reads at a position into the buffer; may read less than asked; 0 at the end of the file. */
+  /** Reads at `position`, possibly fewer bytes than requested. Returns 0 at the end of the file. */
   read(into: Uint8Array, position: number): number;
-  /** Writes at a position; may write less than given, never 0 without an error. */
+  /** Writes at `position`, possibly fewer bytes than given. Throws rather than returning 0. */
   write(bytes: Uint8Array, position: number): number;
   /**
-   * Writes zeros to a place at or behind its end, for later writes to find their room there. A disk without room for them takes fewer, or
-   * none, and that is no error.
-   * @returns how many it took
+   * Preallocates space by writing zeros at or past the end of the file. A full disk is not an error.
+   * @returns the number of bytes written, which may be less than `bytes` or 0
    */
   makeRoom(bytes: number, position: number): number;
-  /** Cuts it to this size; the room is free again. A crash may undo that until the next sync. */
+  /** Truncates the file and frees the space. A crash before the next sync can undo this. */
   truncate(bytes: number): void;
-  /** Makes contents (and size) durable before it returns: `fdatasync`. */
+  /** Calls `fdatasync`: the contents and size are durable when it returns. */
   syncData(): void;
   /**
-   * The same, beside the caller's thread; `done` is called once, in a later turn or by `tellSyncs`, also when the file was closed meanwhile, with how long the
-   * disk took where that is known. One at a time for each file.
+   * Runs `fdatasync` on another thread, at most one at a time per file. `done` is called exactly once, in a later event
+   * loop turn or from `tellSyncs`, even if the file has been closed. `tookMs` is the disk's latency, if known.
    */
   syncDataInBackground(done: (error: Error | undefined, tookMs?: number) => void): void;
-  /** Makes contents and all metadata durable: `fsync`, for new files. */
+  /** Calls `fsync`, which also makes all metadata durable. Used for new files. */
   sync(): void;
-  /** Whether this path still leads to this very file. */
+  /** Whether `path` still refers to this open file. */
   isAt(path: string): boolean;
   close(): void;
 }
 
 export interface FileLock {
-  /** Whether this path still leads to the file whose lock is held. */
+  /** Whether `path` still refers to the locked file. */
   isAt(path: string): boolean;
   unlock(): void;
 }

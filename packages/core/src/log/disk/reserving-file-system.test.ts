@@ -14,7 +14,7 @@ function makeFile() {
   return { system, file, timesGiven: () => given };
 }
 
-it('gives up the reserve for a cut that the disk refuses, as those may that never write in place', () => {
+it('releases the reserve when a truncation fails with ENOSPC, as on copy-on-write file systems', () => {
   const { system, file, timesGiven } = makeFile();
   system.plan = { atStep: system.steps, fault: 'ENOSPC' };
   file.truncate(10);
@@ -22,7 +22,7 @@ it('gives up the reserve for a cut that the disk refuses, as those may that neve
   expect(timesGiven()).toBe(1);
 });
 
-it('gives up nothing for room ahead', () => {
+it('does not release the reserve for preallocation', () => {
   const { system, file, timesGiven } = makeFile();
   system.plan = { atStep: system.steps, fault: 'ENOSPC' };
   expect(file.makeRoom(1000, 1000)).toBe(0);

@@ -2,17 +2,17 @@ import type { FileSystem, LogFile } from './file-system.js';
 import { isDiskFull } from './system-error.js';
 
 export interface Reserve {
-  /** So many bytes were written. */
+  /** Called after each write. */
   wrote(bytes: number): void;
-  /** Whether so many bytes are to spare for what need not be written. */
+  /** Whether there is enough spare space to preallocate `bytes`. */
   mayWriteAhead(bytes: number): boolean;
-  /** @returns whether there is more room than before */
+  /** Releases part of the reserve. Returns `false` if nothing was left. */
   giveUp(): boolean;
 }
 
 /**
- * The same disk, but a call that it refuses because it is full is made again, unchanged, as long as room can be made for it. Syncs are
- * not: what a failed one has left undone is unknown.
+ * Wraps a file system so that a call that fails on a full disk is retried for as long as the reserve can release space.
+ * Syncs are never retried, because the state after a failed sync is unknown.
  */
 export function fileSystemWithReserve(fileSystem: FileSystem, reserve: Reserve): FileSystem {
   const again = <Result>(call: () => Result): Result => {
@@ -54,14 +54,14 @@ function withReserve(file: LogFile, reserve: Reserve, again: <Result>(call: () =
       reserve.wrote(count);
       return count;
     },
-    // The reserve is for what has to be written.
+    // Preallocation is optional, so it never uses the reserve.
     makeRoom: (bytes, position) => {
       if (!reserve.mayWriteAhead(bytes)) return 0;
       const count = file.makeRoom(bytes, position);
       reserve.wrote(count);
       return count;
     },
-    // Where nothing is changed in place, as on a file system that copies on write, to cut takes room first.
+    // On a copy-on-write file system, even truncation needs free space.
     truncate: (bytes) => again(() => file.truncate(bytes)),
     syncData: () => file.syncData(),
     syncDataInBackground: (done) => file.syncDataInBackground(done),

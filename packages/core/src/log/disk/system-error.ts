@@ -1,7 +1,11 @@
 import { constants } from 'node:os';
-import { codeOf } from '../error-code.js';
 
-/** No space is left on the device, or the user's quota is used up. */
+/** Returns the `code` of a system error, such as ENOENT, or an empty string for any other value. */
+export function codeOf(error: unknown): string {
+  return typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
+}
+
+/** Whether the error means that the device has no space left or the user's quota is exceeded. */
 export function isDiskFull(error: unknown): boolean {
   if (['ENOSPC', 'EDQUOT'].includes(codeOf(error))) return true;
   // libuv has no name for EDQUOT, so Node reports it as UNKNOWN, with the negated errno.

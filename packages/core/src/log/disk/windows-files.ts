@@ -1,8 +1,8 @@
-import { codeOf } from '../error-code.js';
+import { codeOf } from './system-error.js';
 
-/** How Windows reports that another handle on the file is in the way. */
+/** The error codes that Windows uses when another handle has the file open. */
 const IN_USE = ['EPERM', 'EACCES', 'EBUSY'];
-/** About two seconds in all. */
+/** About two seconds in total. */
 const RETRY_PAUSES_MS = [1, 2, 5, 10, 20, 50, 100, 200, 400, 600, 600];
 
 export function isInUse(error: unknown): boolean {

@@ -5,20 +5,20 @@ import { crc32c } from './crc32c.js';
 const LENGTHS = [0, 1, 15, 16, 17, 31, 32, 33, 63, 200, 383, 384, 385, 1000, 70_000];
 const bytes = Uint8Array.from({ length: 70_100 }, (_, index) => (index * 7919) >>> 3);
 
-it('is CRC-32C: Castagnoli, not the sum of zlib', () => {
+it("computes CRC-32C (Castagnoli), not zlib's CRC-32", () => {
   expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
 });
 
-it.each(LENGTHS)('sums %i bytes in the loop as the native call does', (length) => {
+it.each(LENGTHS)('matches the native checksum for %i bytes', (length) => {
   expect(crc32c(bytes, 5, 5 + length)).toBe(nativeCrc32c(bytes.subarray(5, 5 + length)));
 });
 
-it.each(LENGTHS)('sums %i bytes in pieces as at once', (length) => {
+it.each(LENGTHS)('gives the same checksum for %i bytes in chunks and in one call', (length) => {
   const middle = Math.floor(length / 3);
   expect(crc32c(bytes, middle, length, crc32c(bytes, 0, middle))).toBe(crc32c(bytes, 0, length));
 });
 
-it('computes the same sums in JavaScript when the addon cannot be loaded', async () => {
+it('computes the same checksums in JavaScript when the addon cannot be loaded', async () => {
   const loadCrc32c = vi.fn(() => undefined);
   vi.resetModules();
   vi.doMock('../native-addons.js', () => ({ loadCrc32c }));
@@ -30,12 +30,12 @@ it('computes the same sums in JavaScript when the addon cannot be loaded', async
   expect(loadCrc32c).toHaveBeenCalledOnce();
 });
 
-it('sees zeros: a block of them has a sum that depends on its length', () => {
+it('gives runs of zeros of different lengths different checksums', () => {
   expect(crc32c(new Uint8Array(8))).not.toBe(0);
   expect(crc32c(new Uint8Array(8))).not.toBe(crc32c(new Uint8Array(16)));
 });
 
-it('sums views of one buffer by what they show, in turn, with and without a DataView', () => {
+it('checksums alternating views of one buffer correctly, with and without a DataView', () => {
   const views = [bytes.subarray(3, 103), bytes.subarray(50, 150), Buffer.from(bytes.subarray(7, 107))];
   for (const view of [...views, ...views]) {
     const wanted = nativeCrc32c(view.subarray(20, 90));

@@ -1,12 +1,12 @@
 import { loadCrc32c, type NativeCrc32c } from '../native-addons.js';
 
 /**
- * Up to this size the loop below is faster than a native call, which costs about 160 ns before its first byte and leaves a view
- * to the garbage collector (Node 20: 128 bytes 64 ns against 159; 200 bytes 108 against 171; 512 bytes 257 against 224).
+ * Up to this size the JavaScript loop beats the native call, which has about 160 ns of overhead and allocates a view.
+ * Loop vs. native on Node 20: 64 vs. 159 ns for 128 bytes, 108 vs. 171 for 200, 257 vs. 224 for 512.
  */
 const LOOP_BYTES_MAX = 384;
 
-/** Slicing by 16: table k says what a byte does to the sum k bytes later. */
+/** Slicing-by-16: table k holds a byte's contribution to the checksum k bytes later. */
 const STEP = 16;
 const TABLES = makeTables();
 
@@ -24,13 +24,13 @@ function makeTables(): Int32Array {
   return tables;
 }
 
-/** Loaded by the first long input. */
+/** Loaded on the first input longer than LOOP_BYTES_MAX. */
 let longCrc32c: NativeCrc32c | undefined;
 
 let lastBytes = new Uint8Array(0);
 let lastView = new DataView(lastBytes.buffer);
 
-/** The log sums piece after piece of one buffer, so the last one is remembered. */
+/** Caches the last DataView, because the log checksums many ranges of the same buffer in a row. */
 function viewOf(bytes: Uint8Array): DataView<ArrayBufferLike> {
   if (bytes !== lastBytes) {
     lastBytes = bytes as Uint8Array<ArrayBuffer>;
@@ -40,8 +40,9 @@ function viewOf(bytes: Uint8Array): DataView<ArrayBufferLike> {
 }
 
 /**
- * CRC-32C (Castagnoli) of bytes[start, end). `previous` is the sum of the bytes before, to sum in pieces.
- * @param view of the same bytes, where there is one already
+ * Returns the CRC-32C (Castagnoli) of bytes[start, end).
+ * @param previous the checksum of the preceding bytes, for incremental use
+ * @param view a view of `bytes`, if the caller already has one
  */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0, view?: DataView): number {
   if (end - start <= LOOP_BYTES_MAX) return loopCrc32c(bytes, view ?? viewOf(bytes), start, end, previous);

@@ -29,11 +29,11 @@ function decode(bytes: Uint8Array): FrameHeader | undefined {
   return decodeFrameHeader(bytes, new DataView(bytes.buffer), 0);
 }
 
-it('reads what it wrote', () => {
+it('round-trips a header', () => {
   expect(decode(encode(HEADER))).toEqual(HEADER);
 });
 
-it('begins with the letters HFRM', () => {
+it('starts with the magic bytes HFRM', () => {
   expect(new TextDecoder().decode(encode(HEADER).subarray(0, 4))).toBe('HFRM');
 });
 
@@ -50,22 +50,22 @@ it.each([
   ['recordsCrc', 48],
   ['reserved', 52],
   ['headerCrc', 60],
-])('refuses a header whose %s (byte %i) changed', (_field, at) => {
+])('rejects a header whose %s (byte %i) is corrupted', (_field, at) => {
   const bytes = encode(HEADER);
   bytes[at]! ^= 1;
   expect(decode(bytes)).toBeUndefined();
 });
 
 it.each<[string, Partial<FrameHeader>]>([
-  ['claims that it was durable before it was written', { durableUpTo: HEADER.seq }],
-  ['has the type RECORDS and no record', { recordCount: 0 }],
-  ['is larger than any frame', { recordsBytes: 2 ** 32 - 1 }],
-  ['has the type SEAL and records', { type: FRAME_TYPE.seal }],
-])('refuses a header with a right sum that %s', (_what, wrong) => {
+  ['claims to have been durable before it was written', { durableUpTo: HEADER.seq }],
+  ['has type RECORDS but no records', { recordCount: 0 }],
+  ['exceeds the maximum frame size', { recordsBytes: 2 ** 32 - 1 }],
+  ['has type SEAL but contains records', { type: FRAME_TYPE.seal }],
+])('rejects a header with a valid checksum that %s', (_what, wrong) => {
   expect(decode(encode({ ...HEADER, ...wrong }))).toBeUndefined();
 });
 
-it('refuses a type that does not exist, zero above all', () => {
+it('rejects unknown frame types, including zero', () => {
   for (const type of [0, 5, 255]) {
     expect(decode(encode({ ...HEADER, type: type as FrameHeader['type'] }))).toBeUndefined();
   }
@@ -77,6 +77,6 @@ it.each([
   [1, 72],
   [8, 72],
   [9, 80],
-])('gives %i bytes of records a frame of %i', (records, frame) => {
+])('pads %i bytes of records to a frame of %i bytes', (records, frame) => {
   expect(frameBytes(records)).toBe(frame);
 });

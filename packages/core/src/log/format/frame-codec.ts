@@ -31,7 +31,7 @@ export interface FrameHeader {
   readonly recordsCrc: number;
 }
 
-/** Writes the 64 bytes at `at`. @returns the headerCrc */
+/** Writes the 64-byte header at `at` and returns its checksum. */
 export function encodeFrameHeader(bytes: Uint8Array, view: DataView, at: number, header: FrameHeader): number {
   view.setUint32(at, MAGIC, true);
   view.setUint32(at + FRAME_TYPE_AT, header.type, true);
@@ -50,8 +50,8 @@ export function encodeFrameHeader(bytes: Uint8Array, view: DataView, at: number,
 }
 
 /**
- * The header at `at`, or `undefined` where the 64 bytes are none that could have been written. Whether it stands where it
- * belongs (salt, offset, seq) is for the caller to compare.
+ * Decodes the header at `at`, or returns `undefined` if it is invalid. The caller must check that its salt, offset and
+ * sequence number match its position.
  */
 export function decodeFrameHeader(bytes: Uint8Array, view: DataView, at: number): FrameHeader | undefined {
   if (!startsFrame(view, at)) return undefined;
@@ -76,12 +76,12 @@ export function startsFrame(view: DataView, at: number): boolean {
   return view.getUint32(at, true) === MAGIC;
 }
 
-/** The stored headerCrc. */
+/** Reads the stored header checksum without verifying it. */
 export function frameHeaderCrc(view: DataView, at: number): number {
   return view.getUint32(at + HEADER_CRC_AT, true);
 }
 
-/** Header, records and padding. */
+/** Returns a frame's total size: header, records and padding. */
 export function frameBytes(recordsBytes: number): number {
   return FRAME_HEADER_BYTES + recordsBytes + (-recordsBytes & 7);
 }

@@ -8,7 +8,7 @@ import {
   walkRecords,
 } from './record-codec.js';
 
-/** Records of these sizes behind each other, each filled with its kind. */
+/** Builds consecutive records with these body sizes, each filled with its kind number. */
 function makeRecords(sizes: readonly number[]) {
   const bytes = new Uint8Array(sizes.reduce((sum, size) => sum + RECORD_HEADER_BYTES + size, 0));
   const view = new DataView(bytes.buffer);
@@ -34,7 +34,7 @@ function walk(bytes: Uint8Array<ArrayBuffer>, count: number) {
   return { seen, wrong };
 }
 
-it('walks records of any size, also empty ones', () => {
+it('iterates over records of any size, including empty ones', () => {
   const { bytes } = makeRecords([5, 0, 300]);
   expect(walk(bytes, 3)).toEqual({
     seen: [
@@ -53,7 +53,7 @@ it.each([
   expect(walk(makeRecords(sizes).bytes, count).wrong?.problem).toContain(problem);
 });
 
-it('reports a length beyond the frame before anything of that size is touched', () => {
+it('reports a record length that exceeds the frame, without reading past it', () => {
   const { bytes, view } = makeRecords([5, 6]);
   view.setUint32(17, 0xffff_fff0, true);
   const { seen, wrong } = walk(bytes, 2);
@@ -73,7 +73,7 @@ it.each([
   ['flags', 9],
   ['reserved', 10],
   ['body', 12],
-])('finds that the %s (byte %i) of a record changed', (_field, at) => {
+])('detects a corrupted %s (byte %i)', (_field, at) => {
   const { bytes, view } = makeRecords([20]);
   expect(recordMatches(bytes, view, 0, 32)).toBe(true);
   bytes[at]! ^= 1;

@@ -7,13 +7,13 @@ import { crc32c } from './crc32c.js';
  */
 export const RECORD_HEADER_BYTES = 12;
 const CRC_AT = 4;
-/** The sum covers everything from here on. */
+/** The checksum covers the record from this offset on. */
 const SUMMED_FROM = 8;
 
 const NO_BYTES = new Uint8Array(0);
 const NO_VIEW = new DataView(NO_BYTES.buffer);
 
-/** Where the records of a frame lie in a buffer, how many it says they are, and the location of the first. */
+/** A frame's records: their range in the buffer, their declared count and the location of the first. */
 interface RecordRange {
   readonly start: number;
   readonly end: number;
@@ -21,13 +21,13 @@ interface RecordRange {
   readonly location: number;
 }
 
-/** What is wrong with the lengths of records, and where in the buffer. */
+/** A malformed record and its offset in the buffer. */
 interface WrongRecord {
   readonly at: number;
   readonly problem: string;
 }
 
-/** The one object that is handed out for many records. */
+/** A reusable cursor, so that iterating over records allocates nothing. */
 export class RecordCursor implements FrameRecords {
   kind = 0;
   flags = 0;
@@ -40,10 +40,10 @@ export class RecordCursor implements FrameRecords {
   #nextAt = 0;
   #end = 0;
   #left = 0;
-  /** The location that the first byte of the buffer would have. */
+  /** The log location that corresponds to offset 0 of the buffer. */
   #origin = 0;
 
-  /** Goes before the first record of a frame that has been checked. */
+  /** Positions the cursor before the first record of a validated frame. */
   enter({ start, end, count, location }: RecordRange): void {
     this.#nextAt = start;
     this.#end = end;
@@ -87,12 +87,12 @@ export class RecordCursor implements FrameRecords {
     this.point(at, this.#origin + at);
   }
 
-  /** Why `next` has answered false; `undefined` if the records fill their frame as it says. */
+  /** Explains why `next` returned `false`. Returns `undefined` if the records filled the frame exactly. */
   wrong(): WrongRecord | undefined {
     const at = this.#nextAt;
     const room = this.#end - at;
     if (this.#left === 0) return room === 0 ? undefined : { at, problem: 'a frame holds more bytes than its records' };
-    if (room < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than it says' };
+    if (room < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than its header declares' };
     return { at, problem: this.kind === 0 ? 'a record has kind 0' : 'a record is longer than its frame' };
   }
 
@@ -107,13 +107,13 @@ export class RecordCursor implements FrameRecords {
   }
 }
 
-/** Writes the header but for the sum, which needs the body. */
+/** Writes the record header except for the checksum, which depends on the body. */
 export function beginRecord(view: DataView, at: number, kind: number, flags: number, bodyBytes: number): void {
   view.setUint32(at, bodyBytes, true);
   view.setUint32(at + SUMMED_FROM, kind | (flags << 8), true);
 }
 
-/** Writes the sum of a record whose body is in place and ends at `end`. */
+/** Writes the checksum of a record whose body is complete and ends at `end`. */
 export function finishRecord(bytes: Uint8Array, view: DataView, at: number, end: number): void {
   view.setUint32(at + CRC_AT, crc32c(bytes, at + SUMMED_FROM, end, 0, view), true);
 }
@@ -123,8 +123,8 @@ export function recordMatches(bytes: Uint8Array, view: DataView, at: number, rec
 }
 
 /**
- * Calls `visit` for each of `count` records in [start, end), whose frame has been checked.
- * @returns what is wrong with their lengths, and where; `undefined` when all is well
+ * Calls `visit` for each record of a validated frame.
+ * @returns the first malformed record, or `undefined` if there is none
  */
 export function walkRecords(
   cursor: RecordCursor,

@@ -62,43 +62,43 @@ function changed(at: number, value: number, fixSum: boolean): Uint8Array {
   return bytes;
 }
 
-it('reads what it wrote', () => {
+it('round-trips a header', () => {
   const bytes = encodeSegmentHeader(HEADER);
   expect(bytes).toHaveLength(SEGMENT_HEADER_BYTES);
   expect(decodeSegmentHeader(bytes, 'file')).toEqual(HEADER);
 });
 
-it.each(FIELDS)('refuses a header whose %s (byte %i) changed', (_field, at) => {
+it.each(FIELDS)('rejects a header whose %s (byte %i) is corrupted', (_field, at) => {
   const bytes = encodeSegmentHeader(HEADER);
   expect(() => decodeSegmentHeader(changed(at, bytes[at]! ^ 1, false), 'file')).toThrow(LogCorruptError);
 });
 
 it.each([
-  ['other letters at its beginning', 0, 0x68, 'not a segment of a Holdfast log'],
-  ['a version to come', 8, 2, 'format version 2'],
-  ['a header of another size', 10, 1, 'format version 1'],
-  ['features that must be known', 20, 8, 'bits 8'],
-])('refuses whole bytes with %s as not of this version', (_what, at, value, message) => {
+  ['wrong magic bytes', 0, 0x68, 'not a segment of a Holdfast log'],
+  ['a future format version', 8, 2, 'format version 2'],
+  ['a different header size', 10, 1, 'format version 1'],
+  ['unknown incompatible features', 20, 8, 'bits 8'],
+])('throws LogVersionError for an intact header with %s', (_what, at, value, message) => {
   const read = () => decodeSegmentHeader(changed(at, value, true), 'file');
   expect(read).toThrow(LogVersionError);
   expect(read).toThrow(message);
 });
 
-it('reads a header with compatible features or reserved bytes that it does not know', () => {
+it('accepts unknown compatible features and reserved bytes', () => {
   expect(decodeSegmentHeader(changed(12, 255, true), 'file').compatibleFeatures).toBe(255);
   expect(decodeSegmentHeader(changed(200, 9, true), 'file').segmentNumber).toBe(7);
 });
 
-it('reads, but does not write to, a log with unknown read-only features', () => {
+it('allows reading but not writing a log with unknown read-only features', () => {
   const header = decodeSegmentHeader(changed(16, 1, true), 'file');
   expect(() => refuseWriting(header, 'file')).toThrow(LogVersionError);
   expect(() => refuseWriting(HEADER, 'file')).not.toThrow();
 });
 
-it('refuses numbers that are not exact', () => {
+it('rejects numbers above the safe integer range', () => {
   expect(() => decodeSegmentHeader(changed(47, 255, true), 'file')).toThrow('impossible');
 });
 
-it('refuses a header that is cut off', () => {
+it('rejects a truncated header', () => {
   expect(() => decodeSegmentHeader(encodeSegmentHeader(HEADER).subarray(0, 255), 'file')).toThrow('cut off');
 });

@@ -11,7 +11,7 @@ import { isExactU64, readU64, writeU64 } from './u64.js';
  *   | previousSegment | previousEnd | previousLastSeq | previousCrc | rankFloor | reserved | headerCrc |
  */
 export const SEGMENT_HEADER_BYTES = 256;
-/** The version of the format on disk that this package writes. */
+/** The on-disk format version that this package writes. */
 export const LOG_FORMAT_VERSION = 1;
 const MAGIC = new TextEncoder().encode('HOLDFAST');
 const HEADER_CRC_AT = 252;
@@ -34,7 +34,7 @@ export interface SegmentHeader {
   readonly previousEnd: number;
   readonly previousLastSeq: number;
   readonly previousCrc: number;
-  /** Of the log's owner: see LogReplay. */
+  /** Defined by the log's owner; see SegmentFloors. */
   readonly rankFloor: number;
 }
 
@@ -62,8 +62,9 @@ export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
 }
 
 /**
- * @param file for the messages of errors
- * @throws LogCorruptError when the bytes are damaged, LogVersionError when they are whole and written by a newer Holdfast
+ * @param file the path to use in error messages
+ * @throws LogCorruptError if the header is damaged
+ * @throws LogVersionError if it is intact but has an unsupported format
  */
 export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHeader {
   if (bytes.length < SEGMENT_HEADER_BYTES) throw new LogCorruptError(file, bytes.length, 'its header is cut off');
@@ -72,7 +73,8 @@ export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHea
     throw new LogCorruptError(file, 0, 'its header does not match its checksum');
   }
   refuseUnknownFormat(bytes, view, file);
-  if (!NUMBERS_AT.every((at) => isExactU64(view, at))) throw new LogCorruptError(file, 0, 'its header is impossible');
+  if (!NUMBERS_AT.every((at) => isExactU64(view, at)))
+    throw new LogCorruptError(file, 0, 'its header contains a number that is out of range');
   return {
     compatibleFeatures: view.getUint32(12, true),
     readOnlyFeatures: view.getUint32(16, true),
@@ -94,10 +96,13 @@ export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHea
   };
 }
 
-/** @throws LogVersionError: the file may be read, but whoever does not know these features must not write to its log. */
+/** @throws LogVersionError if the segment uses features that allow this version to read the log but not write to it */
 export function refuseWriting(header: SegmentHeader, file: string): void {
   if (header.readOnlyFeatures !== 0) {
-    throw new LogVersionError(file, 'a newer Holdfast wrote it in a way that this version must not add to');
+    throw new LogVersionError(
+      file,
+      'it was written by a newer Holdfast, and this version cannot safely append to it. Upgrade Holdfast',
+    );
   }
 }
 
@@ -111,6 +116,9 @@ function refuseUnknownFormat(bytes: Uint8Array, view: DataView, file: string): v
   }
   const features = view.getUint32(20, true);
   if (features !== 0) {
-    throw new LogVersionError(file, `it needs features that this Holdfast lacks (bits ${features.toString(16)})`);
+    throw new LogVersionError(
+      file,
+      `it uses features that this Holdfast does not support (bits ${features.toString(16)}). Upgrade Holdfast`,
+    );
   }
 }

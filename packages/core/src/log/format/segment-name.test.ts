@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { locationOffset, locationSegment, makeLocation, parseSegmentName, segmentName } from './segment-name.js';
 
-it('writes ten digits and reads them back', () => {
+it('formats and parses ten-digit segment names', () => {
   expect(segmentName(42)).toBe('0000000042.segment');
   expect(parseSegmentName('0000000042.segment')).toBe(42);
 });
@@ -13,11 +13,11 @@ it.each([
   '0002097152.segment',
   'lock',
   'x0000000042.segment',
-])('leaves %s alone', (name) => {
+])('does not parse %s as a segment name', (name) => {
   expect(parseSegmentName(name)).toBeUndefined();
 });
 
-it('keeps segment and offset in one exact number', () => {
+it('packs the segment number and offset into one safe integer', () => {
   const location = makeLocation(2 ** 21 - 1, 2 ** 32 - 8);
   expect(Number.isSafeInteger(location)).toBe(true);
   expect([locationSegment(location), locationOffset(location)]).toEqual([2 ** 21 - 1, 2 ** 32 - 8]);

@@ -2,22 +2,27 @@ import { invariant } from '../../invariant.js';
 import { SEGMENT_NUMBER_MAX } from './segment-numbers.js';
 
 const PATTERN = /^([0-9]{10})\.segment$/;
-/** No segment grows beyond what a location can say. */
+/** The maximum segment size: a location has 32 bits for the offset. */
 export const OFFSETS_END = 2 ** 32;
 
-/** A file that is being made. Ignored and removed at open. */
+/** Marks an incomplete file. Such files are ignored and removed when the log is opened. */
 export const TEMPORARY_SUFFIX = '.tmp';
-/** Of a segment that is no part of the log any more: for an open it is one more temporary file, and no file is made under such a name. */
+/**
+ * Marks a retired segment that awaits deletion. Recovery treats it as a temporary file, and the name is never reused.
+ */
 export const GONE_SUFFIX = `.gone${TEMPORARY_SUFFIX}`;
-/** Of a segment while it is copied into a backup. */
+/** Marks a segment that is being copied into a backup. */
 export const COPY_SUFFIX = `.copy${TEMPORARY_SUFFIX}`;
 
 export function segmentName(segmentNumber: number): string {
-  invariant(segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX, 'a segment number has 21 bits');
+  invariant(
+    segmentNumber > 0 && segmentNumber <= SEGMENT_NUMBER_MAX,
+    'a segment number must be positive and fit in 21 bits',
+  );
   return `${String(segmentNumber).padStart(10, '0')}.segment`;
 }
 
-/** The number in the name of a segment; `undefined` for any other name. */
+/** Returns the segment number in a file name, or `undefined` if it is not a segment name. */
 export function parseSegmentName(name: string): number | undefined {
   const match = PATTERN.exec(name);
   const segmentNumber = Number(match?.[1] ?? 0);

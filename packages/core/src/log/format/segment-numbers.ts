@@ -1,24 +1,29 @@
-/** A location holds the number above 32 bits of offset, in 53 bits. */
+/** A location is a 53-bit integer: 21 bits for the segment number and 32 for the offset. */
 export const SEGMENT_NUMBER_MAX = 2 ** 21 - 1;
 
-/** Nine tenths are gone. */
+/** Whether 90% of the segment numbers have been used. */
 export function areSegmentNumbersScarce(lastSegment: number): boolean {
   return lastSegment >= 0.9 * SEGMENT_NUMBER_MAX;
 }
 
-/** The log cannot have another segment. An application meets it as the cause of a StoreFailedError or a StoreOpenError. */
+/**
+ * The log has run out of segment numbers. Applications see this as the `cause` of a StoreFailedError or StoreOpenError.
+ */
 export class SegmentNumbersError extends Error {
   override readonly name = 'SegmentNumbersError';
   readonly code = 'SEGMENT_NUMBERS_USED_UP';
 
   constructor() {
     super(
-      'its segment numbers are used up. Nothing that was stored is lost: stop the application, run `holdfast repair <dir> --to <new-dir>`, and go on with the new directory.',
+      'its segment numbers are used up. No data is lost. Stop the application, run `holdfast repair <dir> --to <new-dir>`, and restart with the new directory.',
     );
   }
 }
 
-/** Asked before a segment is made. @throws SegmentNumbersError */
+/**
+ * Call this before creating a segment.
+ * @throws SegmentNumbersError
+ */
 export function requireSegmentNumber(segmentNumber: number): void {
   if (segmentNumber > SEGMENT_NUMBER_MAX) throw new SegmentNumbersError();
 }

@@ -1,5 +1,5 @@
 const HIGH = 2 ** 32;
-/** The high half of 2^53: from here on a number is not exact. */
+/** The high word of 2^53, where integers stop being exact. */
 const HIGH_END = 2 ** 21;
 
 export function readU64(view: DataView, at: number): number {

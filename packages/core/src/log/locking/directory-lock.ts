@@ -5,7 +5,7 @@ import type { FileLock, FileSystem } from '../disk/file-system.js';
 export const LOCK_NAME = 'lock';
 
 /**
- * One owner a directory. The lock is the operating system's: nothing is left to clean when its owner is killed.
+ * Takes the directory's exclusive lock. It is an OS lock, so a killed owner leaves nothing to clean up.
  * @throws StoreLockedError
  */
 export function lockDirectory(fileSystem: FileSystem, directory: string): FileLock {

@@ -3,7 +3,7 @@ import { loadTryLock, type TryLock } from '../native-addons.js';
 
 /**
  * Windows locks are mandatory: no other process can read a locked range. So the lock covers one byte far past the
- * holder's note, which still conflicts with a lock on the whole file. macOS can only lock whole files.
+ * holder's PID record, which still conflicts with a lock on the whole file. macOS can only lock whole files.
  */
 const RANGE = process.platform === 'win32' ? { offset: 2 ** 30, length: 1 } : { offset: 0, length: 0 };
 

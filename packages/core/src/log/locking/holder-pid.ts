@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import process from 'node:process';
 
 /**
- * Who last noted in a lock file that they hold it; `undefined` where that cannot be read, or would name another process.
+ * Reads the PID recorded in a lock file. Returns `undefined` if it is unreadable or would be misleading.
  *
- * Each container counts its processes anew, and the application is often the first of its own. So a note with the number of this process that was
- * written before this process began is another's, whom that number does not name here.
+ * Each container has its own PID namespace, so the application often has the same PID in all of them. A record that has
+ * this process's PID but predates this process therefore comes from another container.
  *
- * @param beganMs when this process began, on the wall clock; left out where the number is only shown
+ * @param beganMs this process's wall-clock start time; omit it if the PID is only displayed
  */
 export function readHolderPid(path: string, beganMs = Number.NEGATIVE_INFINITY): number | undefined {
   try {
@@ -16,7 +16,7 @@ export function readHolderPid(path: string, beganMs = Number.NEGATIVE_INFINITY):
     const isOfOtherContainer = note.pid === process.pid && 'sinceMs' in note && Number(note.sinceMs) < beganMs;
     return typeof note.pid === 'number' && !isOfOtherContainer ? note.pid : undefined;
   } catch {
-    // The holder may be writing it at this moment.
+    // The holder may be in the middle of writing the file.
     return undefined;
   }
 }

@@ -19,11 +19,11 @@ afterEach(() => rmSync(directory, { recursive: true }));
 
 function take() {
   const lock = fileSystem.lock(path);
-  if ('holderPid' in lock) throw new Error('Somebody holds the lock.');
+  if ('holderPid' in lock) throw new Error('The lock is already held.');
   return lock;
 }
 
-it('sees who holds the lock, and makes no file where there is none', () => {
+it('reports the lock holder without creating a lock file', () => {
   expect(inspectLock(directory)).toEqual({ held: 'no', holderPid: undefined });
   expect(existsSync(path)).toBe(false);
   const lock = take();
@@ -32,13 +32,13 @@ it('sees who holds the lock, and makes no file where there is none', () => {
   expect(inspectLock(directory)).toEqual({ held: onLinux ? 'no' : 'unknown', holderPid: process.pid });
 });
 
-it('leaves the lock to others while it looks', () => {
+it('does not take the lock while inspecting it', () => {
   take().unlock();
   inspectLock(directory);
   take().unlock();
 });
 
-it('keeps owners out until it is let go, lets other readers in, and writes nothing', () => {
+it('excludes owners but not other readers while the shared lock is held, and writes nothing', () => {
   take().unlock();
   const before = { text: readFileSync(path, 'utf8'), changedMs: statSync(path).mtimeMs };
   const one = keepOwnersOut(directory);
@@ -49,7 +49,7 @@ it('keeps owners out until it is let go, lets other readers in, and writes nothi
   take().unlock();
 });
 
-it('says who has the directory open, and that nobody ever had', () => {
+it('returns undefined for a directory that was never opened, and the holder for one that is open', () => {
   expect(keepOwnersOut(directory)).toBeUndefined();
   const lock = take();
   expect(keepOwnersOut(directory)).toEqual({ holderPid: process.pid });

@@ -2,25 +2,28 @@ import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs
 import { join } from 'node:path';
 import process from 'node:process';
 import type { FileLock, LockHolder } from '../disk/file-system.js';
-import { codeOf } from '../error-code.js';
+import { codeOf } from '../disk/system-error.js';
 import { LOCK_NAME } from './directory-lock.js';
 import { tryLockFile } from './file-lock.js';
 import { readHolderPid } from './holder-pid.js';
 
-/** Every lock that the kernel holds. Linux only. */
+/** Lists every file lock on the system. Linux only. */
 const KERNEL_LOCKS = '/proc/locks';
-/** `1: OFDLCK ADVISORY  WRITE -1 fe:00:2253121 0 EOF`: kind, access, device and inode of the file. */
+/** Captures the inode from a line such as `1: OFDLCK ADVISORY  WRITE -1 fe:00:2253121 0 EOF`. */
 const EXCLUSIVE_LOCK = /^\d+: OFDLCK +ADVISORY +WRITE +-?\d+ [0-9a-f]+:[0-9a-f]+:(\d+) /;
 
-/** Whether a log directory is open somewhere at this moment. */
+/** Whether any process currently has a log directory open. */
 export interface LockState {
-  /** `unknown`: this system does not tell without taking the lock. */
+  /** `unknown` if the platform cannot report this without taking the lock. */
   readonly held: 'yes' | 'no' | 'unknown';
-  /** Who took the lock last. It may be long gone unless `held` is `yes`. */
+  /** The process that last took the lock. Unless `held` is `yes`, it may have exited. */
   readonly holderPid: number | undefined;
 }
 
-/** Looks at the lock of a directory and neither takes it nor writes anything, so that no open fails because somebody looked. */
+/**
+ * Reports the state of a directory's lock without taking it or writing anything, so it cannot make a concurrent open
+ * fail.
+ */
 export function inspectLock(directory: string): LockState {
   const path = join(directory, LOCK_NAME);
   const descriptor = openForReading(path);
@@ -33,8 +36,10 @@ export function inspectLock(directory: string): LockState {
 }
 
 /**
- * Keeps owners out of a directory until `unlock`, and writes nothing. Other readers that call this are not kept out.
- * @returns the lock, or who has the directory open, or `undefined` when it has no lock file: then nobody ever opened it.
+ * Takes a shared lock, which prevents a store from opening the directory until `unlock`. Other shared locks are
+ * allowed. Writes nothing.
+ * @returns the lock; the holder if a store has the directory open; or `undefined` if there is no lock file, which means
+ *   that the directory was never opened
  */
 export function keepOwnersOut(directory: string): Pick<FileLock, 'unlock'> | LockHolder | undefined {
   const path = join(directory, LOCK_NAME);

@@ -5,25 +5,28 @@ import type { Piece, PieceRing } from './chunk-ring.js';
 
 export interface FilledSegments {
   readonly files: readonly string[];
-  /** Where the first frame of each begins. */
+  /** The offset of the first frame in each file. */
   readonly framesAt: number;
   open(file: string): Pick<LogFile, 'read' | 'close'>;
 }
 
-/** The other side of `Prefetch`: fills the ring with frames that match their checksums, until all segments are begun or it is stopped. */
+/**
+ * The producer side of `Prefetch`: fills the ring with checksum-verified frames until every segment is claimed or the
+ * ring is stopped.
+ */
 export function fillPieces(ring: PieceRing, { files, framesAt, open }: FilledSegments): void {
   for (let index = ring.beginNextSegment(); index < files.length; index = ring.beginNextSegment()) {
     if (ring.isStopped) return;
     try {
       fillFrom(open(files[index]!), framesAt, ring);
     } catch {
-      // The other thread reads on by itself, and tells of the error if it meets it too.
+      // The consumer reads the rest of the segment itself, and reports the error if it also encounters it.
     }
     if (ring.vacant() !== undefined) ring.publish(0, 0);
   }
 }
 
-/** Up to the first thing that is no frame, or too large for a piece. Closes the file. */
+/** Publishes frames up to the first one that is invalid or larger than a chunk, then closes the file. */
 function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: PieceRing): void {
   try {
     let position = framesAt;
@@ -39,7 +42,7 @@ function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring:
   }
 }
 
-/** How far the piece consists of whole frames that match their checksums. */
+/** Returns the length of the chunk's prefix that consists of complete frames with valid checksums. */
 function summedBytes({ buffer, view }: Piece, length: number): number {
   let at = 0;
   while (at + FRAME_HEADER_BYTES <= length) {

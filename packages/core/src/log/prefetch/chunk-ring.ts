@@ -1,13 +1,15 @@
-/** Whole frames that follow each other in a file, and match their checksums. They begin where `buffer` does. */
+/** Consecutive complete frames with verified checksums, starting at the beginning of `buffer`. */
 export interface Piece {
   readonly buffer: Uint8Array;
   readonly view: DataView;
-  /** Where they begin and end in the file. A piece without bytes is the last of its segment. */
+  /** The frames' range in the file. An empty chunk marks the end of a segment. */
   start: number;
   end: number;
 }
 
-/** Cells of 32 bits behind the pieces. From `bounds` on there are two for each piece. */
+/**
+ * Indexes of the 32-bit control cells that follow the chunks. From `bounds` on, each chunk has a start and an end cell.
+ */
 const CELL = { nextSegment: 0, filled: 1, freed: 2, stopped: 3, bounds: 4 } as const;
 
 interface RingSize {
@@ -16,7 +18,7 @@ interface RingSize {
   readonly pieceBytes: number;
 }
 
-/** What both threads make their ring of. */
+/** The shared memory from which each thread constructs its side of the ring. */
 export interface RingMemory extends RingSize {
   readonly shared: SharedArrayBuffer;
 }
@@ -26,7 +28,10 @@ export function ringMemory(size: RingSize): RingMemory {
   return { ...size, shared: new SharedArrayBuffer(size.pieces * size.pieceBytes + cellsBytes) };
 }
 
-/** Hands pieces from one thread to another, in order and without a copy. A piece belongs to one of them at a time. */
+/**
+ * A single-producer, single-consumer ring that passes chunks between threads without copying. One thread owns a chunk
+ * at a time.
+ */
 export class PieceRing {
   readonly #cells: Int32Array;
   readonly #bounds: Uint32Array;
@@ -42,24 +47,24 @@ export class PieceRing {
     });
   }
 
-  /** For the thread that fills. @returns the index of the first segment that neither thread has begun */
+  /** Producer: claims the first segment that neither thread has started, and returns its index. */
   beginNextSegment(): number {
     return Atomics.add(this.#cells, CELL.nextSegment, 1);
   }
 
-  /** For the thread that takes, with each index in turn. @returns false if the other has begun that segment */
+  /** Consumer: claims a segment; call it for each index in order. Returns `false` if the producer claimed it first. */
   keepSegment(index: number): boolean {
     return Atomics.compareExchange(this.#cells, CELL.nextSegment, index, index + 1) === index;
   }
 
-  /** Waits for a piece to fill; it is the same one until `publish`. @returns `undefined` once the ring is stopped */
+  /** Producer: waits for a free chunk, and returns the same one until `publish`. Returns `undefined` once stopped. */
   vacant(): Piece | undefined {
     const filled = Atomics.load(this.#cells, CELL.filled);
     if (!this.isStopped) this.#waitWhile(CELL.freed, filled - this.#pieces.length, Number.POSITIVE_INFINITY);
     return this.isStopped ? undefined : this.#pieces[filled % this.#pieces.length];
   }
 
-  /** More than half of the pieces wait for the thread that takes. */
+  /** Whether more than half of the chunks are waiting for the consumer. */
   get isWellFilled(): boolean {
     return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#pieces.length / 2;
   }
@@ -69,7 +74,10 @@ export class PieceRing {
     this.#raise(CELL.filled);
   }
 
-  /** Waits for a filled piece; it is the same one until `free`. @returns `undefined` if none came in time */
+  /**
+   * Consumer: waits for a filled chunk, and returns the same one until `free`. Returns `undefined` on timeout or once
+   * stopped.
+   */
   oldest(waitMs: number): Piece | undefined {
     const freed = Atomics.load(this.#cells, CELL.freed);
     if (this.isStopped || !this.#waitWhile(CELL.filled, freed, waitMs)) return undefined;
@@ -80,7 +88,9 @@ export class PieceRing {
     return piece;
   }
 
-  /** To wake the other thread costs this one time, so it is done for several pieces at once. */
+  /**
+   * Consumer: frees the oldest chunk. Waking the producer is costly, so it is woken only once the ring is half empty.
+   */
   free(): void {
     Atomics.add(this.#cells, CELL.freed, 1);
     if (!this.isWellFilled) Atomics.notify(this.#cells, CELL.freed);
@@ -90,7 +100,7 @@ export class PieceRing {
     return Atomics.load(this.#cells, CELL.stopped) !== 0;
   }
 
-  /** For the thread that takes: it wants no more. */
+  /** Consumer: signals the producer to exit. */
   stop(): void {
     this.#raise(CELL.stopped);
     this.#raise(CELL.freed);
@@ -101,7 +111,7 @@ export class PieceRing {
     Atomics.notify(this.#cells, cell);
   }
 
-  /** In a loop: a thread may be woken late, for a change that it has seen already. @returns whether the value changed in time */
+  /** Loops because a wakeup can be for a change that was already seen. Returns `false` on timeout. */
   #waitWhile(cell: number, value: number, waitMs: number): boolean {
     while (Atomics.load(this.#cells, cell) === value) {
       if (Atomics.wait(this.#cells, cell, value, waitMs) === 'timed-out') return false;

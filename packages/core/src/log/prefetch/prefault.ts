@@ -1,9 +1,9 @@
-/** The smallest that systems have. */
+/** The smallest page size of any supported system. */
 const PAGE_BYTES = 4096;
 
 /**
- * Has the system hand out the pages of this memory, which it does at the first write to each. No byte changes, even where another thread
- * is writing already: a zero is exchanged for a zero, in one step.
+ * Touches each page so that the OS allocates it now instead of on first write. Atomically replacing a zero with a zero
+ * changes nothing, even if another thread is already writing.
  */
 export function prefault({ buffer, byteOffset, byteLength }: ArrayBufferView): void {
   const bytes = new Uint8Array(buffer, byteOffset, byteLength);

@@ -1,6 +1,9 @@
 import type { Piece, PieceRing } from './chunk-ring.js';
 
-/** Has these segments read and summed beside the caller's thread. @returns `undefined` where that does not pay, or cannot be done */
+/**
+ * Starts reading and checksumming the segments on another thread. Returns `undefined` if that is impossible or not
+ * worthwhile.
+ */
 export type StartPrefetch = (
   segments: readonly { readonly file: string; readonly size: number }[],
 ) => Prefetch | undefined;
@@ -8,8 +11,8 @@ export type StartPrefetch = (
 type SendMemory = (views: readonly ArrayBufferView[]) => void;
 
 /**
- * What another thread has read and summed ahead (docs/internals/recovery.md, "A long log"). That thread judges nothing: whatever it leaves out, for
- * whatever reason, the caller reads and checks as it would without it.
+ * Consumes frames that another thread has read and checksummed (see docs/internals/recovery.md). This is purely an
+ * optimization: the caller reads and validates whatever that thread skips, for any reason.
  */
 export class Prefetch {
   readonly #ring: PieceRing;
@@ -18,24 +21,24 @@ export class Prefetch {
   #segments = 0;
   #hasPieces = false;
 
-  /** @param patienceMs how long a piece is waited for. After that the other thread counts as gone. */
+  /** @param patienceMs how long to wait for a chunk before assuming that the other thread has died */
   constructor(ring: PieceRing, patienceMs: number, send?: SendMemory) {
     this.#ring = ring;
     this.#patienceMs = patienceMs;
     this.#send = send;
   }
 
-  /** For each segment, in order. */
+  /** Call this once for each segment, in order. */
   beginSegment(): void {
     this.#hasPieces = !this.#ring.keepSegment(this.#segments++);
   }
 
-  /** Lets go of what is left of it. */
+  /** Frees the segment's remaining chunks. */
   endSegment(): void {
     this.pieceAt(Number.POSITIVE_INFINITY);
   }
 
-  /** The piece that holds this byte of the segment, if there is one. Those that end before it must not be looked at any more. */
+  /** Returns the chunk that contains `position`, if any. Earlier chunks are freed and must no longer be used. */
   pieceAt(position: number): Piece | undefined {
     while (this.#hasPieces) {
       const piece = this.#ring.oldest(this.#patienceMs);
@@ -50,10 +53,10 @@ export class Prefetch {
     return undefined;
   }
 
-  /** Has the pages of this memory fetched from the system, as far as the other thread can see it and has the time. */
+  /** Asks the other thread to prefault these views when it has time. */
   prefault(views: readonly ArrayBufferView[] | undefined): void {
     if (views === undefined || this.#ring.isStopped) return;
-    // Any other would be copied.
+    // postMessage would copy memory that is not shared.
     this.#send?.(views.filter(({ buffer }) => buffer instanceof SharedArrayBuffer));
   }
 

@@ -18,7 +18,7 @@ const FIRST_SEQ = 5;
 
 type Given = Partial<FrameHeader> & { readonly padding?: number };
 
-/** A segment's frames behind each other, valid but for what is given. */
+/** Builds a segment of consecutive frames that are valid except for the given overrides. */
 function makeFile(frames: readonly Given[]) {
   const system = new SimFileSystem(new SimDisk(), new SeededRandom(1));
   system.createDirectory('/log');
@@ -59,20 +59,20 @@ it('reads frames of all types to the end of the file', () => {
 });
 
 it.each<[string, Given[], string]>([
-  ['of another file', [{}, { salt: 78n }], 'another file'],
-  ['of another place', [{}, { offset: 256 }], 'another place'],
+  ['from another file', [{}, { salt: 78n }], 'another file'],
+  ['written for another offset', [{}, { offset: 256 }], 'another offset'],
   ['out of order', [{}, { seq: FIRST_SEQ }], 'out of order'],
-  ['behind a SEAL', [{ type: FRAME_TYPE.seal }, {}], 'follows the end of the segment'],
-  ['behind a CLOSE', [{ type: FRAME_TYPE.close }, {}], 'follows the end of the log'],
-  ['with other records', [{}, { recordsCrc: 1 }], 'do not match'],
-  ['with something in its padding', [{}, { padding: 1 }], 'padding'],
+  ['after a SEAL', [{ type: FRAME_TYPE.seal }, {}], 'follows the end of the segment'],
+  ['after a CLOSE', [{ type: FRAME_TYPE.close }, {}], 'follows the end of the log'],
+  ['with a wrong records checksum', [{}, { recordsCrc: 1 }], 'do not match'],
+  ['with non-zero padding', [{}, { padding: 1 }], 'padding'],
 ])('stops at a frame %s', (_what, frames, problem) => {
   const found = read(frames);
   expect(found.count).toBe(1);
   expect(found.problem).toContain(problem);
 });
 
-it('compares a length with the file before it makes room for it', () => {
+it("checks a frame's length against the file size before allocating a buffer", () => {
   const found = read([{}, { recordsBytes: 60 * 1024 * 1024, recordsCrc: 0 }]);
   expect(found).toMatchObject({ count: 1, problem: 'a frame is cut off' });
   expect(found.window.buffer.length).toBeLessThan(1024 * 1024);
@@ -81,9 +81,9 @@ it('compares a length with the file before it makes room for it', () => {
 it.each<[string, Given, boolean]>([
   ['a frame written after the sync', { durableUpTo: FIRST_SEQ + 1 }, true],
   ['a frame written before the sync', { durableUpTo: FIRST_SEQ }, false],
-  ['a frame of another file', { durableUpTo: FIRST_SEQ + 1, salt: 78n }, false],
-  ['a frame of another place', { durableUpTo: FIRST_SEQ + 1, offset: 8 }, false],
-])('takes %s for what it proves', (_what, later, proves) => {
+  ['a frame from another file', { durableUpTo: FIRST_SEQ + 1, salt: 78n }, false],
+  ['a frame written for another offset', { durableUpTo: FIRST_SEQ + 1, offset: 8 }, false],
+])('decides whether %s proves that an earlier frame was durable', (_what, later, proves) => {
   const { file, size } = makeFile([{}, { recordsCrc: 1 }, later]);
   const window = new ReadWindow();
   const reader = new FrameReader(file, window, { salt: SALT, firstSeq: FIRST_SEQ });

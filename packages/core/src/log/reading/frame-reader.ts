@@ -11,7 +11,7 @@ import {
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.js';
 import type { ReadWindow } from './read-window.js';
 
-/** A valid frame. Its bytes are `window.buffer` from `at` on, until the reader moves on. */
+/** A valid frame. Its bytes start at `at` in `window.buffer` and stay there until the reader advances. */
 export interface Frame {
   readonly header: FrameHeader;
   readonly headerCrc: number;
@@ -22,19 +22,22 @@ export interface Frame {
 export interface WalkedSegment {
   readonly salt: bigint;
   readonly firstSeq: number;
-  /** No frame begins at it or behind: of the tail, `LogFile.dataEnd`; of a sealed segment the end of the file, which is left out. */
+  /**
+   * No frame starts at or after this offset. Pass `LogFile.dataEnd()` for the tail; omit it for a sealed segment to
+   * read to the end of the file.
+   */
   readonly dataEnd?: number | undefined;
 }
 
-/** Walks the frames of one segment from the first on, and checks each completely. */
+/** Iterates over a segment's frames from the start, fully validating each one. */
 export class FrameReader {
-  /** Where the next frame begins: the end of the last valid one. */
+  /** The end of the last valid frame, where the next one starts. */
   position = SEGMENT_HEADER_BYTES;
   nextSeq: number;
   /** The last valid frame's header; `undefined` before the first. */
   last: FrameHeader | undefined;
   lastCrc = 0;
-  /** Why the walk stopped before the end of the data; `undefined` when it reached it. */
+  /** Why reading stopped early; `undefined` if it reached the end of the data. */
   problem: string | undefined;
   readonly #window: ReadWindow;
   readonly #salt: bigint;
@@ -58,7 +61,7 @@ export class FrameReader {
     return this.#dataEnd;
   }
 
-  /** The next valid frame; `undefined` at the end of the data or where there is none (see `problem`). */
+  /** Returns the next frame, or `undefined` at the end of the data or at an invalid frame (see `problem`). */
   next(): Frame | undefined {
     if (this.position >= this.#dataEnd || this.problem !== undefined) return undefined;
     const frame = this.#check();
@@ -78,11 +81,11 @@ export class FrameReader {
     let at = window.load(this.position, FRAME_HEADER_BYTES);
     if (at < 0) return 'a frame header is cut off';
     const header = decodeFrameHeader(window.buffer, window.view, at);
-    if (header === undefined) return 'there is no frame header';
+    if (header === undefined) return 'the frame header is missing or invalid';
     const misplaced = this.#misplaced(header);
     if (misplaced !== undefined) return misplaced;
     const bytes = frameBytes(header.recordsBytes);
-    // Compared before anything of that size is allocated.
+    // Check the length first, so that a corrupt one cannot cause a huge allocation.
     if (bytes > this.#size - this.position) return 'a frame is cut off';
     at = window.load(this.position, bytes);
     if (at < 0) return 'a frame is cut off';
@@ -91,13 +94,14 @@ export class FrameReader {
     if (window.isSummed) window.warm(start, end);
     const matches = window.isSummed || crc32c(window.buffer, start, end, 0, window.view) === header.recordsCrc;
     if (!matches) return 'records do not match their checksum';
-    for (let index = end; index < at + bytes; index++) if (window.buffer[index] !== 0) return 'padding is not zero';
+    for (let index = end; index < at + bytes; index++)
+      if (window.buffer[index] !== 0) return 'the frame padding is not zero';
     return { header, headerCrc: frameHeaderCrc(window.view, at), at, bytes };
   }
 
   #misplaced(header: FrameHeader): string | undefined {
-    if (header.salt !== this.#salt) return 'a frame of another file stands here';
-    if (header.offset !== this.position) return 'a frame of another place stands here';
+    if (header.salt !== this.#salt) return 'the frame belongs to another file';
+    if (header.offset !== this.position) return 'the frame was written for another offset';
     if (header.seq !== this.nextSeq) return 'a frame is out of order';
     const after = this.last?.type;
     if (after === FRAME_TYPE.seal) return 'a frame follows the end of the segment';
@@ -107,9 +111,9 @@ export class FrameReader {
 }
 
 /**
- * Looks behind the place where a frame is not valid for the proof that it had been durable: a header that was written after its
- * sync had returned.
- * @returns the offset of such a header
+ * Scans past an invalid frame for proof that the frame was once durable: a later header, written after that frame's
+ * sync completed. Such proof distinguishes corruption from a torn write.
+ * @returns the offset of that header, if there is one
  */
 export function findEvidence(
   window: ReadWindow,

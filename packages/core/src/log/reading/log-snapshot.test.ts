@@ -20,7 +20,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true }));
 
-/** A file system that lets something happen once, right after the first call of this kind, or a later one. */
+/** A file system that runs a callback once, right after the given call of `method`. */
 function interrupted(method: 'list' | 'open', happen: () => void, call = 1): Pick<FileSystem, 'list' | 'open'> {
   const system = new NodeFileSystem();
   let calls = 0;
@@ -41,19 +41,22 @@ function textsOf(snapshot: LogSnapshot): string[] {
   });
 }
 
-describe('what happens while it is taken', () => {
-  it.each(['list', 'open'] as const)('a next segment, and a last frame before it (after %s)', (method) => {
-    const rotate = () => {
-      write(3, 'three');
-      writeFileSync(path(2), 'SEAL', { flag: 'a' });
-    };
-    const snapshot = LogSnapshot.take(interrupted(method, rotate), directory);
-    // Never the last frame of a segment without the segment that follows.
-    expect(textsOf(snapshot)).toEqual(['one', 'twoSEAL', 'three']);
-    snapshot.close();
-  });
+describe('changes while a snapshot is being taken', () => {
+  it.each(['list', 'open'] as const)(
+    'includes both the SEAL and the new segment of a rotation (after %s)',
+    (method) => {
+      const rotate = () => {
+        write(3, 'three');
+        writeFileSync(path(2), 'SEAL', { flag: 'a' });
+      };
+      const snapshot = LogSnapshot.take(interrupted(method, rotate), directory);
+      // A snapshot never contains a SEAL without the following segment.
+      expect(textsOf(snapshot)).toEqual(['one', 'twoSEAL', 'three']);
+      snapshot.close();
+    },
+  );
 
-  it('a first segment that is removed', () => {
+  it('omits a first segment that is removed', () => {
     const snapshot = LogSnapshot.take(
       interrupted('list', () => rmSync(path(1))),
       directory,
@@ -62,7 +65,7 @@ describe('what happens while it is taken', () => {
     snapshot.close();
   });
 
-  it('a segment that is replaced by its copy before the next one has a frame', () => {
+  it('stays consistent when recovery replaces a segment with its copy', () => {
     write(3, '');
     const replace = () => {
       write(9, 'two copied');
@@ -70,14 +73,14 @@ describe('what happens while it is taken', () => {
       write(3, 'three');
     };
     const snapshot = LogSnapshot.take(interrupted('open', replace, 2), directory);
-    // Never the old one together with what was written after its copy.
+    // A snapshot never combines the replaced file with data written after the replacement.
     expect(textsOf(snapshot)).toEqual(['one', 'two', '']);
     snapshot.close();
   });
 });
 
-describe('what happens after it was taken', () => {
-  it('is not seen: appended bytes, new and removed files', () => {
+describe('changes after a snapshot was taken', () => {
+  it('ignores appended bytes, new files and removed files', () => {
     const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
     writeFileSync(path(2), ' and more', { flag: 'a' });
     write(3, 'three');
@@ -88,7 +91,7 @@ describe('what happens after it was taken', () => {
     snapshot.close();
   });
 
-  it('never ends before data that it tells of: what is appended while a file is looked at', () => {
+  it('keeps dataEnd within size when a file grows while it is measured', () => {
     const system = new NodeFileSystem();
     const appending: Pick<FileSystem, 'list' | 'open'> = {
       list: (of) => system.list(of),
@@ -112,7 +115,7 @@ describe('what happens after it was taken', () => {
     snapshot.close();
   });
 
-  it('is not taken for data that was there: what is written over zeros', () => {
+  it('ignores data written over preallocated zeros', () => {
     writeFileSync(path(2), `two${'\0'.repeat(5000)}`);
     const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
     writeFileSync(path(2), `two and more${'\0'.repeat(4991)}`);
@@ -121,7 +124,7 @@ describe('what happens after it was taken', () => {
   });
 });
 
-it('refuses everything but reading', () => {
+it('rejects every write operation', () => {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   const file = snapshot.open(path(1), 'read');
   const refusals = [
@@ -131,11 +134,11 @@ it('refuses everything but reading', () => {
     () => file.write(new Uint8Array(1), 0),
     () => file.sync(),
   ];
-  for (const refused of refusals) expect(refused).toThrow('only read');
+  for (const refused of refusals) expect(refused).toThrow('read-only');
   snapshot.close();
 });
 
-it('leaves folders under the name of a segment to whoever reads it', () => {
+it('lists a directory that is named like a segment, and fails only when it is opened', () => {
   mkdirSync(path(3));
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   expect(snapshot.segmentNames).toHaveLength(3);
@@ -143,14 +146,14 @@ it('leaves folders under the name of a segment to whoever reads it', () => {
   snapshot.close();
 });
 
-describe('its fingerprint', () => {
+describe('fingerprint', () => {
   const fingerprint = () => {
     const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
     snapshot.close();
     return snapshot.fingerprint;
   };
 
-  it('is the same while nothing is written, and another one after that', () => {
+  it('changes only when the log changes', () => {
     const before = fingerprint();
     expect(fingerprint()).toBe(before);
     writeFileSync(path(2), '!', { flag: 'a' });
@@ -160,7 +163,7 @@ describe('its fingerprint', () => {
     expect(fingerprint()).not.toBe(longer);
   });
 
-  it('is another one where zeros were written over', () => {
+  it('changes when preallocated zeros are overwritten', () => {
     writeFileSync(path(2), `two${'\0'.repeat(5000)}`);
     const before = fingerprint();
     writeFileSync(path(2), `two!${'\0'.repeat(4999)}`);

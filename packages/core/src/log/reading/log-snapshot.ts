@@ -1,22 +1,21 @@
 import { basename, join } from 'node:path';
 import { StoreOpenError } from '@holdfast/contract';
 import type { DirectoryEntry, FileSystem, LogFile } from '../disk/file-system.js';
-import { codeOf } from '../error-code.js';
+import { codeOf } from '../disk/system-error.js';
 import { SEGMENT_HEADER_BYTES } from '../format/segment-header.js';
 import { parseSegmentName } from '../format/segment-name.js';
 import { missingSegment } from '../recovery/segment-chain.js';
 import { readUpTo } from './read-window.js';
 
-/** Taking one takes a moment, in which a running store may start or remove a segment; then it is taken anew. */
+/** A running store may add or remove a segment while a snapshot is being taken, which forces a retry. */
 const TRIES_MAX = 100;
 
 /**
- * The segments of a directory as they were at one moment, also while a store is writing to them: all files are opened at once and
- * their ends kept. What a store appends later is not seen, and what it removes can still be read. It is a FileSystem that refuses to
- * write, so whoever reads through it cannot change anything.
+ * A read-only FileSystem that shows a directory's segments at one point in time, even while a store is writing to them.
+ * It opens all files up front and records their sizes, so later appends are invisible and removed files stay readable.
  *
- * A segment gets its last frame only when its successor is there to be listed. So the last one is looked at first, and a
- * second listing that equals the first one shows that all of them belong together.
+ * A segment is sealed only after its successor exists. Files are therefore opened newest first, and an unchanged second
+ * listing proves that they are consistent.
  */
 export class LogSnapshot implements FileSystem {
   readonly directory: string;
@@ -29,7 +28,7 @@ export class LogSnapshot implements FileSystem {
     this.#files = files;
   }
 
-  /** @throws the error of the operating system: the directory or a file cannot be read */
+  /** @throws the operating system's error if the directory or a file cannot be read */
   static take(fileSystem: Pick<FileSystem, 'list' | 'open'>, directory: string): LogSnapshot {
     for (let tries = 1; ; tries++) {
       const entries = fileSystem.list(directory);
@@ -38,25 +37,28 @@ export class LogSnapshot implements FileSystem {
       const snapshot = new LogSnapshot(directory, entries, files);
       if (complete && sameSegments(entries, fileSystem.list(directory))) return snapshot;
       snapshot.close();
-      if (tries === TRIES_MAX) throw new Error(`${directory} did not hold still for one moment in ${TRIES_MAX} tries.`);
+      if (tries === TRIES_MAX)
+        throw new Error(
+          `Could not take a snapshot of ${directory}: its segments changed during each of ${TRIES_MAX} attempts. Try again when the store is less busy.`,
+        );
     }
   }
 
-  /** Differs from that of an earlier one where something was written between them: what segments hold only grows, or comes and goes. */
+  /** Changes whenever the log is written to, because segments are only ever appended to, added or removed. */
   get fingerprint(): string {
     let written = 0;
     for (const file of this.#files.values()) written += file.dataEnd();
     return `${this.segmentNames.join()} ${written}`;
   }
 
-  /** Bytes of all segments. */
+  /** The total size of all segments. */
   get bytes(): number {
     let sum = 0;
     for (const file of this.#files.values()) sum += file.size();
     return sum;
   }
 
-  /** Names of the segments, in order; also of those that are no regular files. */
+  /** Segment names in order, including entries that are not regular files. */
   get segmentNames(): readonly string[] {
     return segmentNames(this.#entries);
   }
@@ -86,7 +88,10 @@ export class LogSnapshot implements FileSystem {
     const file = this.#files.get(path);
     if (file !== undefined) return file;
     if (!this.segmentNames.includes(basename(path))) throw missingSegment(path);
-    throw new StoreOpenError(path, 'a segment must be a regular file. Move it away if it is not yours.');
+    throw new StoreOpenError(
+      path,
+      'a segment must be a regular file. If this entry is not part of the log, move it out of the directory.',
+    );
   }
 
   freeBytes(): undefined {
@@ -112,7 +117,7 @@ class SnapshotFile implements LogFile {
 
   constructor(file: LogFile) {
     this.#file = file;
-    // The data first: what is appended in between lies behind it, and a frame that begins before it ends within the size.
+    // Read dataEnd before size, so that a frame that starts before dataEnd ends within size despite concurrent appends.
     this.#dataEnd = file.dataEnd();
     this.#size = file.size();
   }
@@ -121,7 +126,7 @@ class SnapshotFile implements LogFile {
     return this.#size;
   }
 
-  /** Whoever reads frames asks for none that begins behind it: room that was made ahead may have been written to since. */
+  /** Readers must ignore frames that start past this offset: the preallocated space may have been overwritten since. */
   dataEnd(): number {
     return this.#dataEnd;
   }
@@ -131,7 +136,7 @@ class SnapshotFile implements LogFile {
     return this.#file.read(left < into.length ? into.subarray(0, left) : into, position);
   }
 
-  /** Stays open for the next reader. */
+  /** Does nothing: the file stays open until the snapshot is closed. */
   close(): void {}
 
   detach(): void {
@@ -161,10 +166,10 @@ class SnapshotFile implements LogFile {
 }
 
 function refuse(): never {
-  throw new Error('A snapshot of a log is only read.');
+  throw new Error('A log snapshot is read-only.');
 }
 
-/** @returns false when a file vanished meanwhile */
+/** @returns `false` if a file was removed after the listing */
 function openLastFirst(
   fileSystem: Pick<FileSystem, 'open'>,
   directory: string,

@@ -5,7 +5,7 @@ import { ReadAhead } from './read-ahead.js';
 const RECORD_BYTES = 100;
 const CONTENTS = Uint8Array.from({ length: 1_000_000 }, (_, index) => (index * 7 + (index >> 8)) & 255);
 
-/** A file in memory that counts what is asked of it. */
+/** An in-memory file that records the size of each read. */
 function countingFile(contents = CONTENTS) {
   const asked: number[] = [];
   const file = {
@@ -26,7 +26,7 @@ function read(ahead: ReadAhead, file: LogFile, offset: number, bytes: number, wr
   return buffer.subarray(offset - start, offset - start + bytes);
 }
 
-it('reads ahead in several places that are asked for in turn', () => {
+it('reads ahead for several interleaved sequences', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (let step = 0; step < 20_000; step += RECORD_BYTES) {
@@ -37,14 +37,14 @@ it('reads ahead in several places that are asked for in turn', () => {
   expect(asked.length).toBeLessThan(20);
 });
 
-it('reads little for a few records that follow each other, and nothing between those that lie far apart', () => {
+it('reads ahead only slightly for a short sequence, and not at all for distant records', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [0, 100, 200_000, 400_000]) read(ahead, file, offset, RECORD_BYTES);
   expect(asked).toEqual([100, 400, 100, 100]);
 });
 
-it('reads records that follow each other in pieces, with gaps between them', () => {
+it('reads sequential records in chunks, even with gaps between them', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
@@ -54,7 +54,7 @@ it('reads records that follow each other in pieces, with gaps between them', () 
   expect(Math.max(...asked)).toBe(64 * 1024);
 });
 
-it('reads records in descending order in pieces, down to the start of the file', () => {
+it('reads records in descending order in chunks, down to the start of the file', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 999_900; offset >= 0; offset -= 3 * RECORD_BYTES) {
@@ -64,21 +64,21 @@ it('reads records in descending order in pieces, down to the start of the file',
   expect(Math.max(...asked)).toBe(64 * 1024);
 });
 
-it('reads no more than a record where the next one lies elsewhere', () => {
+it('reads only the requested bytes for random access', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [600_000, 300_000, 0]) expect(read(ahead, file, offset, 50)).toEqual(record(offset, 50));
   expect(asked).toEqual([50, 50, 50]);
 });
 
-it('goes back inside the piece that it holds without another call', () => {
+it('serves an earlier record from the cached chunk', () => {
   const { file, asked } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [0, 100, 400, 200]) expect(read(ahead, file, offset, 100)).toEqual(record(offset));
   expect(asked.length).toBe(2);
 });
 
-it('keeps two files apart, and what it gave out unchanged', () => {
+it('keeps files separate and never overwrites returned bytes', () => {
   const one = countingFile();
   const other = countingFile(CONTENTS.toReversed());
   const ahead = new ReadAhead();
@@ -89,7 +89,7 @@ it('keeps two files apart, and what it gave out unchanged', () => {
   expect(given).toEqual([0, 100, 200].map((offset) => record(offset)));
 });
 
-it('sees what was appended after a piece was read, and the end of the file', () => {
+it('stops at the end of the file and sees later appends', () => {
   const contents = new Uint8Array(300);
   let size = 200;
   const file = {
@@ -108,7 +108,7 @@ it('sees what was appended after a piece was read, and the end of the file', () 
   expect(read(ahead, file, 200, 100)).toEqual(new Uint8Array(100).fill(9));
 });
 
-it('remembers nothing behind the end of what was written, where zeros may stand for what is to come', () => {
+it('does not cache preallocated zeros past the written end', () => {
   const contents = new Uint8Array(300).fill(9, 0, 200);
   const { file } = countingFile(contents);
   const ahead = new ReadAhead();
@@ -117,7 +117,7 @@ it('remembers nothing behind the end of what was written, where zeros may stand 
   expect(read(ahead, file, 200, 100, 300)).toEqual(new Uint8Array(100).fill(7));
 });
 
-it('reads a record that is larger than a piece whole', () => {
+it('reads a record that is larger than a chunk', () => {
   const { file } = countingFile();
   const ahead = new ReadAhead();
   read(ahead, file, 0, 100);

@@ -1,15 +1,21 @@
 import type { LogFile } from '../disk/file-system.js';
 import { readUpTo } from './read-window.js';
 
-/** A run that goes on reads four times as much each time, up to this. To read more at once takes longer than a whole step of compaction may. */
+/**
+ * Each sequential read grows by a factor of GROWTH, up to this size. A larger read would exceed the time budget of a
+ * compaction step.
+ */
 const PIECE_BYTES_MAX = 64 * 1024;
 const GROWTH = 4;
-/** A record so far behind a piece still follows it: to read what lies between costs about as much as a call. */
+/**
+ * A record within this distance of a chunk still counts as sequential: reading the gap costs about as much as a system
+ * call.
+ */
 const GAP_BYTES_MAX = 8 * 1024;
-/** Each queue with a backlog reads in a place of its own, and so does compaction. */
+/** The number of sequential runs tracked. Each queue with a backlog reads its own region, as does compaction. */
 const PIECES_MAX = 16;
 
-/** Bytes of a file from `start` on. They are never written over, so what points into them stays valid. */
+/** A range of a file, starting at `start`. The buffer is never reused, so views into it stay valid. */
 export class FilePiece {
   readonly start: number;
   readonly end: number;
@@ -24,27 +30,26 @@ export class FilePiece {
   }
 }
 
-/** Records of one file that are asked for one behind the other, and what was read for them last. */
+/** A sequence of nearby reads in one file, with its most recent chunk. */
 interface Run {
   readonly file: LogFile;
   piece: FilePiece;
 }
 
 /**
- * Reads records that lie behind each other in pieces, because a call for each costs more than all that is done with it: a long
- * backlog that is not in memory any more is worked off in the order of the log. Records here and there are read alone.
- * Records that are requested in descending order, as by a search, are read in batches too.
+ * Batches sequential record reads into chunks, because one system call per record would dominate the cost of draining a
+ * backlog that is no longer in memory. Descending order, as used by searches, is batched too. Random reads fetch only
+ * the record.
  *
- * Only for bytes that do not change any more.
+ * Use it only for bytes that no longer change.
  */
 export class ReadAhead {
-  /** The one that was used last is the first. */
+  /** Most recently used first. */
   readonly #runs: Run[] = [];
 
   /**
-   * A piece with `bytes` bytes from `offset` on in it; fewer where the file ends before.
-   *
-   * @param writtenEnd where the bytes end that do not change any more: room that was made behind them must not be remembered as zeros
+   * Returns a chunk that contains `bytes` bytes from `offset`, or fewer at the end of the file.
+   * @param writtenEnd the end of the immutable data; the preallocated zeros after it must not be cached
    */
   read(file: LogFile, offset: number, bytes: number, writtenEnd = Number.POSITIVE_INFINITY): FilePiece {
     if (bytes > PIECE_BYTES_MAX) return readPiece(file, offset, bytes);
@@ -57,7 +62,7 @@ export class ReadAhead {
     return run.piece;
   }
 
-  /** A piece that ends with the record, if the record lies shortly before the piece of a run. */
+  /** Extends a descending run: if the record is just before a run's chunk, reads a chunk that ends with the record. */
   #readBehind(file: LogFile, offset: number, bytes: number): FilePiece | undefined {
     const end = offset + bytes;
     const run = this.#runs.find(
@@ -87,7 +92,7 @@ export class ReadAhead {
   }
 }
 
-/** `bytes` bytes from `offset` on; fewer where the file ends before. */
+/** Reads `bytes` bytes from `offset`, or fewer at the end of the file. */
 export function readPiece(file: LogFile, offset: number, bytes: number): FilePiece {
   return new FilePiece(offset, readUpTo(file, offset, bytes));
 }

@@ -2,14 +2,14 @@ import type { LogFile } from '../disk/file-system.js';
 import type { Piece } from '../prefetch/chunk-ring.js';
 import type { Prefetch } from '../prefetch/prefetch.js';
 
-/** Small enough to stay in the processor's cache while it is read and summed. */
+/** Small enough to stay in the CPU cache while it is read and checksummed. */
 const WINDOW_BYTES = 512 * 1024;
 const CACHE_LINE_BYTES = 64;
 const START_BYTES = 16 * 1024;
 
 /**
- * A piece of a file in memory, moved along as it is read. One window serves many files, and memory is bounded by the largest
- * piece asked for.
+ * A sliding buffer over a file. One window can be reused for many files; its memory is bounded by the largest range
+ * requested.
  */
 export class ReadWindow {
   #own = new Uint8Array(START_BYTES);
@@ -27,12 +27,12 @@ export class ReadWindow {
     this.#prefetch = prefetch;
   }
 
-  /** The frames that it shows are known to match their checksums. */
+  /** Whether the prefetch thread has already verified the checksums of the frames in the window. */
   get isSummed(): boolean {
     return this.#showsPiece;
   }
 
-  /** Goes to the beginning of a file of this size. */
+  /** Switches to the start of another file. */
   use(file: LogFile, size: number): void {
     this.#file = file;
     this.#start = 0;
@@ -41,8 +41,8 @@ export class ReadWindow {
   }
 
   /**
-   * Brings [position, position + bytes) of the file into `buffer`.
-   * @returns where it begins there, until the next call; -1 when the file ends before.
+   * Loads [position, position + bytes) of the file into `buffer`.
+   * @returns the range's offset in `buffer`, valid until the next call, or -1 if the file is too short
    */
   load(position: number, bytes: number): number {
     const at = position - this.#start;
@@ -54,14 +54,14 @@ export class ReadWindow {
   }
 
   /**
-   * Reads a byte of each line of the processor's cache in a range of `buffer`. Another core wrote them, and this asks it for many at once, where
-   * a walk from record to record would wait for each (`npm run bench -- --only recovery-backlog`).
+   * Pulls a range of `buffer` into the CPU cache by reading one byte per cache line. Another core wrote these lines;
+   * fetching them in bulk avoids a stall on each record.
    */
   warm(start: number, end: number): void {
     const { buffer } = this;
     let bits = 0;
     for (let at = start; at < end; at += CACHE_LINE_BYTES) bits |= buffer[at]!;
-    // Kept, or the compiler would leave the loop out.
+    // Store the result so that the compiler cannot eliminate the loop.
     this.warmedBits = bits;
   }
 
@@ -103,7 +103,7 @@ export class ReadWindow {
   }
 }
 
-/** `bytes` bytes from `position` on; fewer where the file ends before. */
+/** Reads `bytes` bytes from `position`, or fewer at the end of the file. */
 export function readUpTo(file: Pick<LogFile, 'read'>, position: number, bytes: number): Uint8Array<ArrayBuffer> {
   const buffer = new Uint8Array(bytes);
   let length = 0;

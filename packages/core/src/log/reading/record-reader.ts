@@ -7,10 +7,10 @@ import { type FilePiece, type ReadAhead, readPiece } from './read-ahead.js';
 
 /** Descriptors kept open for reading. */
 const OPEN_FILES_MAX = 32;
-/** Read at once when the length is not known: enough for most records, also with the stack of an error. */
+/** The first read size for a record of unknown length. Most records fit, even those with a stack trace. */
 const GUESS_BYTES = 2048;
 
-/** Reads single records of sealed segments. Keeps the files it used last open. */
+/** An LRU cache of open segment files, for reading individual records. */
 export class RecordReader {
   readonly #fileSystem: FileSystem;
   readonly #files = new Map<string, LogFile>();
@@ -32,7 +32,7 @@ export class RecordReader {
     return file;
   }
 
-  /** The file is about to be removed: an open descriptor would keep its bytes on the disk. */
+  /** Closes a file that is about to be removed; an open descriptor would keep its disk space allocated. */
   forget(path: string): void {
     this.#files.get(path)?.close();
     this.#files.delete(path);
@@ -43,7 +43,7 @@ export class RecordReader {
     this.#files.clear();
   }
 
-  /** Last in a map is last used. */
+  /** Moves the file to the end of the map, which is kept in order of use. */
   #use(path: string, file: LogFile): void {
     this.#files.delete(path);
     this.#files.set(path, file);
@@ -60,18 +60,17 @@ export class RecordReader {
   }
 }
 
-/** Where a record lies in a file. */
 export interface RecordPlace {
   readonly path: string;
   readonly offset: number;
   readonly location: number;
-  /** Where the bytes of the file end that do not change any more; left out of a file of which none do. */
+  /** The end of the immutable data in the active segment. Omitted for a sealed segment. */
   readonly writtenEnd?: number;
 }
 
 /**
- * A record whose bytes stay, checked.
- * @param recordBytes its length where that is known; another one is damage then
+ * Reads and verifies a record. Its bytes stay valid after later reads.
+ * @param recordBytes the expected length, if known; a different length is corruption
  * @throws LogCorruptError
  */
 export function readRecord(
@@ -86,12 +85,15 @@ export function readRecord(
   const first = readPiece(file, place.offset, GUESS_BYTES);
   if (first.buffer.length < RECORD_HEADER_BYTES) return checkedRecord(first, undefined, place);
   const found = RECORD_HEADER_BYTES + first.view.getUint32(0, true);
-  // A damaged length must not make anything large.
+  // A corrupt length must not cause a huge allocation.
   if (found <= first.buffer.length || found > LIMITS.frameBytesMax) return checkedRecord(first, undefined, place);
   return checkedRecord(readPiece(file, place.offset, found), undefined, place);
 }
 
-/** The record at a place in a piece of its file, checked. @throws LogCorruptError */
+/**
+ * Verifies and returns a record inside a chunk.
+ * @throws LogCorruptError
+ */
 export function checkedRecord(
   { buffer: bytes, view, start }: FilePiece,
   recordBytes: number | undefined,
@@ -105,7 +107,7 @@ export function checkedRecord(
   cursor.view = view;
   cursor.point(at, place.location);
   if (cursor.recordBytes !== (recordBytes ?? cursor.recordBytes)) {
-    throw new LogCorruptError(place.path, place.offset, 'a record has another length than it had');
+    throw new LogCorruptError(place.path, place.offset, 'a record does not have the expected length');
   }
   if (cursor.recordBytes > left || !recordMatches(bytes, view, at, cursor.recordBytes)) {
     throw new LogCorruptError(place.path, place.offset, 'a record does not match its checksum');

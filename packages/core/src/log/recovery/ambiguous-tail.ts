@@ -4,17 +4,21 @@ import { FRAME_HEADER_BYTES, FRAME_TYPE, FRAME_TYPE_AT } from '../format/frame-c
 import { readUpTo } from '../reading/read-window.js';
 import type { ReadSegment } from './segment-chain.js';
 
-/** Whether the bytes behind the last valid frame may have been a commit. None follows a CLOSE or a SEAL. To be asked before they are cut. */
+/**
+ * Whether the bytes after the last valid frame could have been a commit. No commit can follow a CLOSE or SEAL frame.
+ * Call this before the tail is truncated.
+ */
 export function isAmbiguous(tail: ReadSegment, fileSystem: FileSystem): boolean {
   const bytes = tail.dataEnd - tail.end;
   if (bytes === 0 || tail.last?.type === FRAME_TYPE.close || tail.last?.type === FRAME_TYPE.seal) return false;
   if (bytes > FRAME_HEADER_BYTES) return true;
-  // The records behind a header may have become zeros: only its type tells a commit from a frame that never had any.
+  // The records after a header may have been zeroed, so only the frame type distinguishes a commit from a frame that
+  // never had records.
   const type = typeOfCutFrame(tail, fileSystem);
   return type === FRAME_TYPE.records || type === 0;
 }
 
-/** 0 where that byte is gone, too. */
+/** Returns 0 if the type byte is lost too. */
 function typeOfCutFrame(tail: ReadSegment, fileSystem: FileSystem): number {
   const file = fileSystem.open(tail.file, 'read');
   try {
@@ -25,6 +29,10 @@ function typeOfCutFrame(tail: ReadSegment, fileSystem: FileSystem): number {
 }
 
 export function ambiguousTailError(tail: ReadSegment): LogCorruptError {
-  const what = `its last ${tail.dataEnd - tail.end} bytes are a commit that a crash cut short, or one that was damaged later`;
-  return new LogCorruptError(tail.file, tail.end, `${what}, and strictTail is set (an open without it cuts them off)`);
+  const what = `its last ${tail.dataEnd - tail.end} bytes are a commit that was either interrupted by a crash or damaged later`;
+  return new LogCorruptError(
+    tail.file,
+    tail.end,
+    `${what}. strictTail forbids truncating them; to discard them, open the store once without strictTail`,
+  );
 }

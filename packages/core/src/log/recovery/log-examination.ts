@@ -11,11 +11,11 @@ import { FrameReader, findEvidence } from '../reading/frame-reader.js';
 import { ReadWindow, readUpTo } from '../reading/read-window.js';
 import { checkNeighbours, checkPrevious, type FoundSegment, type ReadSegment } from './segment-chain.js';
 
-/** Called while a log is read, in order. What is passed is valid only during the call. */
+/** Callbacks invoked in log order. Their arguments are valid only during the call. */
 export interface LogVisitor {
   segment?(file: string, header: SegmentHeader): void;
   frame?(file: string, header: FrameHeader): void;
-  /** May go through the records of a frame by itself. Those that it leaves are given to `record`. */
+  /** Can consume a frame's records in bulk. Any that it leaves are passed to `record`. */
   frameRecords?(frame: FrameRecords): void;
   record?(record: LogRecord): void;
   memoryAhead?: LogReplay['memoryAhead'];
@@ -30,26 +30,26 @@ export function replayVisitor(replay: LogReplay): LogVisitor {
   };
 }
 
-/** What is in a directory, and what may be done about it. Nothing has been written. */
+/** The result of reading a log directory, from which recovery decides what to do. */
 export interface LogExamination {
-  /** The live segments that hold anything, in order. The last one is the tail. */
+  /** The live segments, in order, excluding `unused`. The last one is the tail. */
   readonly segments: readonly ReadSegment[];
-  /** A last segment without a frame: it was being started when its process ended. */
+  /** A last segment with no frames, left by a process that exited before writing to it. */
   readonly unused: FoundSegment | undefined;
-  /** Segments that compaction left behind. */
+  /** Segments that compaction has retired but not yet removed. */
   readonly retired: readonly FoundSegment[];
-  /** Names of files that were being made. */
+  /** The names of leftover temporary files. */
   readonly temporary: readonly string[];
-  /** The tail ends with a CLOSE at its end, and nothing is after it. */
+  /** Whether the log was closed cleanly: the tail's last bytes are a CLOSE frame. */
   readonly clean: boolean;
   readonly bytesRead: number;
   readonly records: number;
 }
 
 /**
- * Reads a whole log and judges it (docs/internals/log-format.md, "Opening"). Writes nothing and takes no lock, so a tool may use it on a
- * directory that is in use: the end of its last segment may look torn then.
- * @throws LogCorruptError, LogVersionError, StoreOpenError, and what the visitor throws
+ * Reads and validates a whole log (see docs/internals/log-format.md). Writes nothing and takes no lock, so tools can
+ * run it on a directory that is in use; the last segment may then appear torn.
+ * @throws LogCorruptError, LogVersionError, StoreOpenError, or whatever the visitor throws
  */
 export function examineLog(
   fileSystem: FileSystem,
@@ -115,7 +115,7 @@ class Examiner {
     }
   }
 
-  /** From the last to the first, because the last one says which are retired. */
+  /** Reads the headers newest first, because newer headers determine which older segments are retired. */
   #findSegments(entries: readonly { readonly name: string; readonly isFile: boolean }[]) {
     const live: FoundSegment[] = [];
     const retired: FoundSegment[] = [];
@@ -132,12 +132,19 @@ class Examiner {
   #readHeader(entry: { readonly name: string; readonly isFile: boolean }): FoundSegment {
     const file = join(this.#directory, entry.name);
     if (!entry.isFile)
-      throw new StoreOpenError(file, 'a segment must be a regular file. Move it away if it is not yours.');
+      throw new StoreOpenError(
+        file,
+        'a segment must be a regular file. If this entry is not part of the log, move it out of the directory.',
+      );
     return this.#withFile(file, (opened) => {
       const size = opened.size();
       const header = decodeSegmentHeader(readUpTo(opened, 0, SEGMENT_HEADER_BYTES), file);
       if (segmentName(header.segmentNumber) !== entry.name) {
-        throw new LogCorruptError(file, 40, `its header says that it is segment ${header.segmentNumber}`);
+        throw new LogCorruptError(
+          file,
+          40,
+          `its header is that of segment ${header.segmentNumber}, which does not match the file name`,
+        );
       }
       return { name: entry.name, file, header, size };
     });
@@ -183,15 +190,17 @@ class Examiner {
     }
   }
 
-  /** Torn tail or damage? Returns if it may be cut after the last valid frame. */
+  /**
+   * Distinguishes a torn tail from corruption. Returns if the tail can safely be truncated after its last valid frame.
+   */
   #judgeTail(found: FoundSegment, reader: FrameReader, hasUnusedSuccessor: boolean): void {
     const { position, dataEnd, nextSeq } = reader;
     const lastType = reader.last?.type;
     if (lastType === FRAME_TYPE.seal) {
-      // The SEAL is written after the next segment is durable, and nothing after the SEAL.
+      // A SEAL is written only after the next segment is durable, and nothing is written after a SEAL.
       if (!hasUnusedSuccessor) {
         const next = segmentName(found.header.segmentNumber + 1);
-        throw new LogCorruptError(found.file, position, `the segment after it, ${next}, is missing`);
+        throw new LogCorruptError(found.file, position, `the next segment, ${next}, is missing`);
       }
       if (position < dataEnd) throw new LogCorruptError(found.file, position, 'bytes follow the end of the segment');
     }
@@ -202,7 +211,7 @@ class Examiner {
     const tail = { salt: found.header.salt, position, dataEnd, seq: nextSeq };
     const proof = findEvidence(this.#window, tail);
     if (proof === undefined) return;
-    const problem = `${reader.problem}, but the frame at byte ${proof} proves that the commit here had been durable`;
+    const problem = `${reader.problem}. This is not an interrupted write: the frame at byte ${proof} shows that this commit had been synced`;
     throw new LogCorruptError(found.file, position, problem);
   }
 
@@ -216,14 +225,18 @@ class Examiner {
   }
 }
 
-/** Else a new store would begin where somebody believes to have restored one. */
+/** Without this check, restoring an interrupted backup would silently start an empty store. */
 function refuseBegunBackup(entries: readonly { readonly name: string }[], directory: string): void {
   const begun = entries.find(({ name }) => name.endsWith(COPY_SUFFIX));
   if (begun === undefined) return;
-  throw new LogCorruptError(join(directory, begun.name), 0, 'it is all there is of a backup that was cut off');
+  throw new LogCorruptError(
+    join(directory, begun.name),
+    0,
+    'the directory contains only this partial file from an interrupted backup',
+  );
 }
 
-/** A segment that has a successor with frames is whole: every byte of it had been durable before. */
+/** A segment whose successor has frames was fully synced, so any defect in it is corruption. */
 function judgeSealed(found: FoundSegment, reader: FrameReader): void {
   if (reader.problem !== undefined) throw new LogCorruptError(found.file, reader.position, reader.problem);
   if (reader.last?.type !== FRAME_TYPE.seal) {
@@ -232,7 +245,7 @@ function judgeSealed(found: FoundSegment, reader: FrameReader): void {
 }
 
 /**
- * A CLOSE proves all before it, because it is written after that was synced. Its own sync may have failed: recovery writes it again.
+ * A CLOSE is written only after everything before it is synced. Its own sync may have failed, so recovery rewrites it.
  */
 function isClean(tail: ReadSegment | undefined): boolean {
   return tail?.last?.type === FRAME_TYPE.close && tail.end === tail.size && tail.last.durableUpTo === tail.lastSeq - 1;

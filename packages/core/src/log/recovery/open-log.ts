@@ -18,7 +18,7 @@ export interface OpenedLog {
   readonly recovery: LogRecovery;
 }
 
-/** Lock, verdict, action. Whatever fails gives the lock back. */
+/** Locks the directory, validates and replays the log, then runs recovery. Releases the lock on any failure. */
 export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
   const { fileSystem, directory } = options;
   const startedMs = options.monotonicMs();
@@ -43,7 +43,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
   });
 }
 
-/** @throws LogCorruptError where there is any, and `strictTail` is set */
+/** @throws LogCorruptError if the tail is ambiguous and `strictTail` is set */
 function doubtOfTail(found: LogExamination, options: LogOptions): Pick<LogRecovery, 'ambiguousTail'> {
   const tail = found.segments.at(-1);
   if (tail === undefined || !isAmbiguous(tail, options.fileSystem)) return {};
@@ -67,7 +67,7 @@ function recoveryOptions(found: LogExamination, options: LogOptions, replay: Log
   if (epoch >= LIMITS.epochMax) {
     throw new StoreOpenError(
       directory,
-      `it was opened ${LIMITS.epochMax} times, which is all that its tokens can tell apart.`,
+      `it has reached the limit of ${LIMITS.epochMax} opens, beyond which lease tokens would repeat. Export its contents and import them into a new store.`,
     );
   }
   const storeId = headers[0]?.storeId ?? random.bytes(16);
@@ -83,13 +83,13 @@ function recoveryOptions(found: LogExamination, options: LogOptions, replay: Log
   return { directory, random, nowMs: options.now(), epoch, storeId, idFloor, rankFloor, segmentBytes };
 }
 
-/** Going on with an empty log, or another, would hide that all that was stored is out of sight. */
+/** Continuing with an empty or different log would hide the fact that all stored data has disappeared. */
 function requireFormer(storeId: Uint8Array | undefined, { directory, isFormer }: LogOptions): void {
   if (isFormer === undefined || (storeId !== undefined && isFormer(storeId))) return;
   const found = storeId === undefined ? 'it is empty' : 'it holds another store';
   throw new StoreOpenError(
     directory,
-    `${found}, but was open with a store in it before. Put that directory back; to do without it, start the application again.`,
+    `${found}, so the store that was open here has been removed or replaced. Restore the original directory, or restart the application to continue without its data.`,
   );
 }
 
@@ -104,7 +104,7 @@ function describe(found: LogExamination, { tornTail }: Recovered, tookMs: number
   return { kind, tookMs, segments, bytesRead, records, ...(tornTail && { tornTail }) };
 }
 
-/** Errors of the operating system become one that says which directory could not be opened. */
+/** Wraps operating system errors in a StoreOpenError that names the directory. */
 function withOpenErrors<Result>(directory: string, open: () => Result): Result {
   try {
     return open();

@@ -8,9 +8,9 @@ const FOLDER = 'quarantine';
 const PIECE_BYTES = 1024 * 1024;
 
 /**
- * Copies the bytes behind the last valid frame to a file for people, before they are cut off. Its name holds the epoch of the open
- * that cut, so a recovery that is cut off itself overwrites nothing.
- * @returns what was kept; `undefined` when nothing lies behind the last valid frame
+ * Saves the bytes after the last valid frame for manual inspection before they are truncated. The file name includes
+ * the epoch, so repeating an interrupted recovery never overwrites an earlier copy.
+ * @returns `undefined` if there are no such bytes
  */
 export function keepCutBytes(
   tail: ReadSegment,

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { Random } from '@holdfast/contract';
 import type { FileSystem } from '../disk/file-system.js';
+import { codeOf } from '../disk/system-error.js';
 import { isInUse } from '../disk/windows-files.js';
-import { codeOf } from '../error-code.js';
 import { encodeFrameHeader, FRAME_HEADER_BYTES, FRAME_TYPE, type FrameHeader } from '../format/frame-codec.js';
 import type { SegmentHeader } from '../format/segment-header.js';
 import { GONE_SUFFIX } from '../format/segment-name.js';
@@ -25,7 +25,7 @@ export interface RecoveryOptions {
   readonly segmentBytes: number;
 }
 
-/** A segment that gets no more frames. */
+/** A segment that will receive no more frames. */
 export interface SealedSegment {
   readonly segmentNumber: number;
   readonly file: string;
@@ -40,7 +40,7 @@ export interface Recovered {
   readonly tornTail: TornTail | undefined;
 }
 
-/** A SEAL that is decided on before it is written, because the next segment's header names it. */
+/** A SEAL frame that is encoded before it is written, because the next segment's header must contain its checksum. */
 export interface PlannedSeal {
   readonly bytes: Uint8Array;
   readonly offset: number;
@@ -49,11 +49,12 @@ export interface PlannedSeal {
 }
 
 /**
- * Does what the verdict of `examineLog` allows: starts a new segment and seals the tail. A crash at any step leaves a directory that
- * is judged again with the same records, because
- *  1. the new segment has no frame until all else is done, so that the tail stays the tail, and
- *  2. the tail is replaced in one step by a copy that is durable, or, after a CLOSE, only added to, and
- *  3. retired segments go last: the header that retires them may have been seen in memory only, until the new one is durable.
+ * Acts on the result of `examineLog`: starts a new segment and seals the tail. After a crash at any step, the next
+ * recovery finds the same records, because:
+ * - the new segment gets no frames until everything else is done, so the tail remains the tail;
+ * - the tail is atomically replaced by a durable copy or, after a CLOSE, only appended to;
+ * - retired segments are removed last, since the header that retires them may exist only in the page cache until the
+ *   new header is durable.
  */
 export function recover(examination: LogExamination, options: RecoveryOptions): Recovered {
   const { fileSystem, directory } = options;
@@ -83,7 +84,7 @@ function removeRetired(fileSystem: FileSystem, file: string): void {
   removeLeftover(fileSystem, gone);
 }
 
-/** A retired segment may be gone already, or be pinned by a reader. No new file needs its name, so it may stay. */
+/** Tolerates a retired segment that is already gone or is pinned by a reader. No new file needs its name. */
 function removeLeftover(fileSystem: FileSystem, path: string): void {
   try {
     fileSystem.remove(path);
@@ -109,13 +110,14 @@ function planTailSeal(tail: ReadSegment, salt: bigint, clean: boolean): PlannedS
   const hasSeal = tail.last?.type === FRAME_TYPE.seal;
   const seq = hasSeal ? tail.lastSeq : tail.lastSeq + 1;
   const offset = hasSeal ? tail.end - FRAME_HEADER_BYTES : tail.end;
-  // A copy is seen only when all of it is durable. An appended SEAL is written together with the CLOSE before it.
+  // A rewritten tail becomes visible only once it is fully durable, whereas an appended SEAL is synced together with
+  // the preceding CLOSE.
   return planSeal({ salt, seq, offset, durableUpTo: clean ? seq - 2 : seq - 1 });
 }
 
 /**
- * Writes the CLOSE again, with the SEAL: if the sync after the CLOSE failed, it may be in the page cache only, and a page counts as
- * clean there until it is written to. The cut before it is made again for the same reason.
+ * Rewrites the CLOSE along with the SEAL. If the CLOSE's sync failed, it may exist only in a cached page that the
+ * kernel considers clean until it is written again. The truncation is repeated for the same reason.
  */
 function appendSeal(tail: ReadSegment, seal: PlannedSeal, fileSystem: FileSystem): void {
   const file = fileSystem.open(tail.file, 'write');
@@ -134,7 +136,7 @@ function appendSeal(tail: ReadSegment, seal: PlannedSeal, fileSystem: FileSystem
 function newHeader(found: LogExamination, options: RecoveryOptions, seal: PlannedSeal | undefined): SegmentHeader {
   const tail = found.segments.at(-1);
   const { unused } = found;
-  // Without a segment before it, an unused one has the facts about those that were retired.
+  // If all earlier segments were retired, only the unused segment's header still describes them.
   const before = unused?.header;
   const { epoch, storeId, idFloor, rankFloor, nowMs } = options;
   return {

@@ -11,19 +11,19 @@ export interface FoundSegment {
   readonly size: number;
 }
 
-/** A segment whose frames were read. */
+/** A segment whose frames have been read. */
 export interface ReadSegment extends FoundSegment {
   /** The end of its last valid frame. */
   readonly end: number;
-  /** `end`, or where the bytes behind it end that are not zero. */
+  /** The offset just past the last non-zero byte, or `end` if that is greater. */
   readonly dataEnd: number;
-  /** Its last valid frame; `undefined` when it holds none. */
+  /** The last valid frame, if there is one. */
   readonly last: FrameHeader | undefined;
   readonly lastSeq: number;
   readonly lastCrc: number;
 }
 
-/** The live segments are numbered without gaps from the lowest that is not retired, and are of one store. */
+/** Checks that the live segments belong to one store and are numbered contiguously from `minSegment`. */
 export function checkNeighbours(live: readonly FoundSegment[], directory: string): void {
   let expected = Math.max(1, live.at(-1)?.header.minSegment ?? 1);
   for (const { file, header } of live) {
@@ -38,7 +38,7 @@ export function checkNeighbours(live: readonly FoundSegment[], directory: string
   }
 }
 
-/** A segment names the one before it, so that also a cut between two frames is seen. */
+/** Checks a header's description of the previous segment, which detects even a truncation on a frame boundary. */
 export function checkPrevious(segment: FoundSegment, before: ReadSegment): void {
   const { header } = segment;
   const matches =
@@ -48,7 +48,8 @@ export function checkPrevious(segment: FoundSegment, before: ReadSegment): void 
     header.previousCrc === before.lastCrc &&
     header.firstSeq === before.lastSeq + 1 &&
     header.epoch >= before.header.epoch;
-  if (!matches) throw new LogCorruptError(segment.file, 104, 'it does not follow the segment before it');
+  if (!matches)
+    throw new LogCorruptError(segment.file, 104, 'its header does not match the end of the previous segment');
 }
 
 export function missingSegment(file: string): LogCorruptError {

@@ -7,7 +7,7 @@ import { ReadWindow } from '../reading/read-window.js';
 import { makeWhole, writeFully } from '../writing/segment-writer.js';
 import type { ReadSegment } from './segment-chain.js';
 
-/** Many small frames are written together. */
+/** Small frames are batched into writes of this size. */
 const BATCH_BYTES = 256 * 1024;
 
 export interface RewriteTarget {
@@ -15,13 +15,14 @@ export interface RewriteTarget {
   readonly directory: string;
   /** The salt of the new file. */
   readonly salt: bigint;
-  /** The new last frame, with that salt. */
+  /** The SEAL frame to append, encoded with the new salt. */
   readonly seal: { readonly bytes: Uint8Array; readonly offset: number };
 }
 
 /**
- * Puts a durable copy of a segment's valid frames in its place: what the page cache shows of a file after a failed sync need not be
- * on the disk, and bytes that were cut off must not come back behind new ones. Every offset stays.
+ * Replaces a segment with a durable copy of its valid frames, preserving all offsets. Truncating in place would be
+ * unsafe: after a failed sync the page cache may hold data that is not on disk, and truncated bytes could reappear
+ * after newly written ones.
  */
 export function rewriteSegment(segment: ReadSegment, target: RewriteTarget): void {
   // The source is closed before the copy replaces it: Windows cannot replace an open file.
@@ -48,7 +49,7 @@ function copyFrames(segment: ReadSegment, source: LogFile, file: LogFile, { salt
     batch.add(window.buffer.subarray(frame.at, frame.at + frame.bytes));
   }
   if (batch.end !== seal.offset) {
-    throw new LogCorruptError(segment.file, batch.end, 'it read differently a moment ago');
+    throw new LogCorruptError(segment.file, batch.end, 'its contents changed between two reads during recovery');
   }
   batch.add(seal.bytes);
   batch.flush();

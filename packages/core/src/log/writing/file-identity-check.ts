@@ -4,12 +4,12 @@ import { segmentName } from '../format/segment-name.js';
 import { LOCK_NAME } from '../locking/directory-lock.js';
 import type { SegmentWriter } from './segment-writer.js';
 
-/** What was answered as durable in a file that nobody can find again is at most so old when it is noticed. */
+/** Bounds how long commits can be acknowledged into a removed or replaced file before that is detected. */
 const LOOK_AGAIN_MS = 100;
 
 /**
- * Whether the lock and the end of the log are still what their names lead to. A file that was removed, renamed or replaced can be
- * written and synced as before, to the benefit of nobody; and where the lock's name leads elsewhere, another process could take it.
+ * Verifies that the paths of the lock file and the active segment still refer to the open files. Writes to a removed,
+ * renamed or replaced file succeed but are lost, and a replaced lock file lets another process open the log.
  */
 export class Presence {
   readonly #directory: string;
@@ -23,7 +23,10 @@ export class Presence {
     this.#monotonicMs = monotonicMs;
   }
 
-  /** Looks if the last look is not fresh any more. @throws Error that says what is gone */
+  /**
+   * Checks both files, at most once per interval.
+   * @throws Error naming the file that was removed or replaced
+   */
   check(active: SegmentWriter): void {
     const nowMs = this.#monotonicMs();
     if (nowMs - this.#lookedMs < LOOK_AGAIN_MS) return;
@@ -37,7 +40,7 @@ export class Presence {
 
 function goneError(path: string): Error {
   return new Error(
-    `${path} is not the file any more that this store opened. It was removed, moved or replaced while the store was open, so what ` +
-      'is written now would be lost. Put the directory back as it was',
+    `${path} was removed, moved or replaced while the store was open, so further writes would be lost. ` +
+      'Restore the directory to its previous state',
   );
 }

@@ -12,15 +12,17 @@ import { beginRecord, finishRecord, RECORD_HEADER_BYTES, RecordCursor } from '..
 import type { LogRecord } from '../log-record.js';
 
 const START_BYTES = 64 * 1024;
-/** A buffer that one large frame made larger than this is not kept. */
+/** A buffer that has grown beyond this size is discarded after its frame is written. */
 const KEPT_BYTES_MAX = 8 * 1024 * 1024;
 
-/** The coming frame: records are laid out in it as they will be on the disk. */
+/** Builds the pending frame in memory, with records laid out exactly as they will be on disk. */
 export class FrameBuffer {
   readonly #cursor = new RecordCursor();
   #length = FRAME_HEADER_BYTES;
   #records = 0;
-  /** The header of the last record, whose sum is missing until its body is in place; 0 when there is none. */
+  /**
+   * The offset of the last record, whose checksum is deferred until the caller has filled its body; 0 if there is none.
+   */
   #unfinishedAt = 0;
 
   constructor() {
@@ -31,14 +33,14 @@ export class FrameBuffer {
     return this.#records;
   }
 
-  /** Header and records, without padding. */
+  /** The size of the header and records, without padding. */
   get length(): number {
     return this.#length;
   }
 
   /** @param frameLocation location of the frame's first byte */
   reserve(kind: number, flags: number, bodyBytes: number, frameLocation: number): LogRecord {
-    invariant(kind > 0 && kind < 256, 'a record has a kind');
+    invariant(kind > 0 && kind < 256, 'a record kind must be from 1 to 255');
     this.#finishLast();
     const at = this.#length;
     const end = at + RECORD_HEADER_BYTES + bodyBytes;
@@ -51,13 +53,13 @@ export class FrameBuffer {
     return this.#cursor;
   }
 
-  /** The whole frame with its header and padding, valid until the next call. */
+  /** Returns the complete frame, including header and padding. The bytes are valid until the next call. */
   finish({ salt, seq, durableUpTo, offset }: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>): Uint8Array {
     this.#finishLast();
     const { buffer, view } = this.#cursor;
     const recordsBytes = this.#length - FRAME_HEADER_BYTES;
     const bytes = frameBytes(recordsBytes);
-    invariant(bytes <= buffer.length, 'a frame lies in its buffer with its padding');
+    invariant(bytes <= buffer.length, 'a frame and its padding must fit in the buffer');
     buffer.fill(0, this.#length, bytes);
     const recordsCrc = crc32c(buffer, FRAME_HEADER_BYTES, this.#length);
     const recordCount = this.#records;
@@ -73,7 +75,7 @@ export class FrameBuffer {
     if (this.#cursor.buffer.length > KEPT_BYTES_MAX) this.#resize(START_BYTES);
   }
 
-  /** The bytes of the pending records, for reading one of them. */
+  /** Returns the pending bytes, so that a record can be read before it is written. */
   pending(): Uint8Array {
     this.#finishLast();
     return this.#cursor.buffer.subarray(0, this.#length);
@@ -86,9 +88,9 @@ export class FrameBuffer {
   }
 
   #grow(needed: number): void {
-    invariant(needed <= LIMITS.frameBytesMax, 'the pending records fit into one frame');
+    invariant(needed <= LIMITS.frameBytesMax, 'the pending records must fit into one frame');
     const old = this.#cursor.buffer;
-    // The buffer ends where a frame can end: whatever records fit into it, now or later, their padding fits too.
+    // Round up to a frame boundary, so that any records that fit in the buffer also leave space for their padding.
     const padded = frameBytes(needed - FRAME_HEADER_BYTES);
     this.#resize(Math.min(Math.max(old.length * 2, padded), LIMITS.frameBytesMax));
     this.#cursor.buffer.set(old.subarray(0, this.#length));

@@ -1,7 +1,9 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { SegmentNumbersError } from '../format/segment-numbers.js';
 
-/** The first failure of a log. From then on nothing is written: what is on the disk is unknown until the next open has looked. */
+/**
+ * Latches a log's first failure. Nothing is written after it, because the state on disk is unknown until recovery runs.
+ */
 export class Poison {
   readonly #directory: string;
   #failure: StoreFailedError | undefined;
@@ -14,7 +16,10 @@ export class Poison {
     return this.#failure;
   }
 
-  /** Does what must not fail; whatever it throws is the end. @param doing for the message: the log could not … */
+  /**
+   * Runs an operation and poisons the log if it throws.
+   * @param doing completes the message "The log could not …"
+   */
   guard(doing: string, act: () => void): void {
     try {
       act();
@@ -25,15 +30,16 @@ export class Poison {
 
   failed(doing: string, cause: unknown): StoreFailedError {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    // That one names its own.
-    const nextStep = cause instanceof SegmentNumbersError ? '' : '. It must be opened again.';
+    // A SegmentNumbersError already says what to do.
+    const nextStep =
+      cause instanceof SegmentNumbersError ? '' : '. The store must be reopened; if the error recurs, check the disk.';
     const detail = `The log in ${this.#directory} could not ${doing}: ${reason}${nextStep}`;
     this.#failure ??= new StoreFailedError('unknown', detail, { cause });
     return this.#failure;
   }
 
-  /** The owner does not want the log any more. */
+  /** Poisons the log because its owner has abandoned it. */
   giveUp(): void {
-    this.#failure ??= new StoreFailedError('unknown', 'The log was given up before it was closed.');
+    this.#failure ??= new StoreFailedError('unknown', 'The log was abandoned without being closed.');
   }
 }

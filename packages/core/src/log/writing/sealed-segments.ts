@@ -3,19 +3,19 @@ import { GONE_SUFFIX } from '../format/segment-name.js';
 import type { SealedSegment } from '../recovery/recovery.js';
 
 /**
- * The segments that get no more frames, oldest first, and their way out: those whose owner needs nothing in them any more *wait*; the
- * next segment's header *retires* them; then their files are removed. Only the oldest can go.
+ * Tracks sealed segments, oldest first, and removes them in that order. A segment that the owner no longer needs is
+ * *waiting*; it is *retired* once a durable segment header excludes it; then its file is removed.
  */
 export class SealedSegments {
-  /** Waiting ones first. */
+  /** Waiting segments first, then the needed ones. */
   readonly #kept: SealedSegment[];
   #waiting = 0;
   #waitingBytes = 0;
   #keptBytes = 0;
-  /** Retired, their files not removed yet. */
+  /** Retired segments whose files still exist. */
   readonly #retired: SealedSegment[] = [];
   #retiredBytes = 0;
-  /** While somebody copies them no file is removed. */
+  /** Set during a backup to prevent files from being removed. */
   isHeld = false;
 
   constructor(segments: readonly SealedSegment[]) {
@@ -23,12 +23,12 @@ export class SealedSegments {
     for (const { bytes } of segments) this.#keptBytes += bytes;
   }
 
-  /** All that are not retired. */
+  /** All segments that are not retired. */
   get kept(): readonly SealedSegment[] {
     return this.#kept;
   }
 
-  /** Bytes of all files, also of those that are retired and not removed yet. */
+  /** The total size of all files, including retired ones that are not yet removed. */
   get bytes(): number {
     return this.#keptBytes + this.#retiredBytes;
   }
@@ -37,7 +37,7 @@ export class SealedSegments {
     return { count: this.#waiting, bytes: this.#waitingBytes };
   }
 
-  /** Those that are still needed. */
+  /** The count and total size of the segments that are still needed. */
   get neededInAll(): { readonly count: number; readonly bytes: number } {
     return { count: this.#kept.length - this.#waiting, bytes: this.#keptBytes - this.#waitingBytes };
   }
@@ -50,18 +50,17 @@ export class SealedSegments {
     return this.#retired[0];
   }
 
-  /** Whether its file is still a part of the log; their numbers have no gaps. */
+  /** Whether the segment's file is still part of the log. Segment numbers are contiguous. */
   has(segmentNumber: number): boolean {
     const first = (this.#retired[0] ?? this.#kept[0])?.segmentNumber ?? 0;
     return segmentNumber >= first && segmentNumber < first + this.#retired.length + this.#kept.length;
   }
 
-  /** The first that does not wait. */
   get oldestNeeded(): SealedSegment | undefined {
     return this.needed(0);
   }
 
-  /** The oldest one is number 0. */
+  /** Returns a needed segment by position; 0 is the oldest. */
   needed(index: number): SealedSegment | undefined {
     return this.#kept[this.#waiting + index];
   }
@@ -71,7 +70,7 @@ export class SealedSegments {
     this.#keptBytes += segment.bytes;
   }
 
-  /** The oldest one that does not wait is not needed any more. */
+  /** Marks the oldest needed segment as waiting to be retired. */
   letGo(): void {
     const segment = this.#kept[this.#waiting];
     if (segment === undefined) return;
@@ -79,7 +78,7 @@ export class SealedSegments {
     this.#waitingBytes += segment.bytes;
   }
 
-  /** A header that retires those that wait is durable. */
+  /** Call this once a header that excludes the waiting segments is durable. */
   retireWaiting(): void {
     const gone = this.#kept.splice(0, this.#waiting);
     this.#retired.push(...gone);
@@ -90,8 +89,8 @@ export class SealedSegments {
   }
 
   /**
-   * Takes the oldest retired segment out of the log by giving its file another name; the file itself goes in the background.
-   * @returns it; throws as the file system does, and keeps it then
+   * Renames the oldest retired segment out of the log, deletes the file in the background and returns the segment. If
+   * the rename throws, the segment stays.
    */
   removeOldest(fileSystem: FileSystem): SealedSegment | undefined {
     const segment = this.#retired[0];

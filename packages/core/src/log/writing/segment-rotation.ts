@@ -11,9 +11,9 @@ export interface RotationOptions {
   readonly directory: string;
   readonly random: Random;
   readonly nowMs: number;
-  /** Where the SEAL of the old segment goes. */
+  /** The position and sequence numbers of the old segment's SEAL. */
   readonly place: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>;
-  /** What the new header says: see docs/internals/log-format.md. */
+  /** Fields of the new header; see docs/internals/log-format.md. */
   readonly idFloor: number;
   readonly rankFloor: number;
   readonly minSegment: number;
@@ -26,8 +26,8 @@ export interface Rotation {
 }
 
 /**
- * Starts the next segment and seals the old one, whose file is closed then. The order matters: see docs/internals/log-format.md, "Next
- * segment". Both are durable when it returns.
+ * Creates the next segment, then seals and closes the old one. Recovery depends on this order (see
+ * docs/internals/log-format.md). Both are durable on return.
  */
 export function startNextSegment(old: SegmentWriter, options: RotationOptions): Rotation {
   const { fileSystem, directory, random, nowMs, place, idFloor, rankFloor, minSegment, segmentBytes } = options;
@@ -39,7 +39,7 @@ export function startNextSegment(old: SegmentWriter, options: RotationOptions): 
     salt: randomSalt(random),
     firstSeq: seal.seq + 1,
     idFloor,
-    // Tokens of this epoch were given out: only those of the next are surely above.
+    // This epoch has already issued tokens, so only the next epoch's are certain to be higher.
     tokenFloor: (epoch + 1) * 2 ** 32,
     minSegment,
     createdAtMs: nowMs,

@@ -27,7 +27,7 @@ function makeWriter(segmentBytes: number, disk: Partial<LogFile> = {}) {
   return { writer: new SegmentWriter(counting as LogFile, {} as SegmentHeader, segmentBytes), file, made };
 }
 
-it('makes more room each time that small frames have used it up, to the end of a page', () => {
+it('preallocates growing, page-aligned ranges for small frames', () => {
   const { writer, file, made } = makeWriter(64 * MIB);
   for (let frames = 0; frames < 5000; frames++) writer.append(frame(200));
   expect(made.length).toBeLessThan(12);
@@ -36,7 +36,7 @@ it('makes more room each time that small frames have used it up, to the end of a
   expect(file.size() - writer.end).toBeLessThanOrEqual(256 * 1024 + 4096);
 });
 
-it('makes none behind large frames, and begins with little after one', () => {
+it('does not preallocate after a large frame, and then restarts with a small range', () => {
   const { writer, made } = makeWriter(64 * MIB);
   writer.append(frame(40_000));
   expect(made).toEqual([]);
@@ -48,13 +48,13 @@ it('makes none behind large frames, and begins with little after one', () => {
   expect(made[0]).toBeLessThan(13_000);
 });
 
-it('makes none where a segment may have none', () => {
+it('does not preallocate if segmentBytes is 0', () => {
   const { writer, file } = makeWriter(0);
   writer.append(frame(200));
   expect(file.size()).toBe(writer.end);
 });
 
-it('asks a disk that has no room once, and cuts off what that may have left', () => {
+it('stops preallocating on a full disk, and truncates any partial preallocation', () => {
   let asked = 0;
   const { writer, file } = makeWriter(MIB, {
     makeRoom(bytes, position) {
@@ -71,7 +71,7 @@ it('asks a disk that has no room once, and cuts off what that may have left', ()
   expect(file.dataEnd()).toBe(writer.end);
 });
 
-it('leaves nothing behind the last frame', () => {
+it('truncates the preallocated space before the last frame', () => {
   const { writer, file } = makeWriter(MIB);
   writer.append(frame(200));
   expect(file.size()).toBeGreaterThan(writer.end);

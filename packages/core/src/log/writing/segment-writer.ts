@@ -4,40 +4,43 @@ import { encodeSegmentHeader, SEGMENT_HEADER_BYTES, type SegmentHeader } from '.
 import { segmentName, TEMPORARY_SUFFIX } from '../format/segment-name.js';
 import { requireSegmentNumber } from '../format/segment-numbers.js';
 
-/** Writes all of it, also where the disk takes it in parts. */
+/** Writes all of `bytes`, continuing after short writes. */
 export function writeFully(file: LogFile, bytes: Uint8Array, position: number): void {
   let done = 0;
   while (done < bytes.length) {
     const count = file.write(done === 0 ? bytes : bytes.subarray(done), position + done);
-    if (count === 0) throw new Error('The disk takes no more bytes and gives no reason.');
+    if (count === 0) throw new Error('A write to the disk stored 0 bytes without reporting an error.');
     done += count;
   }
 }
 
-/** Larger frames are few for what they carry: to write twice what they take would cost more than it saves. */
+/**
+ * Only frames up to this size trigger preallocation. For larger ones, writing every byte twice costs more than it
+ * saves.
+ */
 const SMALL_FRAME_BYTES = 16 * 1024;
-/** The first room for small frames; as long as no larger one comes between, the next is twice as large. */
+/** The first preallocation size. It doubles each time, and a large frame resets it. */
 const ROOM_BYTES_MIN = 8 * 1024;
 const ROOM_BYTES_MAX = 256 * 1024;
-/** Room ends where a page of memory ends, so that none is written twice for it. */
+/** Preallocation ends on a page boundary so that no page is zero-filled twice. */
 const PAGE_BYTES = 4 * 1024;
 
 /**
- * The end of the log: the one segment that frames are added to.
+ * Appends frames to the active segment.
  *
- * Behind small frames zeros are written ahead. A sync of bytes that the file had before is a write to the disk and nothing else, while
- * one of a file that has grown waits for the journal of its file system. Nothing depends on whether the zeros are there.
+ * After small frames it preallocates space by writing zeros. Syncing overwritten bytes needs only a data write, whereas
+ * syncing a file that has grown also waits for the file system's journal. Correctness never depends on the zeros.
  */
 export class SegmentWriter {
   readonly file: LogFile;
   readonly header: SegmentHeader;
   end = SEGMENT_HEADER_BYTES;
-  /** Where the zeros end at the latest, if that is above `end`. */
+  /** An upper bound for the end of the preallocated zeros. There are none unless it exceeds `end`. */
   #roomEnd = SEGMENT_HEADER_BYTES;
   #roomBytes: number;
   #roomBytesMax: number;
 
-  /** @param segmentBytes how large it may become before the next one is started; 0: nothing is written ahead */
+  /** @param segmentBytes the rotation size, which limits preallocation; 0 disables preallocation */
   constructor(file: LogFile, header: SegmentHeader, segmentBytes: number) {
     this.file = file;
     this.header = header;
@@ -52,14 +55,17 @@ export class SegmentWriter {
     else if (this.end >= this.#roomEnd) this.#makeRoom();
   }
 
-  /** The frame that ends the file: nothing may stand behind it. The cut is durable when the frame is. */
+  /**
+   * Appends the file's final frame, after removing any preallocated space. The frame's sync also makes the truncation
+   * durable.
+   */
   appendLast(frame: Uint8Array): void {
     if (this.#roomEnd > this.end) this.#cutRoom();
     writeFully(this.file, frame, this.end);
     this.end += frame.length;
   }
 
-  /** A crash may undo the cut. So the zeros are durable before: what was only being written could be anything. */
+  /** Syncs first: a crash can undo the truncation, and unsynced zeros could then reappear as garbage. */
   #cutRoom(): void {
     this.file.syncData();
     this.file.truncate(this.end);
@@ -68,20 +74,19 @@ export class SegmentWriter {
   #makeRoom(): void {
     if (this.#roomBytes === 0) return;
     const wanted = Math.ceil((this.end + this.#roomBytes) / PAGE_BYTES) * PAGE_BYTES - this.end;
-    // A disk that refuses it may have taken a part.
+    // Set before the write, because a failed write may still have extended the file.
     this.#roomEnd = this.end + wanted;
     const made = this.file.makeRoom(wanted, this.end);
-    // A disk that is nearly full keeps what it has for what must be written.
+    // The disk is nearly full, so leave the remaining space for required writes.
     if (made < wanted) this.#roomBytesMax = 0;
     this.#roomBytes = Math.min(2 * this.#roomBytes, this.#roomBytesMax);
   }
 }
 
 /**
- * Makes the file of a segment. When it returns, header and name are durable; where a file had the name, it is replaced. A crash on
- * the way leaves a temporary file at most.
- *
- * @param segmentBytes as SegmentWriter has it; 0 where no frames are added here
+ * Creates a segment file, replacing any file with the same name. The header and the directory entry are durable on
+ * return. A crash leaves at most a temporary file.
+ * @param segmentBytes see SegmentWriter; 0 if no frames will be appended
  * @throws SegmentNumbersError before anything is written
  */
 export function createSegment(
@@ -99,9 +104,8 @@ export function createSegment(
 }
 
 /**
- * Makes a file that is seen whole or not at all under its name, and is durable when this returns. Until then it has a temporary name
- * in the log's directory.
- * @returns the file, open both ways
+ * Creates a file atomically and durably, by filling a temporary file in the log's directory and renaming it.
+ * @returns the file, open for reading and writing
  */
 export function makeWhole(
   fileSystem: FileSystem,
