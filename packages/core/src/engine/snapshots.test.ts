@@ -165,7 +165,7 @@ describe('a snapshot', () => {
     const rig = new EngineHarness();
     resultOf(snapshot(rig));
     expect(snapshot(rig).error).toMatchObject({ code: 'SNAPSHOT_FAILED', target: TARGET });
-    expect(snapshot(rig, '/store/backup').error?.message).toContain('lies in the directory of the store');
+    expect(snapshot(rig, '/store/backup').error?.message).toContain('is inside the store');
   });
 
   it('that is a copy makes it durable a piece at a time, so that nobody waits for the disk to take a whole segment', () => {

@@ -54,7 +54,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/node-file-system.test.ts',
-      title: 'makes the name of each new directory durable',
+      title: 'syncs the parent of each new directory',
     },
   },
   {
@@ -87,7 +87,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#rotateWhenFull();',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'starts the next segment when one is full, no sync is under way and nothing is pending',
+      title: 'rotates a full segment once no sync is running and no records are pending',
     },
   },
   {
@@ -98,7 +98,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#durableSeq = Math.max(this.#writtenSeq, upTo);',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'is durable up to the frame before which a sync began',
+      title: 'marks only the frames written before a sync started as durable',
     },
   },
   {
@@ -131,7 +131,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'cuts a torn tail, keeps its bytes and says so',
+      title: 'truncates, quarantines and reports a torn tail',
     },
   },
   {
@@ -177,7 +177,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'removes what was being made, and segments that are retired',
+      title: 'removes temporary files and keeps unrelated ones',
     },
   },
   {
@@ -188,7 +188,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '!isPinned',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'opens also where a file that is being removed goes in the moment when it is seen',
+      title: 'opens even if a leftover file disappears just before it is removed',
     },
   },
   {
@@ -199,7 +199,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'fileSystem.removeInBackground(segment.file);',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'takes a retired segment out of the log at once, and leaves the file to another thread',
+      title: 'renames a retired segment immediately and deletes it in the background',
     },
   },
   {
@@ -210,7 +210,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'Math.max(1, largest(headers, ({ epoch: used }) => used))',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'counts frames across opens and gives each open an epoch',
+      title: 'continues sequence numbers across opens and increments the epoch',
     },
   },
   {
@@ -221,7 +221,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'void nextId;',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'starts the next segment when one is full, no sync is under way and nothing is pending',
+      title: 'rotates a full segment once no sync is running and no records are pending',
     },
   },
   {
@@ -243,7 +243,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: "if ('holderPid' in lock) return { unlock: () => void StoreLockedError };",
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'gives the lock back when it is closed, also when closing fails',
+      title: 'releases the lock on close, even if closing fails',
     },
   },
   {
@@ -254,7 +254,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'if (tryLockFile === undefined) {',
     caughtBy: {
       file: 'packages/core/src/log/node-file-system.test.ts',
-      title: 'locks once, notes its process, and lets go',
+      title: 'takes an exclusive lock, records its PID and releases it',
     },
   },
   {
@@ -263,7 +263,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'lock.unlock();',
     replacement: '',
-    caughtBy: { file: 'packages/core/src/log/segmented-log.test.ts', title: 'gives the lock back when an open fails' },
+    caughtBy: { file: 'packages/core/src/log/segmented-log.test.ts', title: 'releases the lock if opening fails' },
   },
   {
     name: 'removal-unnoticed',
@@ -281,7 +281,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'void requireFormer;',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'opens again what was open before, and nothing else',
+      title: 'reopens only the store that was open before',
     },
   },
 ];

@@ -10,7 +10,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '0xedb88320',
     caughtBy: {
       file: 'packages/core/src/log/format/crc32c.test.ts',
-      title: 'is CRC-32C: Castagnoli, not the sum of zlib',
+      title: "computes CRC-32C (Castagnoli), not zlib's CRC-32",
     },
   },
   {
@@ -21,7 +21,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'needed + 8',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'writes the padding of a frame that just fits the buffer which a large one left behind',
+      title: 'pads a frame that barely fits in a buffer grown by an earlier frame',
     },
   },
   {
@@ -78,7 +78,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'false',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'refuses to read a record that changed, or that was never there',
+      title: 'rejects reading a corrupted or nonexistent record',
     },
   },
   {
@@ -89,7 +89,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/reading/frame-reader.test.ts',
-      title: 'compares a length with the file before it makes room for it',
+      title: "checks a frame's length against the file size before allocating a buffer",
     },
   },
   {
@@ -100,7 +100,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/format/record-codec.test.ts',
-      title: 'reports a length beyond the frame before anything of that size is touched',
+      title: 'reports a record length that exceeds the frame, without reading past it',
     },
   },
   {
@@ -135,7 +135,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: ') continue;',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'takes no payload for a frame, whatever it holds',
+      title: 'never mistakes a payload for a frame header',
     },
   },
   {
@@ -157,7 +157,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (header.segmentNumber < expected) {',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'refuses a log of which a segment is missing, at the front, in the middle or at the end',
+      title: 'rejects a log whose first, middle or last segment is missing',
     },
   },
   {
@@ -168,7 +168,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (position < 0) {',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'refuses a log of which a segment is missing, at the front, in the middle or at the end',
+      title: 'rejects a log whose first, middle or last segment is missing',
     },
   },
   {
@@ -179,7 +179,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (first.storeId.length === 0) {',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'refuses a segment of another store, of a newer version, or that is a folder',
+      title: 'rejects a segment that is from another store, from a newer version or a directory',
     },
   },
   {
@@ -190,7 +190,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'minSegment >= 0',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'ignores and removes segments below the lowest that still counts',
+      title: 'ignores and removes segments below minSegment',
     },
   },
   {
@@ -201,7 +201,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: "if (position >= dataEnd || reader.problem === 'there is no frame header') return;",
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'refuses zeros where a commit had been durable, when a later frame proves it',
+      title: 'rejects a zeroed commit that a later frame proves was durable',
     },
   },
   {
@@ -212,7 +212,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'writes zeros behind small frames, ahead of what comes, and leaves none behind a SEAL or a CLOSE',
+      title: 'preallocates zeros after small frames, and leaves none after a SEAL or CLOSE',
     },
   },
   {
@@ -223,7 +223,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#roomEnd = this.end;',
     caughtBy: {
       file: 'packages/core/src/log/writing/segment-writer.test.ts',
-      title: 'asks a disk that has no room once, and cuts off what that may have left',
+      title: 'stops preallocating on a full disk, and truncates any partial preallocation',
     },
   },
   {
@@ -234,7 +234,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/log/segmented-log.test.ts',
-      title: 'cuts zeros off again where the sync after the first cut failed',
+      title: 'repeats the truncation of preallocated zeros if its sync failed',
     },
   },
   {
@@ -245,7 +245,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'wanted',
     caughtBy: {
       file: 'packages/core/src/log/reading/read-ahead.test.ts',
-      title: 'remembers nothing behind the end of what was written, where zeros may stand for what is to come',
+      title: 'does not cache preallocated zeros past the written end',
     },
   },
 ];
