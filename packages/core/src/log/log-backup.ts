@@ -26,12 +26,12 @@ export interface BackupPlace {
  * A restored backup must not reuse tokens or IDs that the original log issues after the backup. The backup therefore
  * skips this many epochs and IDs, which is more than the original will use in the backup's useful lifetime.
  */
-const EPOCHS_LEFT = 1000;
-const IDS_LEFT = 2 ** 30;
+const EPOCHS_SKIPPED = 1000;
+const IDS_SKIPPED = 2 ** 30;
 
-const PIECE_BYTES = 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
 /** The maximum number of hard links created per step. */
-const FILES_A_STEP = 64;
+const FILES_PER_STEP = 64;
 /** Errors that mean that hard links are unavailable, so the file must be copied. EISDIR comes from FAT on Windows. */
 const NO_LINK = ['EXDEV', 'EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'EMLINK', 'ENOSYS', 'EACCES', 'EISDIR'];
 
@@ -40,8 +40,8 @@ const NO_LINK = ['EXDEV', 'EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'EMLINK', 'ENOSYS', 
  * original's.
  */
 export function headerApart(next: Omit<SegmentHeader, 'salt'>, minSegment: number): Omit<SegmentHeader, 'salt'> {
-  const epoch = Math.max(next.epoch, Math.min(next.epoch + EPOCHS_LEFT, LIMITS.epochMax - 2));
-  return { ...next, epoch, idFloor: next.idFloor + IDS_LEFT, tokenFloor: epoch * 2 ** 32, minSegment };
+  const epoch = Math.max(next.epoch, Math.min(next.epoch + EPOCHS_SKIPPED, LIMITS.epochMax - 2));
+  return { ...next, epoch, idFloor: next.idFloor + IDS_SKIPPED, tokenFloor: epoch * 2 ** 32, minSegment };
 }
 
 /** Whether `path` is `directory` or is inside it. Follows symbolic links, and ignores case on Windows. */
@@ -96,7 +96,7 @@ export class LogBackup {
 
   /** Does one step and returns whether more remain. After it throws, only `undo` may be called. */
   step(): boolean {
-    for (let files = 0; files < FILES_A_STEP && this.#next < this.#plan.segments.length; files++) {
+    for (let files = 0; files < FILES_PER_STEP && this.#next < this.#plan.segments.length; files++) {
       if (this.#copying === undefined && this.#link()) continue;
       this.#copyPiece();
       return true;
@@ -146,10 +146,10 @@ export class LogBackup {
     const { file, bytes } = this.#plan.segments[this.#next]!;
     const copying = this.#copying ?? this.#beginCopy(file);
     this.#copying = copying;
-    const piece = new Uint8Array(Math.min(PIECE_BYTES, bytes - copying.done));
-    const count = copying.from.read(piece, copying.done);
-    if (count === 0 && piece.length > 0) throw new Error(`${file} was truncated while it was being copied`);
-    writeFully(copying.to, piece.subarray(0, count), copying.done);
+    const chunk = new Uint8Array(Math.min(CHUNK_BYTES, bytes - copying.done));
+    const count = copying.from.read(chunk, copying.done);
+    if (count === 0 && chunk.length > 0) throw new Error(`${file} was truncated while it was being copied`);
+    writeFully(copying.to, chunk.subarray(0, count), copying.done);
     copying.done += count;
     if (copying.done === bytes) this.#endCopy(join(this.#place.target, basename(file)), copying.temporary);
     // Sync each chunk: a single sync at the end would block the store while a whole segment is flushed.

@@ -122,11 +122,11 @@ export class NodeFileSystem implements FileSystem {
       throw error;
     }
     const identity = identityOf(descriptor);
-    return { isAt: (at) => leadsTo(at, identity), unlock: () => closeSync(descriptor) };
+    return { isAt: (at) => refersTo(at, identity), unlock: () => closeSync(descriptor) };
   }
 
   tellSyncs(): void {
-    this.#syncThread?.tellDone();
+    this.#syncThread?.reportCompleted();
   }
 
   syncInBackground(descriptor: number, done: SyncDone): void {
@@ -202,7 +202,7 @@ class NodeLogFile implements LogFile {
   }
 
   isAt(path: string): boolean {
-    return leadsTo(path, this.#identity);
+    return refersTo(path, this.#identity);
   }
 
   close(): void {
@@ -222,7 +222,7 @@ function identityOf(descriptor: number): FileIdentity {
   return fstatSync(descriptor, { bigint: true });
 }
 
-function leadsTo(path: string, { dev, ino }: FileIdentity): boolean {
+function refersTo(path: string, { dev, ino }: FileIdentity): boolean {
   const found = lstatSync(path, { bigint: true, throwIfNoEntry: false });
   // On Windows some Node versions report different devices for a file's path and for its descriptor.
   return found?.ino === ino && (IS_WINDOWS || found.dev === dev);
@@ -263,8 +263,8 @@ function makeDirectory(path: string, made: string[]): void {
     // For a dangling symbolic link, statSync throws ENOENT, which is more helpful than EEXIST.
     if (statSync(path, { throwIfNoEntry: codeOf(error) === 'EEXIST' })?.isDirectory() === true) return;
     const parent = dirname(path);
-    const isForWantOfParent = codeOf(error) === 'ENOENT' && parent !== path;
-    if (!isForWantOfParent || lstatSync(parent, { throwIfNoEntry: false }) !== undefined) throw error;
+    const isParentMissing = codeOf(error) === 'ENOENT' && parent !== path;
+    if (!isParentMissing || lstatSync(parent, { throwIfNoEntry: false }) !== undefined) throw error;
     makeDirectory(parent, made);
     makeDirectory(path, made);
     return;

@@ -1,31 +1,31 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { type FilledSegments, fillPieces } from './prefetch/chunk-producer.js';
-import { PieceRing, type RingMemory } from './prefetch/chunk-ring.js';
+import { type PrefetchSource, produceChunks } from './prefetch/chunk-producer.js';
+import { ChunkRing, type RingMemory } from './prefetch/chunk-ring.js';
 import { prefault } from './prefetch/prefault.js';
 
-export interface PrefetchThreadData extends Omit<FilledSegments, 'open'> {
+export interface PrefetchThreadData extends Omit<PrefetchSource, 'open'> {
   readonly memory: RingMemory;
 }
 
 /** Entry point of the thread that reads ahead during replay. It has few imports so that it starts quickly. */
 const { memory, ...segments }: PrefetchThreadData = workerData;
 
-const ring = new PieceRing(memory);
+const ring = new ChunkRing(memory);
 
 /**
  * Prefaults only while this thread is ahead. When the disk is the bottleneck, the replay thread has time to take the
  * page faults itself.
  */
 function prefaultWhatWasSent(): void {
-  while (ring.isWellFilled) {
+  while (ring.isOverHalfFull) {
     const sent = receiveMessageOnPort(parentPort!);
     if (sent === undefined) return;
     for (const view of sent.message) prefault(view);
   }
 }
 
-fillPieces(ring, {
+produceChunks(ring, {
   ...segments,
   open(file) {
     const descriptor = openSync(file, 'r');

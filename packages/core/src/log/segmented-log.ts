@@ -8,11 +8,11 @@ import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName
 import { headerApart, LogBackup, prepareTarget } from './log-backup.js';
 import type { LogOptions } from './log-options.js';
 import type { LogRecord, LogRecovery, LogReplay } from './log-record.js';
-import { FilePiece, ReadAhead } from './reading/read-ahead.js';
+import { FileChunk, ReadAhead } from './reading/read-ahead.js';
 import { checkedRecord, RecordReader, readRecord } from './reading/record-reader.js';
 import { type OpenedLog, openLog } from './recovery/open-log.js';
 import { missingSegment } from './recovery/segment-chain.js';
-import { Presence } from './writing/file-identity-check.js';
+import { FileIdentityCheck } from './writing/file-identity-check.js';
 import { FrameBuffer } from './writing/frame-buffer.js';
 import { Poison } from './writing/poison.js';
 import { SealedSegments } from './writing/sealed-segments.js';
@@ -44,7 +44,7 @@ export class SegmentedLog {
   readonly space: DiskSpace;
   readonly #options: LogOptions;
   readonly #lock: FileLock;
-  readonly #presence: Presence;
+  readonly #presence: FileIdentityCheck;
   readonly #poison: Poison;
   readonly #reader: RecordReader;
   readonly #ahead = new ReadAhead();
@@ -68,7 +68,7 @@ export class SegmentedLog {
     this.#options = options;
     this.space = space;
     this.#lock = lock;
-    this.#presence = new Presence(options.directory, lock, options.monotonicMs);
+    this.#presence = new FileIdentityCheck(options.directory, lock, options.monotonicMs);
     this.#poison = new Poison(options.directory);
     this.#reader = new RecordReader(space.fileSystem);
     this.sealed = new SealedSegments(recovered.sealed);
@@ -309,7 +309,7 @@ export class SegmentedLog {
     if (offset < writtenEnd) return readRecord(file, place, recordBytes, this.#ahead);
     const at = offset - writtenEnd;
     const pending = this.#frame.pending().slice(at, recordBytes === undefined ? undefined : at + recordBytes);
-    return checkedRecord(new FilePiece(offset, pending), recordBytes, place);
+    return checkedRecord(new FileChunk(offset, pending), recordBytes, place);
   }
 
   #append(frame: Uint8Array, isLast = false): void {

@@ -58,21 +58,21 @@ it('reports a completed sync exactly once when polled', async () => {
   await untilThreadRuns();
   let told = 0;
   const untilDone = (): void => {
-    while (told === 0) owner.tellDone();
+    while (told === 0) owner.reportCompleted();
   };
   owner.sync(descriptor, () => told++);
   // Polling within one event loop turn ensures that no message arrives first.
   untilDone();
   expect(told).toBe(1);
   await sync();
-  owner.tellDone();
+  owner.reportCompleted();
   expect(told).toBe(1);
 });
 
 it('reports a sync that ran before the thread started exactly once when polled', async () => {
   const told: number[] = [];
   for (const number of [1, 2]) owner.sync(descriptor, () => told.push(number));
-  owner.tellDone();
+  owner.reportCompleted();
   expect(told).toEqual([1]);
   await sync();
   expect(told).toEqual([1, 2]);
@@ -91,7 +91,7 @@ it("credits a dead thread's last successful sync to the right request only", asy
   Atomics.add(shared, 1, 1);
   await thread.terminate();
   expect(await first).toBeUndefined();
-  owner.tellDone();
+  owner.reportCompleted();
   expect(await second).toMatchObject({ code: 'EBADF' });
 });
 
@@ -119,7 +119,7 @@ it('does not report a sync early when the counter wraps at 2^31', async () => {
   owner = new SyncThreadOwner(2 ** 31 - 1);
   await untilThreadRuns();
   const failing = sync(1_000_000);
-  owner.tellDone();
+  owner.reportCompleted();
   expect(await failing).toMatchObject({ code: 'EBADF' });
   expect(await sync()).toBeUndefined();
 });

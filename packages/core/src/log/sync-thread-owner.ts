@@ -20,7 +20,7 @@ interface Request {
   readonly done: SyncDone;
 }
 
-interface DoneHere {
+interface InlineSync {
   readonly request: Request;
   readonly failure: Error | undefined;
 }
@@ -40,7 +40,7 @@ export class SyncThreadOwner {
   /** A FIFO queue. The first request is running. */
   readonly #requests: Request[] = [];
   /** A sync that ran on the calling thread and has not been reported yet. */
-  #doneHere: DoneHere | undefined;
+  #doneHere: InlineSync | undefined;
   #worker: Worker | undefined;
   #ready = false;
   #closed = false;
@@ -52,7 +52,7 @@ export class SyncThreadOwner {
     this.#shared[DESCRIPTOR] = NO_REQUEST;
   }
 
-  /** `done` is called in a later event loop turn or from `tellDone`. */
+  /** `done` is called in a later event loop turn or from `reportCompleted`. */
   sync(descriptor: number, done: SyncDone): void {
     invariant(!this.#closed, 'no sync may start after close');
     this.#requests.push({ descriptor, done });
@@ -60,7 +60,7 @@ export class SyncThreadOwner {
   }
 
   /** Reports a successful sync immediately, without waiting for a possibly busy event loop to deliver the message. */
-  tellDone(): void {
+  reportCompleted(): void {
     if (this.#doneHere !== undefined && this.#doneHere.failure === undefined) this.#tellDoneHere(this.#doneHere);
     else this.#tellDoneThere();
   }
@@ -127,7 +127,7 @@ export class SyncThreadOwner {
     setImmediate(() => this.#tellDoneHere(here));
   }
 
-  #tellDoneHere(here: DoneHere): void {
+  #tellDoneHere(here: InlineSync): void {
     if (this.#doneHere !== here) return;
     this.#doneHere = undefined;
     this.#finish(here.request, here.failure);

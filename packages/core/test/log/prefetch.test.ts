@@ -9,8 +9,8 @@ import { LogCorruptError } from '@holdfast/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FileSystem } from '../../src/log/disk/file-system.js';
 import { crc32c, examineLog, NodeFileSystem, SEGMENT_HEADER_BYTES, SegmentedLog } from '../../src/log/index.js';
-import { type FilledSegments, fillPieces } from '../../src/log/prefetch/chunk-producer.js';
-import { PieceRing, ringMemory } from '../../src/log/prefetch/chunk-ring.js';
+import { type PrefetchSource, produceChunks } from '../../src/log/prefetch/chunk-producer.js';
+import { ChunkRing, ringMemory } from '../../src/log/prefetch/chunk-ring.js';
 import { Prefetch, type StartPrefetch } from '../../src/log/prefetch/prefetch.js';
 import type { PrefetchThreadData } from '../../src/log/prefetch-thread.js';
 import { SeededRandom } from '../sim/seeded-random.js';
@@ -18,7 +18,7 @@ import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem } from '../sim/sim-file-system.js';
 import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js';
 
-const PIECE_BYTES = 512;
+const CHUNK_BYTES = 512;
 
 /** Of a killed process. Several frames fit into a piece, but the one with this number fits into none. */
 function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSample {
@@ -26,7 +26,7 @@ function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSam
   const options = { directory: DIRECTORY, fileSystem, random: fileSystem.random, segmentBytes };
   const log = SegmentedLog.open({ ...options, now: () => 1, monotonicMs: () => 1 }, { record() {}, nextId: () => 1 });
   for (let index = 0; index < frames; index++) {
-    const { buffer, offset, bodyBytes } = log.reserve(1, index === oversize ? PIECE_BYTES : 1 + ((index * 53) % 170));
+    const { buffer, offset, bodyBytes } = log.reserve(1, index === oversize ? CHUNK_BYTES : 1 + ((index * 53) % 170));
     buffer.fill(index + 1, offset, offset + bodyBytes);
     log.write(1);
     log.syncNow();
@@ -61,12 +61,12 @@ function examine(fileSystem: FileSystem, start?: StartPrefetch, directory = DIRE
 describe('a log that was read ahead', () => {
   const sample = makeSample(20, 1500, 12);
   const systemOf = (changed = {}) => new SimFileSystem(diskOf(sample, changed), new SeededRandom(1));
-  const newRing = () => new PieceRing(ringMemory({ pieces: 24, pieceBytes: PIECE_BYTES }));
+  const newRing = () => new ChunkRing(ringMemory({ chunks: 24, chunkBytes: CHUNK_BYTES }));
   const filled =
-    (open: FilledSegments['open']): StartPrefetch =>
+    (open: PrefetchSource['open']): StartPrefetch =>
     (segments) => {
       const ring = newRing();
-      fillPieces(ring, { files: segments.map(({ file }) => file), framesAt: SEGMENT_HEADER_BYTES, open });
+      produceChunks(ring, { files: segments.map(({ file }) => file), framesAt: SEGMENT_HEADER_BYTES, open });
       return new Prefetch(ring, 0);
     };
 
@@ -136,13 +136,13 @@ describe('the thread that reads ahead', () => {
   /** With so few pieces that each thread waits for the other all the time. */
   function startBeside(damagedAt?: number) {
     const { directory, files } = writeSample(damagedAt);
-    const memory = ringMemory({ pieces: 2, pieceBytes: PIECE_BYTES });
+    const memory = ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES });
     const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
     const exit = once(
       new Worker(new URL('../../dist/log/prefetch-thread.js', import.meta.url), { workerData }),
       'exit',
     );
-    const ring = new PieceRing(memory);
+    const ring = new ChunkRing(memory);
     expect(ring.oldest(30_000)).toBeDefined();
     const ahead = examine(new NodeFileSystem(), () => new Prefetch(ring, 30_000), directory);
     return { ahead, alone: examine(new NodeFileSystem(), undefined, directory), exit };
@@ -163,7 +163,7 @@ describe('the thread that reads ahead', () => {
 
   it('is sent no memory that would have to be copied for it', () => {
     const sent: unknown[] = [];
-    const ring = new PieceRing(ringMemory({ pieces: 2, pieceBytes: PIECE_BYTES }));
+    const ring = new ChunkRing(ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES }));
     const shared = new Uint8Array(new SharedArrayBuffer(8));
     new Prefetch(ring, 0, (views) => sent.push(...views)).prefault([new Uint8Array(16), shared]);
     expect(sent).toEqual([shared]);
@@ -180,7 +180,7 @@ describe('the thread that reads ahead', () => {
     const [worker] = await started;
     await once(worker, 'exit');
     prefetch?.beginSegment();
-    expect(prefetch?.pieceAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
+    expect(prefetch?.chunkAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
   });
 
   it('ends when the log is refused before its pieces were taken', async () => {

@@ -1,13 +1,13 @@
 import { readUpTo } from '../reading/read-window.js';
 import type { LogFile } from './file-system.js';
 
-const FIRST_PIECE_BYTES = 4 * 1024;
-const PIECE_BYTES = 64 * 1024;
+const FIRST_CHUNK_BYTES = 4 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 /** Returns the offset just past the file's last non-zero byte, or 0 if there is none. Scans backwards from the end. */
 export function findDataEnd(file: Pick<LogFile, 'read'>, size: number): number {
   let end = size;
-  for (let most = FIRST_PIECE_BYTES; end > 0; most = PIECE_BYTES) {
+  for (let most = FIRST_CHUNK_BYTES; end > 0; most = CHUNK_BYTES) {
     const start = Math.max(0, end - most);
     const found = readUpTo(file, start, end - start).findLastIndex((byte) => byte !== 0);
     if (found >= 0) return start + found + 1;

@@ -11,7 +11,7 @@ const STEP_BYTES = 512 * 1024;
  */
 const BLOCK_BYTES = 64 * 1024;
 /** At or below this size, the remaining reserve is released all at once. */
-const REST_BYTES = 16 * 1024;
+const RELEASE_ALL_BYTES = 16 * 1024;
 
 /**
  * A placeholder file that occupies disk space so that the space can be released when the disk is full. Its contents are
@@ -59,7 +59,7 @@ export class DiskReserve {
   /** Releases half of the reserve. Returns `false` if it was already empty. */
   giveUp(): boolean {
     if (this.#heldBytes === 0) return false;
-    this.#cutTo(this.#heldBytes <= REST_BYTES ? 0 : Math.floor(this.#heldBytes / 2));
+    this.#cutTo(this.#heldBytes <= RELEASE_ALL_BYTES ? 0 : Math.floor(this.#heldBytes / 2));
     return true;
   }
 

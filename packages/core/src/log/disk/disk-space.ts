@@ -27,22 +27,22 @@ export interface DiskSpaceOptions {
  * This fraction of the reserve size must stay free on top of the reserve, to absorb what other programs write between
  * two free-space checks.
  */
-const FLOOR_PART = 0.25;
+const HEADROOM_FRACTION = 0.25;
 /**
  * The disk is exhausted when less than this fraction of the reserve is left. The remainder is kept for work in progress
  * and for writes that free space.
  */
-const EXHAUSTED_PART = 1 / 3;
+const EXHAUSTED_FRACTION = 1 / 3;
 /** Segments never shrink below this fraction of the reserve. */
-const SEGMENT_PART_MIN = 1 / 8;
+const SEGMENT_FRACTION_MIN = 1 / 8;
 /**
  * The fraction of the reserve kept on top of recovery's copy of the tail: for the new segment, and for small records
  * that bypass admission.
  */
-const COPY_SPARE_PART = 1 / 16;
+const COPY_SPARE_FRACTION = 1 / 16;
 /** How long a free-space reading stays valid. */
-const LOOK_AGAIN_MS = 1000;
-const LOOK_BYTES_MIN = 64 * 1024;
+const RECHECK_MS = 1000;
+const RECHECK_BYTES_MIN = 64 * 1024;
 /** The reserve starts growing FIRST_STEP_MS after the log opens, in steps that are STEP_PAUSE_MS apart. */
 const FIRST_STEP_MS = 20;
 const STEP_PAUSE_MS = 2;
@@ -53,7 +53,7 @@ const RETRY_MS_MAX = 5000;
  * A disk that fills up again within this time is flapping. It is then reported as full until it has had free space for
  * this long.
  */
-const CALM_MS = 5000;
+const FLAP_WINDOW_MS = 5000;
 
 /**
  * Tracks how much the log may still write to its disk. Writes that add retained data must pass `admits`; all other
@@ -92,10 +92,10 @@ export class DiskSpace {
     const { fileSystem, directory, random, reserveBytes } = options;
     this.#options = options;
     this.#reserve = new DiskReserve(fileSystem, directory, random, reserveBytes);
-    this.#floorBytes = Math.floor(reserveBytes * FLOOR_PART);
+    this.#floorBytes = Math.floor(reserveBytes * HEADROOM_FRACTION);
     this.fileSystem = fileSystemWithReserve(fileSystem, {
       wrote: (bytes) => this.#wrote(bytes),
-      mayWriteAhead: (bytes) => reserveBytes === 0 || bytes <= this.#roomBytes,
+      mayPreallocate: (bytes) => reserveBytes === 0 || bytes <= this.#roomBytes,
       giveUp: () => this.#giveUpReserve(),
     });
     this.#stepAtMs = options.monotonicMs() + FIRST_STEP_MS;
@@ -127,7 +127,7 @@ export class DiskSpace {
    * reopen the log.
    */
   get isExhausted(): boolean {
-    return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_PART;
+    return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_FRACTION;
   }
 
   /**
@@ -138,7 +138,7 @@ export class DiskSpace {
     const { segmentBytes, reserveBytes } = this.#options;
     if (reserveBytes === 0) return segmentBytes;
     const halfBytes = (this.#leftBytes - this.#unseenBytes) / 2;
-    return Math.min(segmentBytes, Math.max(halfBytes, reserveBytes * SEGMENT_PART_MIN));
+    return Math.min(segmentBytes, Math.max(halfBytes, reserveBytes * SEGMENT_FRACTION_MIN));
   }
 
   /**
@@ -152,7 +152,7 @@ export class DiskSpace {
     // The tail exceeds this cap only if other programs took the space. The next sync rotates it, and only a write
     // triggers a sync, so writes must remain possible.
     const tailBytes = Math.min(this.#tailBytes, (leftBytes + this.#burstBytes) / 2) + this.#burstBytes;
-    return (leftBytes - tailBytes - reserveBytes * COPY_SPARE_PART) / 2;
+    return (leftBytes - tailBytes - reserveBytes * COPY_SPARE_FRACTION) / 2;
   }
 
   /** Whether the next sync should not be delayed, because little more can be written before it. */
@@ -162,7 +162,7 @@ export class DiskSpace {
 
   /** Whether writing `bytes` would leave little capacity before the next sync. */
   isTightAfter(bytes: number): boolean {
-    return this.copyableBytes - bytes < this.#options.reserveBytes * COPY_SPARE_PART;
+    return this.copyableBytes - bytes < this.#options.reserveBytes * COPY_SPARE_FRACTION;
   }
 
   /** Records the active segment's size at the start of a sync. */
@@ -183,7 +183,7 @@ export class DiskSpace {
    */
   available(): number {
     this.#look();
-    return this.#leftBytes - this.#options.reserveBytes * SEGMENT_PART_MIN;
+    return this.#leftBytes - this.#options.reserveBytes * SEGMENT_FRACTION_MIN;
   }
 
   /**
@@ -219,7 +219,7 @@ export class DiskSpace {
   admits(bytes: number, frameBytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
     if (this.isFull) return false;
-    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= LOOK_AGAIN_MS) {
+    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= RECHECK_MS) {
       this.#look();
       if (!this.#fits(bytes, frameBytes)) {
         // Admission keeps the space from reaching zero, so a remainder that may be too small for any record counts as
@@ -238,7 +238,7 @@ export class DiskSpace {
   nextMs(): number {
     const { reserveBytes } = this.#options;
     if (this.isFull || this.#reserve.heldBytes < reserveBytes) return this.#stepAtMs;
-    return this.#isWavering ? this.#roomySinceMs + CALM_MS : Number.POSITIVE_INFINITY;
+    return this.#isWavering ? this.#roomySinceMs + FLAP_WINDOW_MS : Number.POSITIVE_INFINITY;
   }
 
   /** When due, grows the reserve by one step or checks whether a full disk has free space again. */
@@ -300,7 +300,7 @@ export class DiskSpace {
     this.#lookAfterBytes -= bytes;
     this.#unseenBytes += bytes;
     this.#burstBytes += bytes;
-    if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < LOOK_AGAIN_MS) return;
+    if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < RECHECK_MS) return;
     this.check();
   }
 
@@ -312,7 +312,7 @@ export class DiskSpace {
     this.#leftBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
     this.#neededBytes = this.#options.neededBytes?.() ?? 0;
     this.#roomBytes = this.#leftBytes - reserveBytes - this.#floorBytes - this.#neededBytes - this.#promisedBytes;
-    this.#lookAfterBytes = Math.max(Math.min(LOOK_BYTES_MIN, reserveBytes / 16), this.#roomBytes / 4);
+    this.#lookAfterBytes = Math.max(Math.min(RECHECK_BYTES_MIN, reserveBytes / 16), this.#roomBytes / 4);
   }
 
   #setFull(): void {
@@ -321,7 +321,7 @@ export class DiskSpace {
     this.#retryMs = RETRY_MS_MIN;
     this.#stepAtMs = this.#options.monotonicMs() + this.#retryMs;
     if (this.#isWavering) return;
-    this.#isWavering = this.#options.monotonicMs() < this.#roomySinceMs + CALM_MS;
+    this.#isWavering = this.#options.monotonicMs() < this.#roomySinceMs + FLAP_WINDOW_MS;
     this.#options.onFullChange?.(true);
   }
 

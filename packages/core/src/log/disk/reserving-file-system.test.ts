@@ -8,7 +8,7 @@ function makeFile() {
   const system = new SimFileSystem(new SimDisk(), new SeededRandom(1));
   system.createDirectory('/log');
   let given = 0;
-  const reserve = { wrote: () => {}, mayWriteAhead: () => true, giveUp: () => ++given === 1 };
+  const reserve = { wrote: () => {}, mayPreallocate: () => true, giveUp: () => ++given === 1 };
   const file = fileSystemWithReserve(system, reserve).open('/log/one', 'create');
   file.write(new Uint8Array(1000).fill(1), 0);
   return { system, file, timesGiven: () => given };

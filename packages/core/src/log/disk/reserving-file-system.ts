@@ -5,7 +5,7 @@ export interface Reserve {
   /** Called after each write. */
   wrote(bytes: number): void;
   /** Whether there is enough spare space to preallocate `bytes`. */
-  mayWriteAhead(bytes: number): boolean;
+  mayPreallocate(bytes: number): boolean;
   /** Releases part of the reserve. Returns `false` if nothing was left. */
   giveUp(): boolean;
 }
@@ -56,7 +56,7 @@ function withReserve(file: LogFile, reserve: Reserve, again: <Result>(call: () =
     },
     // Preallocation is optional, so it never uses the reserve.
     makeRoom: (bytes, position) => {
-      if (!reserve.mayWriteAhead(bytes)) return 0;
+      if (!reserve.mayPreallocate(bytes)) return 0;
       const count = file.makeRoom(bytes, position);
       reserve.wrote(count);
       return count;

@@ -8,7 +8,7 @@ import { crc32c } from './crc32c.js';
 export const RECORD_HEADER_BYTES = 12;
 const CRC_AT = 4;
 /** The checksum covers the record from this offset on. */
-const SUMMED_FROM = 8;
+const CHECKSUM_FROM = 8;
 
 const NO_BYTES = new Uint8Array(0);
 const NO_VIEW = new DataView(NO_BYTES.buffer);
@@ -22,7 +22,7 @@ interface RecordRange {
 }
 
 /** A malformed record and its offset in the buffer. */
-interface WrongRecord {
+interface MalformedRecord {
   readonly at: number;
   readonly problem: string;
 }
@@ -88,7 +88,7 @@ export class RecordCursor implements FrameRecords {
   }
 
   /** Explains why `next` returned `false`. Returns `undefined` if the records filled the frame exactly. */
-  wrong(): WrongRecord | undefined {
+  wrong(): MalformedRecord | undefined {
     const at = this.#nextAt;
     const room = this.#end - at;
     if (this.#left === 0) return room === 0 ? undefined : { at, problem: 'a frame holds more bytes than its records' };
@@ -110,16 +110,16 @@ export class RecordCursor implements FrameRecords {
 /** Writes the record header except for the checksum, which depends on the body. */
 export function beginRecord(view: DataView, at: number, kind: number, flags: number, bodyBytes: number): void {
   view.setUint32(at, bodyBytes, true);
-  view.setUint32(at + SUMMED_FROM, kind | (flags << 8), true);
+  view.setUint32(at + CHECKSUM_FROM, kind | (flags << 8), true);
 }
 
 /** Writes the checksum of a record whose body is complete and ends at `end`. */
 export function finishRecord(bytes: Uint8Array, view: DataView, at: number, end: number): void {
-  view.setUint32(at + CRC_AT, crc32c(bytes, at + SUMMED_FROM, end, 0, view), true);
+  view.setUint32(at + CRC_AT, crc32c(bytes, at + CHECKSUM_FROM, end, 0, view), true);
 }
 
 export function recordMatches(bytes: Uint8Array, view: DataView, at: number, recordBytes: number): boolean {
-  return view.getUint32(at + CRC_AT, true) === crc32c(bytes, at + SUMMED_FROM, at + recordBytes, 0, view);
+  return view.getUint32(at + CRC_AT, true) === crc32c(bytes, at + CHECKSUM_FROM, at + recordBytes, 0, view);
 }
 
 /**
@@ -130,7 +130,7 @@ export function walkRecords(
   cursor: RecordCursor,
   range: RecordRange,
   visit: (record: LogRecord) => void,
-): WrongRecord | undefined {
+): MalformedRecord | undefined {
   cursor.enter(range);
   while (cursor.next()) visit(cursor);
   return cursor.wrong();

@@ -4,7 +4,7 @@ import { crc32c } from './crc32c.js';
 import {
   decodeSegmentHeader,
   encodeSegmentHeader,
-  refuseWriting,
+  requireWritable,
   SEGMENT_HEADER_BYTES,
   type SegmentHeader,
 } from './segment-header.js';
@@ -91,8 +91,8 @@ it('accepts unknown compatible features and reserved bytes', () => {
 
 it('allows reading but not writing a log with unknown read-only features', () => {
   const header = decodeSegmentHeader(changed(16, 1, true), 'file');
-  expect(() => refuseWriting(header, 'file')).toThrow(LogVersionError);
-  expect(() => refuseWriting(HEADER, 'file')).not.toThrow();
+  expect(() => requireWritable(header, 'file')).toThrow(LogVersionError);
+  expect(() => requireWritable(HEADER, 'file')).not.toThrow();
 });
 
 it('rejects numbers above the safe integer range', () => {

@@ -72,7 +72,7 @@ export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHea
   if (view.getUint32(HEADER_CRC_AT, true) !== crc32c(bytes, 0, HEADER_CRC_AT)) {
     throw new LogCorruptError(file, 0, 'its header does not match its checksum');
   }
-  refuseUnknownFormat(bytes, view, file);
+  requireKnownFormat(bytes, view, file);
   if (!NUMBERS_AT.every((at) => isExactU64(view, at)))
     throw new LogCorruptError(file, 0, 'its header contains a number that is out of range');
   return {
@@ -97,7 +97,7 @@ export function decodeSegmentHeader(bytes: Uint8Array, file: string): SegmentHea
 }
 
 /** @throws LogVersionError if the segment uses features that allow this version to read the log but not write to it */
-export function refuseWriting(header: SegmentHeader, file: string): void {
+export function requireWritable(header: SegmentHeader, file: string): void {
   if (header.readOnlyFeatures !== 0) {
     throw new LogVersionError(
       file,
@@ -106,7 +106,7 @@ export function refuseWriting(header: SegmentHeader, file: string): void {
   }
 }
 
-function refuseUnknownFormat(bytes: Uint8Array, view: DataView, file: string): void {
+function requireKnownFormat(bytes: Uint8Array, view: DataView, file: string): void {
   if (!MAGIC.every((letter, index) => bytes[index] === letter)) {
     throw new LogVersionError(file, 'it is not a segment of a Holdfast log');
   }

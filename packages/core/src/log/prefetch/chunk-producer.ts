@@ -1,9 +1,9 @@
 import type { LogFile } from '../disk/file-system.js';
 import { crc32c } from '../format/crc32c.js';
 import { decodeFrameHeader, FRAME_HEADER_BYTES, frameBytes } from '../format/frame-codec.js';
-import type { Piece, PieceRing } from './chunk-ring.js';
+import type { Chunk, ChunkRing } from './chunk-ring.js';
 
-export interface FilledSegments {
+export interface PrefetchSource {
   readonly files: readonly string[];
   /** The offset of the first frame in each file. */
   readonly framesAt: number;
@@ -14,7 +14,7 @@ export interface FilledSegments {
  * The producer side of `Prefetch`: fills the ring with checksum-verified frames until every segment is claimed or the
  * ring is stopped.
  */
-export function fillPieces(ring: PieceRing, { files, framesAt, open }: FilledSegments): void {
+export function produceChunks(ring: ChunkRing, { files, framesAt, open }: PrefetchSource): void {
   for (let index = ring.beginNextSegment(); index < files.length; index = ring.beginNextSegment()) {
     if (ring.isStopped) return;
     try {
@@ -22,17 +22,17 @@ export function fillPieces(ring: PieceRing, { files, framesAt, open }: FilledSeg
     } catch {
       // The consumer reads the rest of the segment itself, and reports the error if it also encounters it.
     }
-    if (ring.vacant() !== undefined) ring.publish(0, 0);
+    if (ring.nextFree() !== undefined) ring.publish(0, 0);
   }
 }
 
 /** Publishes frames up to the first one that is invalid or larger than a chunk, then closes the file. */
-function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: PieceRing): void {
+function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring: ChunkRing): void {
   try {
     let position = framesAt;
-    for (let piece = ring.vacant(); piece !== undefined; piece = ring.vacant()) {
-      const length = file.read(piece.buffer, position);
-      const summed = summedBytes(piece, length);
+    for (let chunk = ring.nextFree(); chunk !== undefined; chunk = ring.nextFree()) {
+      const length = file.read(chunk.buffer, position);
+      const summed = verifiedBytes(chunk, length);
       if (summed === 0) return;
       ring.publish(position, position + summed);
       position += summed;
@@ -43,7 +43,7 @@ function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring:
 }
 
 /** Returns the length of the chunk's prefix that consists of complete frames with valid checksums. */
-function summedBytes({ buffer, view }: Piece, length: number): number {
+function verifiedBytes({ buffer, view }: Chunk, length: number): number {
   let at = 0;
   while (at + FRAME_HEADER_BYTES <= length) {
     const header = decodeFrameHeader(buffer, view, at);

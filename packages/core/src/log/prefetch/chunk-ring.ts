@@ -1,5 +1,5 @@
 /** Consecutive complete frames with verified checksums, starting at the beginning of `buffer`. */
-export interface Piece {
+export interface Chunk {
   readonly buffer: Uint8Array;
   readonly view: DataView;
   /** The frames' range in the file. An empty chunk marks the end of a segment. */
@@ -13,9 +13,9 @@ export interface Piece {
 const CELL = { nextSegment: 0, filled: 1, freed: 2, stopped: 3, bounds: 4 } as const;
 
 interface RingSize {
-  readonly pieces: number;
+  readonly chunks: number;
   /** A multiple of 8. */
-  readonly pieceBytes: number;
+  readonly chunkBytes: number;
 }
 
 /** The shared memory from which each thread constructs its side of the ring. */
@@ -24,26 +24,26 @@ export interface RingMemory extends RingSize {
 }
 
 export function ringMemory(size: RingSize): RingMemory {
-  const cellsBytes = (CELL.bounds + 2 * size.pieces) * Int32Array.BYTES_PER_ELEMENT;
-  return { ...size, shared: new SharedArrayBuffer(size.pieces * size.pieceBytes + cellsBytes) };
+  const cellsBytes = (CELL.bounds + 2 * size.chunks) * Int32Array.BYTES_PER_ELEMENT;
+  return { ...size, shared: new SharedArrayBuffer(size.chunks * size.chunkBytes + cellsBytes) };
 }
 
 /**
  * A single-producer, single-consumer ring that passes chunks between threads without copying. One thread owns a chunk
  * at a time.
  */
-export class PieceRing {
+export class ChunkRing {
   readonly #cells: Int32Array;
   readonly #bounds: Uint32Array;
-  readonly #pieces: readonly Piece[];
+  readonly #chunks: readonly Chunk[];
 
-  constructor({ shared, pieces, pieceBytes }: RingMemory) {
-    this.#cells = new Int32Array(shared, pieces * pieceBytes, CELL.bounds);
+  constructor({ shared, chunks, chunkBytes }: RingMemory) {
+    this.#cells = new Int32Array(shared, chunks * chunkBytes, CELL.bounds);
     this.#bounds = new Uint32Array(shared, this.#cells.byteOffset + this.#cells.byteLength);
-    this.#pieces = Array.from({ length: pieces }, (_, index) => {
-      const at = index * pieceBytes;
-      const buffer = new Uint8Array(shared, at, pieceBytes);
-      return { buffer, view: new DataView(shared, at, pieceBytes), start: 0, end: 0 };
+    this.#chunks = Array.from({ length: chunks }, (_, index) => {
+      const at = index * chunkBytes;
+      const buffer = new Uint8Array(shared, at, chunkBytes);
+      return { buffer, view: new DataView(shared, at, chunkBytes), start: 0, end: 0 };
     });
   }
 
@@ -53,24 +53,24 @@ export class PieceRing {
   }
 
   /** Consumer: claims a segment; call it for each index in order. Returns `false` if the producer claimed it first. */
-  keepSegment(index: number): boolean {
+  claimSegment(index: number): boolean {
     return Atomics.compareExchange(this.#cells, CELL.nextSegment, index, index + 1) === index;
   }
 
   /** Producer: waits for a free chunk, and returns the same one until `publish`. Returns `undefined` once stopped. */
-  vacant(): Piece | undefined {
+  nextFree(): Chunk | undefined {
     const filled = Atomics.load(this.#cells, CELL.filled);
-    if (!this.isStopped) this.#waitWhile(CELL.freed, filled - this.#pieces.length, Number.POSITIVE_INFINITY);
-    return this.isStopped ? undefined : this.#pieces[filled % this.#pieces.length];
+    if (!this.isStopped) this.#waitWhile(CELL.freed, filled - this.#chunks.length, Number.POSITIVE_INFINITY);
+    return this.isStopped ? undefined : this.#chunks[filled % this.#chunks.length];
   }
 
   /** Whether more than half of the chunks are waiting for the consumer. */
-  get isWellFilled(): boolean {
-    return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#pieces.length / 2;
+  get isOverHalfFull(): boolean {
+    return Atomics.load(this.#cells, CELL.filled) - Atomics.load(this.#cells, CELL.freed) > this.#chunks.length / 2;
   }
 
   publish(start: number, end: number): void {
-    this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#pieces.length));
+    this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#chunks.length));
     this.#raise(CELL.filled);
   }
 
@@ -78,14 +78,14 @@ export class PieceRing {
    * Consumer: waits for a filled chunk, and returns the same one until `free`. Returns `undefined` on timeout or once
    * stopped.
    */
-  oldest(waitMs: number): Piece | undefined {
+  oldest(waitMs: number): Chunk | undefined {
     const freed = Atomics.load(this.#cells, CELL.freed);
     if (this.isStopped || !this.#waitWhile(CELL.filled, freed, waitMs)) return undefined;
-    const index = freed % this.#pieces.length;
-    const piece = this.#pieces[index]!;
-    piece.start = this.#bounds[2 * index]!;
-    piece.end = this.#bounds[2 * index + 1]!;
-    return piece;
+    const index = freed % this.#chunks.length;
+    const chunk = this.#chunks[index]!;
+    chunk.start = this.#bounds[2 * index]!;
+    chunk.end = this.#bounds[2 * index + 1]!;
+    return chunk;
   }
 
   /**
@@ -93,7 +93,7 @@ export class PieceRing {
    */
   free(): void {
     Atomics.add(this.#cells, CELL.freed, 1);
-    if (!this.isWellFilled) Atomics.notify(this.#cells, CELL.freed);
+    if (!this.isOverHalfFull) Atomics.notify(this.#cells, CELL.freed);
   }
 
   get isStopped(): boolean {

@@ -1,4 +1,4 @@
-import type { Piece, PieceRing } from './chunk-ring.js';
+import type { Chunk, ChunkRing } from './chunk-ring.js';
 
 /**
  * Starts reading and checksumming the segments on another thread. Returns `undefined` if that is impossible or not
@@ -15,39 +15,39 @@ type SendMemory = (views: readonly ArrayBufferView[]) => void;
  * optimization: the caller reads and validates whatever that thread skips, for any reason.
  */
 export class Prefetch {
-  readonly #ring: PieceRing;
-  readonly #patienceMs: number;
+  readonly #ring: ChunkRing;
+  readonly #timeoutMs: number;
   readonly #send: SendMemory | undefined;
   #segments = 0;
   #hasPieces = false;
 
-  /** @param patienceMs how long to wait for a chunk before assuming that the other thread has died */
-  constructor(ring: PieceRing, patienceMs: number, send?: SendMemory) {
+  /** @param timeoutMs how long to wait for a chunk before assuming that the other thread has died */
+  constructor(ring: ChunkRing, timeoutMs: number, send?: SendMemory) {
     this.#ring = ring;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
     this.#send = send;
   }
 
   /** Call this once for each segment, in order. */
   beginSegment(): void {
-    this.#hasPieces = !this.#ring.keepSegment(this.#segments++);
+    this.#hasPieces = !this.#ring.claimSegment(this.#segments++);
   }
 
   /** Frees the segment's remaining chunks. */
   endSegment(): void {
-    this.pieceAt(Number.POSITIVE_INFINITY);
+    this.chunkAt(Number.POSITIVE_INFINITY);
   }
 
   /** Returns the chunk that contains `position`, if any. Earlier chunks are freed and must no longer be used. */
-  pieceAt(position: number): Piece | undefined {
+  chunkAt(position: number): Chunk | undefined {
     while (this.#hasPieces) {
-      const piece = this.#ring.oldest(this.#patienceMs);
-      if (piece === undefined) {
+      const chunk = this.#ring.oldest(this.#timeoutMs);
+      if (chunk === undefined) {
         this.stop();
         break;
       }
-      if (position < piece.end) return position >= piece.start ? piece : undefined;
-      this.#hasPieces = piece.end > piece.start;
+      if (position < chunk.end) return position >= chunk.start ? chunk : undefined;
+      this.#hasPieces = chunk.end > chunk.start;
       this.#ring.free();
     }
     return undefined;

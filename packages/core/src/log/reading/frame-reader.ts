@@ -91,8 +91,8 @@ export class FrameReader {
     if (at < 0) return 'a frame is cut off';
     const start = at + FRAME_HEADER_BYTES;
     const end = start + header.recordsBytes;
-    if (window.isSummed) window.warm(start, end);
-    const matches = window.isSummed || crc32c(window.buffer, start, end, 0, window.view) === header.recordsCrc;
+    if (window.isVerified) window.warm(start, end);
+    const matches = window.isVerified || crc32c(window.buffer, start, end, 0, window.view) === header.recordsCrc;
     if (!matches) return 'records do not match their checksum';
     for (let index = end; index < at + bytes; index++)
       if (window.buffer[index] !== 0) return 'the frame padding is not zero';

@@ -76,7 +76,7 @@ export class LogSnapshot implements FileSystem {
   }
 
   close(): void {
-    for (const file of this.#files.values()) file.closeForGood();
+    for (const file of this.#files.values()) file.dispose();
   }
 
   list(): readonly DirectoryEntry[] {
@@ -152,7 +152,7 @@ class SnapshotFile implements LogFile {
     };
   }
 
-  closeForGood(): void {
+  dispose(): void {
     this.#file.close();
   }
 
@@ -185,7 +185,7 @@ function openLastFirst(
     } catch (error) {
       const vanished = codeOf(error) === 'ENOENT';
       if (vanished && !isLastTry) return false;
-      for (const file of files.values()) file.closeForGood();
+      for (const file of files.values()) file.dispose();
       throw error;
     }
   }

@@ -1,5 +1,5 @@
 import type { LogFile } from '../disk/file-system.js';
-import type { Piece } from '../prefetch/chunk-ring.js';
+import type { Chunk } from '../prefetch/chunk-ring.js';
 import type { Prefetch } from '../prefetch/prefetch.js';
 
 /** Small enough to stay in the CPU cache while it is read and checksummed. */
@@ -28,7 +28,7 @@ export class ReadWindow {
   }
 
   /** Whether the prefetch thread has already verified the checksums of the frames in the window. */
-  get isSummed(): boolean {
+  get isVerified(): boolean {
     return this.#showsPiece;
   }
 
@@ -47,8 +47,8 @@ export class ReadWindow {
   load(position: number, bytes: number): number {
     const at = position - this.#start;
     if (at >= 0 && at + bytes <= this.#length) return at;
-    const piece = this.#prefetch?.pieceAt(position);
-    if (piece !== undefined && position + bytes <= piece.end) return this.#show(piece, position);
+    const chunk = this.#prefetch?.chunkAt(position);
+    if (chunk !== undefined && position + bytes <= chunk.end) return this.#show(chunk, position);
     this.#moveTo(position, bytes);
     return bytes <= this.#length ? 0 : -1;
   }
@@ -65,21 +65,21 @@ export class ReadWindow {
     this.warmedBits = bits;
   }
 
-  #show(piece: Piece, position: number): number {
-    this.bytesRead += piece.end - Math.max(position, this.#start + this.#length);
+  #show(chunk: Chunk, position: number): number {
+    this.bytesRead += chunk.end - Math.max(position, this.#start + this.#length);
     this.#showsPiece = true;
-    this.buffer = piece.buffer;
-    this.view = piece.view;
-    this.#start = piece.start;
-    this.#length = piece.end - piece.start;
-    return position - piece.start;
+    this.buffer = chunk.buffer;
+    this.view = chunk.view;
+    this.#start = chunk.start;
+    this.#length = chunk.end - chunk.start;
+    return position - chunk.start;
   }
 
   #moveTo(position: number, bytes: number): void {
     const at = position - this.#start;
     const kept = at >= 0 && at < this.#length ? this.#length - at : 0;
     const old = this.buffer;
-    if (this.isSummed || bytes > old.length) this.#showOwn(bytes);
+    if (this.isVerified || bytes > old.length) this.#showOwn(bytes);
     if (kept > 0) this.buffer.set(old.subarray(at, at + kept), 0);
     this.#start = position;
     this.#length = kept;

@@ -3,7 +3,7 @@ import { LIMITS } from '../../limits.js';
 import type { FileSystem, LogFile } from '../disk/file-system.js';
 import { RECORD_HEADER_BYTES, RecordCursor, recordMatches } from '../format/record-codec.js';
 import type { LogRecord } from '../log-record.js';
-import { type FilePiece, type ReadAhead, readPiece } from './read-ahead.js';
+import { type FileChunk, type ReadAhead, readChunk } from './read-ahead.js';
 
 /** Descriptors kept open for reading. */
 const OPEN_FILES_MAX = 32;
@@ -82,12 +82,12 @@ export function readRecord(
   if (recordBytes !== undefined) {
     return checkedRecord(ahead.read(file, place.offset, recordBytes, place.writtenEnd), recordBytes, place);
   }
-  const first = readPiece(file, place.offset, GUESS_BYTES);
+  const first = readChunk(file, place.offset, GUESS_BYTES);
   if (first.buffer.length < RECORD_HEADER_BYTES) return checkedRecord(first, undefined, place);
   const found = RECORD_HEADER_BYTES + first.view.getUint32(0, true);
   // A corrupt length must not cause a huge allocation.
   if (found <= first.buffer.length || found > LIMITS.frameBytesMax) return checkedRecord(first, undefined, place);
-  return checkedRecord(readPiece(file, place.offset, found), undefined, place);
+  return checkedRecord(readChunk(file, place.offset, found), undefined, place);
 }
 
 /**
@@ -95,7 +95,7 @@ export function readRecord(
  * @throws LogCorruptError
  */
 export function checkedRecord(
-  { buffer: bytes, view, start }: FilePiece,
+  { buffer: bytes, view, start }: FileChunk,
   recordBytes: number | undefined,
   place: RecordPlace,
 ): LogRecord {

@@ -14,12 +14,12 @@ export function isAmbiguous(tail: ReadSegment, fileSystem: FileSystem): boolean 
   if (bytes > FRAME_HEADER_BYTES) return true;
   // The records after a header may have been zeroed, so only the frame type distinguishes a commit from a frame that
   // never had records.
-  const type = typeOfCutFrame(tail, fileSystem);
+  const type = tornFrameType(tail, fileSystem);
   return type === FRAME_TYPE.records || type === 0;
 }
 
 /** Returns 0 if the type byte is lost too. */
-function typeOfCutFrame(tail: ReadSegment, fileSystem: FileSystem): number {
+function tornFrameType(tail: ReadSegment, fileSystem: FileSystem): number {
   const file = fileSystem.open(tail.file, 'read');
   try {
     return readUpTo(file, tail.end + FRAME_TYPE_AT, 1)[0] ?? 0;

@@ -9,7 +9,7 @@ import type { FrameRecords, LogRecord, LogReplay } from '../log-record.js';
 import type { Prefetch, StartPrefetch } from '../prefetch/prefetch.js';
 import { FrameReader, findEvidence } from '../reading/frame-reader.js';
 import { ReadWindow, readUpTo } from '../reading/read-window.js';
-import { checkNeighbours, checkPrevious, type FoundSegment, type ReadSegment } from './segment-chain.js';
+import { checkPrevious, checkSegmentSequence, type FoundSegment, type ReadSegment } from './segment-chain.js';
 
 /** Callbacks invoked in log order. Their arguments are valid only during the call. */
 export interface LogVisitor {
@@ -78,8 +78,8 @@ class Examiner {
   run(startPrefetch: StartPrefetch | undefined): LogExamination {
     const entries = this.#fileSystem.list(this.#directory);
     const { live, retired } = this.#findSegments(entries.filter(({ name }) => parseSegmentName(name) !== undefined));
-    if (live.length === 0) refuseBegunBackup(entries, this.#directory);
-    checkNeighbours(live, this.#directory);
+    if (live.length === 0) rejectPartialBackup(entries, this.#directory);
+    checkSegmentSequence(live, this.#directory);
     const last = live.at(-1);
     const unused = last?.size === SEGMENT_HEADER_BYTES ? last : undefined;
     const used = unused === undefined ? live : live.slice(0, -1);
@@ -157,7 +157,7 @@ class Examiner {
       const reader = new FrameReader(opened, this.#window, { ...found.header, dataEnd });
       this.#visitFrames(found, reader);
       if (isTail) this.#judgeTail(found, reader, hasUnusedSuccessor);
-      else judgeSealed(found, reader);
+      else validateSealed(found, reader);
       const { position: end, last, lastCrc, size } = reader;
       return {
         ...found,
@@ -226,7 +226,7 @@ class Examiner {
 }
 
 /** Without this check, restoring an interrupted backup would silently start an empty store. */
-function refuseBegunBackup(entries: readonly { readonly name: string }[], directory: string): void {
+function rejectPartialBackup(entries: readonly { readonly name: string }[], directory: string): void {
   const begun = entries.find(({ name }) => name.endsWith(COPY_SUFFIX));
   if (begun === undefined) return;
   throw new LogCorruptError(
@@ -237,7 +237,7 @@ function refuseBegunBackup(entries: readonly { readonly name: string }[], direct
 }
 
 /** A segment whose successor has frames was fully synced, so any defect in it is corruption. */
-function judgeSealed(found: FoundSegment, reader: FrameReader): void {
+function validateSealed(found: FoundSegment, reader: FrameReader): void {
   if (reader.problem !== undefined) throw new LogCorruptError(found.file, reader.position, reader.problem);
   if (reader.last?.type !== FRAME_TYPE.seal) {
     throw new LogCorruptError(found.file, reader.position, 'its last frame is missing');

@@ -3,7 +3,7 @@ import { InvariantError } from '../../invariant.js';
 import { LIMITS } from '../../limits.js';
 import { DiskSpace } from '../disk/disk-space.js';
 import type { FileLock } from '../disk/file-system.js';
-import { refuseWriting, type SegmentHeader } from '../format/segment-header.js';
+import { requireWritable, type SegmentHeader } from '../format/segment-header.js';
 import { lockDirectory } from '../locking/directory-lock.js';
 import type { LogOptions } from '../log-options.js';
 import type { LogRecovery, LogReplay } from '../log-record.js';
@@ -29,7 +29,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
     try {
       const found = examineLog(fileSystem, directory, replayVisitor(replay), options.startPrefetch);
       const wanted = recoveryOptions(found, options, replay);
-      const doubt = doubtOfTail(found, options);
+      const doubt = checkAmbiguousTail(found, options);
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });
       space.noteTail(recovered.active.end);
@@ -44,7 +44,7 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
 }
 
 /** @throws LogCorruptError if the tail is ambiguous and `strictTail` is set */
-function doubtOfTail(found: LogExamination, options: LogOptions): Pick<LogRecovery, 'ambiguousTail'> {
+function checkAmbiguousTail(found: LogExamination, options: LogOptions): Pick<LogRecovery, 'ambiguousTail'> {
   const tail = found.segments.at(-1);
   if (tail === undefined || !isAmbiguous(tail, options.fileSystem)) return {};
   if (options.strictTail) throw ambiguousTailError(tail);
@@ -59,9 +59,9 @@ function diskOptions(options: LogOptions) {
 
 function recoveryOptions(found: LogExamination, options: LogOptions, replay: LogReplay) {
   const segments = found.unused === undefined ? found.segments : [...found.segments, found.unused];
-  for (const { header, file } of segments) refuseWriting(header, file);
+  for (const { header, file } of segments) requireWritable(header, file);
   const headers = segments.map(({ header }) => header);
-  requireFormer(headers[0]?.storeId, options);
+  requireSameStore(headers[0]?.storeId, options);
   const { directory, random, segmentBytes } = options;
   const epoch = 1 + largest(headers, ({ epoch: used }) => used);
   if (epoch >= LIMITS.epochMax) {
@@ -84,7 +84,7 @@ function recoveryOptions(found: LogExamination, options: LogOptions, replay: Log
 }
 
 /** Continuing with an empty or different log would hide the fact that all stored data has disappeared. */
-function requireFormer(storeId: Uint8Array | undefined, { directory, isFormer }: LogOptions): void {
+function requireSameStore(storeId: Uint8Array | undefined, { directory, isFormer }: LogOptions): void {
   if (isFormer === undefined || (storeId !== undefined && isFormer(storeId))) return;
   const found = storeId === undefined ? 'it is empty' : 'it holds another store';
   throw new StoreOpenError(

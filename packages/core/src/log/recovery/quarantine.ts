@@ -1,18 +1,18 @@
 import { join } from 'node:path';
 import type { FileSystem, LogFile } from '../disk/file-system.js';
 import type { TornTail } from '../log-record.js';
-import { makeWhole, writeFully } from '../writing/segment-writer.js';
+import { createFileAtomically, writeFully } from '../writing/segment-writer.js';
 import type { ReadSegment } from './segment-chain.js';
 
 const FOLDER = 'quarantine';
-const PIECE_BYTES = 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
 
 /**
  * Saves the bytes after the last valid frame for manual inspection before they are truncated. The file name includes
  * the epoch, so repeating an interrupted recovery never overwrites an earlier copy.
  * @returns `undefined` if there are no such bytes
  */
-export function keepCutBytes(
+export function quarantineTail(
   tail: ReadSegment,
   target: { readonly fileSystem: FileSystem; readonly directory: string; readonly epoch: number },
 ): TornTail | undefined {
@@ -23,7 +23,7 @@ export function keepCutBytes(
   const keptAs = join(folder, `${tail.name}-from-${tail.end}-epoch-${target.epoch}`);
   const source = target.fileSystem.open(tail.file, 'read');
   try {
-    makeWhole(target.fileSystem, target.directory, keptAs, (kept) => copyFrom(source, tail, kept)).close();
+    createFileAtomically(target.fileSystem, target.directory, keptAs, (kept) => copyFrom(source, tail, kept)).close();
   } finally {
     source.close();
   }
@@ -31,12 +31,12 @@ export function keepCutBytes(
 }
 
 function copyFrom(source: LogFile, { end: start, dataEnd }: ReadSegment, target: LogFile): void {
-  const piece = new Uint8Array(Math.min(PIECE_BYTES, dataEnd - start));
+  const chunk = new Uint8Array(Math.min(CHUNK_BYTES, dataEnd - start));
   let done = 0;
   while (start + done < dataEnd) {
-    const count = source.read(piece.subarray(0, dataEnd - start - done), start + done);
+    const count = source.read(chunk.subarray(0, dataEnd - start - done), start + done);
     if (count === 0) return;
-    writeFully(target, piece.subarray(0, count), done);
+    writeFully(target, chunk.subarray(0, count), done);
     done += count;
   }
 }

@@ -9,7 +9,7 @@ import { GONE_SUFFIX } from '../format/segment-name.js';
 import type { TornTail } from '../log-record.js';
 import { createSegment, type SegmentWriter, writeFully } from '../writing/segment-writer.js';
 import type { LogExamination } from './log-examination.js';
-import { keepCutBytes } from './quarantine.js';
+import { quarantineTail } from './quarantine.js';
 import type { ReadSegment } from './segment-chain.js';
 import { rewriteSegment } from './segment-rewrite.js';
 
@@ -64,7 +64,7 @@ export function recover(examination: LogExamination, options: RecoveryOptions): 
   const seal = tail === undefined || salt === undefined ? undefined : planTailSeal(tail, salt, examination.clean);
   const active = createSegment(fileSystem, directory, newHeader(examination, options, seal), options.segmentBytes);
   try {
-    const tornTail = tail === undefined ? undefined : keepCutBytes(tail, options);
+    const tornTail = tail === undefined ? undefined : quarantineTail(tail, options);
     if (tail !== undefined && seal !== undefined && salt !== undefined) {
       if (examination.clean) appendSeal(tail, seal, fileSystem);
       else rewriteSegment(tail, { fileSystem, directory, salt, seal });

@@ -24,7 +24,7 @@ export interface ReadSegment extends FoundSegment {
 }
 
 /** Checks that the live segments belong to one store and are numbered contiguously from `minSegment`. */
-export function checkNeighbours(live: readonly FoundSegment[], directory: string): void {
+export function checkSegmentSequence(live: readonly FoundSegment[], directory: string): void {
   let expected = Math.max(1, live.at(-1)?.header.minSegment ?? 1);
   for (const { file, header } of live) {
     if (header.segmentNumber !== expected) {

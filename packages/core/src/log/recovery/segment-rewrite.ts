@@ -4,7 +4,7 @@ import { encodeFrameHeader, FRAME_TYPE } from '../format/frame-codec.js';
 import { encodeSegmentHeader } from '../format/segment-header.js';
 import { FrameReader } from '../reading/frame-reader.js';
 import { ReadWindow } from '../reading/read-window.js';
-import { makeWhole, writeFully } from '../writing/segment-writer.js';
+import { createFileAtomically, writeFully } from '../writing/segment-writer.js';
 import type { ReadSegment } from './segment-chain.js';
 
 /** Small frames are batched into writes of this size. */
@@ -34,7 +34,7 @@ export function rewriteSegment(segment: ReadSegment, target: RewriteTarget): voi
       source.close();
     }
   };
-  makeWhole(target.fileSystem, target.directory, segment.file, fill).close();
+  createFileAtomically(target.fileSystem, target.directory, segment.file, fill).close();
 }
 
 function copyFrames(segment: ReadSegment, source: LogFile, file: LogFile, { salt, seal }: RewriteTarget): void {

@@ -5,13 +5,13 @@ import { LOCK_NAME } from '../locking/directory-lock.js';
 import type { SegmentWriter } from './segment-writer.js';
 
 /** Bounds how long commits can be acknowledged into a removed or replaced file before that is detected. */
-const LOOK_AGAIN_MS = 100;
+const RECHECK_MS = 100;
 
 /**
  * Verifies that the paths of the lock file and the active segment still refer to the open files. Writes to a removed,
  * renamed or replaced file succeed but are lost, and a replaced lock file lets another process open the log.
  */
-export class Presence {
+export class FileIdentityCheck {
   readonly #directory: string;
   readonly #lock: FileLock;
   readonly #monotonicMs: () => number;
@@ -29,16 +29,16 @@ export class Presence {
    */
   check(active: SegmentWriter): void {
     const nowMs = this.#monotonicMs();
-    if (nowMs - this.#lookedMs < LOOK_AGAIN_MS) return;
+    if (nowMs - this.#lookedMs < RECHECK_MS) return;
     this.#lookedMs = nowMs;
     const lockPath = join(this.#directory, LOCK_NAME);
-    if (!this.#lock.isAt(lockPath)) throw goneError(lockPath);
+    if (!this.#lock.isAt(lockPath)) throw replacedError(lockPath);
     const path = join(this.#directory, segmentName(active.header.segmentNumber));
-    if (!active.file.isAt(path)) throw goneError(path);
+    if (!active.file.isAt(path)) throw replacedError(path);
   }
 }
 
-function goneError(path: string): Error {
+function replacedError(path: string): Error {
   return new Error(
     `${path} was removed, moved or replaced while the store was open, so further writes would be lost. ` +
       'Restore the directory to its previous state',

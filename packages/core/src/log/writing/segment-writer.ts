@@ -20,8 +20,8 @@ export function writeFully(file: LogFile, bytes: Uint8Array, position: number): 
  */
 const SMALL_FRAME_BYTES = 16 * 1024;
 /** The first preallocation size. It doubles each time, and a large frame resets it. */
-const ROOM_BYTES_MIN = 8 * 1024;
-const ROOM_BYTES_MAX = 256 * 1024;
+const PREALLOCATE_BYTES_MIN = 8 * 1024;
+const PREALLOCATE_BYTES_MAX = 256 * 1024;
 /** Preallocation ends on a page boundary so that no page is zero-filled twice. */
 const PAGE_BYTES = 4 * 1024;
 
@@ -44,14 +44,14 @@ export class SegmentWriter {
   constructor(file: LogFile, header: SegmentHeader, segmentBytes: number) {
     this.file = file;
     this.header = header;
-    this.#roomBytesMax = Math.min(ROOM_BYTES_MAX, Math.floor(segmentBytes / 4));
-    this.#roomBytes = Math.min(ROOM_BYTES_MIN, this.#roomBytesMax);
+    this.#roomBytesMax = Math.min(PREALLOCATE_BYTES_MAX, Math.floor(segmentBytes / 4));
+    this.#roomBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#roomBytesMax);
   }
 
   append(frame: Uint8Array): void {
     writeFully(this.file, frame, this.end);
     this.end += frame.length;
-    if (frame.length > SMALL_FRAME_BYTES) this.#roomBytes = Math.min(ROOM_BYTES_MIN, this.#roomBytesMax);
+    if (frame.length > SMALL_FRAME_BYTES) this.#roomBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#roomBytesMax);
     else if (this.end >= this.#roomEnd) this.#makeRoom();
   }
 
@@ -97,7 +97,7 @@ export function createSegment(
 ): SegmentWriter {
   requireSegmentNumber(header.segmentNumber);
   const path = join(directory, segmentName(header.segmentNumber));
-  const file = makeWhole(fileSystem, directory, path, (made) => {
+  const file = createFileAtomically(fileSystem, directory, path, (made) => {
     writeFully(made, encodeSegmentHeader(header), 0);
   });
   return new SegmentWriter(file, header, segmentBytes);
@@ -107,7 +107,7 @@ export function createSegment(
  * Creates a file atomically and durably, by filling a temporary file in the log's directory and renaming it.
  * @returns the file, open for reading and writing
  */
-export function makeWhole(
+export function createFileAtomically(
   fileSystem: FileSystem,
   directory: string,
   path: string,
