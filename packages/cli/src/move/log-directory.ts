@@ -4,7 +4,7 @@ import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
 import { type MovableStore, MoveRefusedError, type StoreContents } from '@holdfast/contract/moving';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { examineLog, keepOwnersOut, LOCK_NAME, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
+import { examineLog, LOCK_NAME, LogSnapshot, lockDirectoryShared, NodeFileSystem } from '@holdfast/core/log';
 import { Replay } from '@holdfast/core/records';
 import type { CommandContext } from '../command-context.js';
 import { newJobTable } from '../new-job-table.js';
@@ -86,7 +86,7 @@ export class LogDirectory implements MovableStore {
 
   /** @throws StoreLockedError while it is open somewhere, or a log is made in it */
   async #lockedOut<Answer>(work: (isLocked: boolean) => Promise<Answer>): Promise<Answer> {
-    const lock = keepOwnersOut(this.location);
+    const lock = lockDirectoryShared(this.location);
     if (lock !== undefined && 'holderPid' in lock) throw new StoreLockedError(this.location, lock.holderPid);
     try {
       return await work(lock !== undefined);

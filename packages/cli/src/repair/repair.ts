@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import { areSegmentNumbersScarce, keepOwnersOut, LogSnapshot, NodeFileSystem } from '@holdfast/core/log';
+import { areSegmentNumbersScarce, LogSnapshot, lockDirectoryShared, NodeFileSystem } from '@holdfast/core/log';
 import type { CommandContext } from '../command-context.js';
 import type { RepairCommand } from '../command-line.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
@@ -50,7 +50,7 @@ export interface Repair {
 export async function repair(command: RepairCommand, context: CommandContext): Promise<ExitCode> {
   const { directory, target, dryRun } = command;
   const snapshot = openSource(directory);
-  const lock = keepOwnersOut(directory);
+  const lock = lockDirectoryShared(directory);
   try {
     if (lock !== undefined && 'holderPid' in lock) throw new StoreLockedError(directory, lock.holderPid);
     requireEmptyTarget(directory, target);

@@ -3,7 +3,7 @@ import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import {
   type BackupPlan,
   examineLog,
-  headerApart,
+  forkSegmentHeader,
   LogBackup,
   type LogExamination,
   type LogSnapshot,
@@ -80,7 +80,7 @@ function planOf({ segments, unused }: LogExamination, nowMs: number): BackupPlan
   const minSegment = segments[0]?.header.segmentNumber ?? next.segmentNumber;
   return {
     segments: segments.map(({ file, end }) => ({ file, bytes: end, mayLink: false })),
-    next: headerApart({ ...next, createdAtMs: nowMs }, minSegment),
+    next: forkSegmentHeader({ ...next, createdAtMs: nowMs }, minSegment),
   };
 }
 

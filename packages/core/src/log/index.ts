@@ -24,8 +24,8 @@ export {
   SegmentNumbersError,
 } from './format/segment-numbers.js';
 export { LOCK_NAME, lockDirectory } from './locking/directory-lock.js';
-export { inspectLock, keepOwnersOut, type LockState } from './locking/lock-inspection.js';
-export { type BackupPlan, headerApart, isWithin, LogBackup } from './log-backup.js';
+export { inspectLock, type LockState, lockDirectoryShared } from './locking/lock-inspection.js';
+export { type BackupPlan, forkSegmentHeader, isWithin, LogBackup } from './log-backup.js';
 export type { LogOptions } from './log-options.js';
 export {
   type LogRecord,

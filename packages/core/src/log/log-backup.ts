@@ -39,7 +39,7 @@ const NO_LINK = ['EXDEV', 'EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'EMLINK', 'ENOSYS', 
  * Returns a header for a copy of a log, with its epoch and ID floor advanced so that they cannot collide with the
  * original's.
  */
-export function headerApart(next: Omit<SegmentHeader, 'salt'>, minSegment: number): Omit<SegmentHeader, 'salt'> {
+export function forkSegmentHeader(next: Omit<SegmentHeader, 'salt'>, minSegment: number): Omit<SegmentHeader, 'salt'> {
   const epoch = Math.max(next.epoch, Math.min(next.epoch + EPOCHS_SKIPPED, LIMITS.epochMax - 2));
   return { ...next, epoch, idFloor: next.idFloor + IDS_SKIPPED, tokenFloor: epoch * 2 ** 32, minSegment };
 }

@@ -5,7 +5,7 @@ import type { DiskSpace } from './disk/disk-space.js';
 import type { FileLock } from './disk/file-system.js';
 import { encodeFrameHeader, FRAME_HEADER_BYTES, FRAME_TYPE } from './format/frame-codec.js';
 import { locationOffset, locationSegment, makeLocation, OFFSETS_END, segmentName } from './format/segment-name.js';
-import { headerApart, LogBackup, prepareTarget } from './log-backup.js';
+import { forkSegmentHeader, LogBackup, prepareTarget } from './log-backup.js';
 import type { LogOptions } from './log-options.js';
 import type { LogRecord, LogRecovery, LogReplay } from './log-record.js';
 import { FileChunk, ReadAhead } from './reading/read-ahead.js';
@@ -216,7 +216,7 @@ export class SegmentedLog {
     const copied = fileSystem.pinsOpenFiles ? kept.at(-1)?.file : undefined;
     const segments = kept.map(({ file, bytes }) => ({ file, bytes, mayLink: file !== copied }));
     const minSegment = kept[0]?.segmentNumber ?? this.activeSegment;
-    const next = headerApart({ ...this.#active.header, createdAtMs: now() }, minSegment);
+    const next = forkSegmentHeader({ ...this.#active.header, createdAtMs: now() }, minSegment);
     return new LogBackup({ segments, next }, { source: fileSystem, fileSystem, target, random });
   }
 

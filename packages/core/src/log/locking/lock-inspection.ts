@@ -41,7 +41,7 @@ export function inspectLock(directory: string): LockState {
  * @returns the lock; the holder if a store has the directory open; or `undefined` if there is no lock file, which means
  *   that the directory was never opened
  */
-export function keepOwnersOut(directory: string): Pick<FileLock, 'unlock'> | LockHolder | undefined {
+export function lockDirectoryShared(directory: string): Pick<FileLock, 'unlock'> | LockHolder | undefined {
   const path = join(directory, LOCK_NAME);
   const descriptor = openForReading(path);
   if (descriptor === undefined) return undefined;
