@@ -46,7 +46,9 @@ export class TypeSchemas {
     if (this.#checker.isArrayLikeType(type)) return this.#array(/** @type {TypeReference} */ (type));
     const isCallable = this.#checker.getSignaturesOfType(type, SignatureKind.Call).length > 0;
     if ((type.isObjectType() || type.isIntersectionType()) && !isCallable) return this.#object(type);
-    throw new TypeError(`A response contains the type ${this.#checker.typeToString(type)}, which JSON cannot hold.`);
+    throw new TypeError(
+      `A response contains the type ${this.#checker.typeToString(type)}, which JSON cannot represent.`,
+    );
   }
 
   /** @param {readonly Type[]} types @returns {Schema} */

@@ -1,26 +1,29 @@
-/** Handle of a timer set on a clock. */
+/** Identifies a timer set with `Clock.setTimer`. */
 export interface TimerHandle {
   readonly brand?: 'timer';
 }
 
 /**
- * The only way to time. Wall time (`now`) may jump and is for `runAtMs` and for showing; `monotonicMs` never goes back
- * and is for leases, waits and measurements.
+ * The injectable source of time. Wall-clock time (`now`) can jump; use it for `runAtMs` and for display. `monotonicMs`
+ * never goes backwards; use it for leases, waits and measurements.
  */
 export interface Clock {
-  /** Wall-clock epoch milliseconds, whole. */
+  /** Wall-clock time in whole epoch milliseconds. */
   now(): number;
-  /** Milliseconds since an arbitrary start, with fractions. */
+  /** Fractional milliseconds since an arbitrary origin. */
   monotonicMs(): number;
-  /** Calls once after at least `ms` (monotonic); never keeps a process alive by itself when `unref` is true. */
+  /**
+   * Invokes `call` once, after at least `ms` of monotonic time. With `unref`, the timer does not keep the process
+   * alive.
+   */
   setTimer(ms: number, call: () => void, unref?: boolean): TimerHandle;
   clearTimer(timer: TimerHandle): void;
 }
 
-/** The only source of chance. */
+/** The injectable source of randomness. */
 export interface Random {
-  /** Evenly from [0, 1). */
+  /** Returns a uniformly distributed number in [0, 1). */
   fraction(): number;
-  /** Unpredictable bytes: ids and salts. */
+  /** Returns unpredictable bytes, for ids and salts. */
   bytes(count: number): Uint8Array;
 }

@@ -1,22 +1,24 @@
 import type { JobId } from './job.js';
 import type { Total } from './job-selection.js';
 
-/** Dead jobs whose last errors have one cause, as far as their texts tell. */
+/** Dead jobs whose last errors appear to have the same cause. */
 export interface DeadGroup {
-  /** The same in every store, as long as its first part (the version of the rules) is the same. */
+  /**
+   * Identifies the cause. All stores compute the same fingerprint for the same algorithm version, which is its prefix.
+   */
   readonly fingerprint: string;
   readonly errorClass: string;
   /** The message with placeholders for what differs from job to job. Status and error codes are kept. */
   readonly message: string;
-  /** The innermost line of the stack that belongs to the application, without line numbers; absent where the stack has none. */
+  /** The application's innermost stack frame, without line numbers. Absent if the stack has none. */
   readonly frame?: string;
   readonly count: number;
   readonly queues: readonly { readonly queue: string; readonly count: number }[];
   readonly names: readonly { readonly name: string; readonly count: number }[];
-  /** When the first and the last of them died; a store may count in some that are gone since. */
+  /** When the first and the last job of the group died. May include jobs that have since left the group. */
   readonly firstDeadAtMs: number;
   readonly lastDeadAtMs: number;
-  /** The latest ones, at most five; fewer, or none, where those that are remembered are gone. */
+  /** Up to five of the most recent jobs. May be fewer, or empty, if the sampled jobs have left the group. */
   readonly samples: readonly JobId[];
 }
 
@@ -36,14 +38,14 @@ export interface DeadGroupFilter {
   readonly queue?: string;
   readonly name?: string;
   readonly errorClass?: string;
-  /** Stands in the class, the message or the frame, in whatever case. */
+  /** A case-insensitive substring of the class, message or frame. */
   readonly text?: string;
-  /** The first of them, as `firstDeadAtMs` says it, died at this time or later: what is new. */
+  /** Only groups whose `firstDeadAtMs` is at or after this time. Use it to find new errors. */
   readonly firstDeadFromMs?: number;
 }
 
 export interface DeadGroupPage {
-  /** Those with the most jobs first. */
+  /** Largest group first. */
   readonly groups: readonly DeadGroup[];
   /** Absent on the last page. */
   readonly next?: string;

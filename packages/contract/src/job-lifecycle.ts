@@ -18,15 +18,16 @@ export const JOB_EVENTS = [
   'transfer',
 ] as const;
 
-/** All that can happen to a stored job. */
+/** An event that can happen to a stored job. */
 export type JobEvent = (typeof JOB_EVENTS)[number];
 
 /**
- * The state after an event; `refused`: nothing changes and the caller is told; `forgotten`: the store no longer knows the job. Total on
- * purpose: a state or an event that is added here without its row or column does not compile. `retry` and `die` are what a
- * failure, an expired lease or an ended process turn into once the attempts are counted; `release` and `replace` may also lead to
- * `scheduled` when they carry a delay, and `redrive` always makes a job ready. docs/internals/job-lifecycle.md shows the same table with
- * the reasons.
+ * The state that each event leads to. `refused` means that nothing changes and the caller is informed; `forgotten`
+ * means that the job is deleted. The type is exhaustive, so a new state or event does not compile until its row or
+ * column is added.
+ *
+ * A failure, an expired lease or a crashed process becomes `retry` or `die`, depending on the attempts left. `release`
+ * and `replace` lead to `scheduled` instead if they carry a delay. See docs/internals/job-lifecycle.md.
  */
 export const LIFECYCLE: Record<JobState, Record<JobEvent, JobState | 'refused' | 'forgotten'>> = {
   scheduled: {

@@ -1,31 +1,31 @@
 import type { JobId, JobState } from './job.js';
 
 /**
- * Which jobs are meant: those that match everything that is given. Queues whose names begin with `holdfast.` belong to Holdfast itself:
- * their jobs match only where the filter names their queue.
+ * Selects the jobs that match all given fields. Queues named `holdfast.*` are internal: their jobs match only if the
+ * filter names the queue.
  */
 export interface JobFilter {
   readonly state?: JobState;
   readonly queue?: string;
   readonly name?: string;
   /**
-   * An id, or the beginning of one. With `capabilities.fillsPages`, the id of an existing job matches only that job. In
-   * plans and selections, so does any text that has the form of an id: deleting a job never widens a selection.
+   * A job id or id prefix. With `capabilities.fillsPages`, the id of an existing job matches only that job. In plans
+   * and selections, any well-formed id is matched exactly, so deleting a job never widens a selection.
    */
   readonly id?: string;
-  /** Class of the last error. Only jobs that are dead or wait for a retry have one. */
+  /** The class of the last error. Only dead and retrying jobs have one. */
   readonly errorClass?: string;
   /** A substring of the last error, read as `Class: message`. Ignores case and Unicode composition. */
   readonly errorText?: string;
-  /** Of the last error, as `deadGroups` gives it: dead jobs only. */
+  /** The fingerprint of the last error, from `deadGroups`. Matches dead jobs only. */
   readonly errorFingerprint?: string;
-  /** Attempts started, at least. */
+  /** The minimum number of attempts started. */
   readonly attemptsMin?: number;
-  /** Enqueued at this wall-clock time or later. */
+  /** Enqueued at or after this wall-clock time. */
   readonly enqueuedFromMs?: number;
   /** Enqueued before this wall-clock time. */
   readonly enqueuedBeforeMs?: number;
-  /** In its state since this wall-clock time or later: of a job that is over, when it ended. */
+  /** Entered its current state at or after this wall-clock time. For a finished job, that is when it ended. */
   readonly updatedFromMs?: number;
   readonly updatedBeforeMs?: number;
   readonly payload?: PayloadField;
@@ -36,22 +36,22 @@ export interface JobFilter {
   readonly text?: string;
 }
 
-/** A field of a payload that is JSON. */
+/** A condition on one field of a JSON payload. */
 export interface PayloadField {
-  /** Names and places in lists, with points between: `user.id`, `lines.0.sku`. */
+  /** Property names and array indexes, separated by dots: `user.id`, `lines.0.sku`. */
   readonly path: string;
-  /** A text, or what the number, `true`, `false` or `null` looks like in the payload. */
+  /** The expected string, or the JSON form of a number, `true`, `false` or `null`. */
   readonly value: string;
 }
 
 export interface PageRequest {
-  /** 1 to 200. */
+  /** The maximum number of rows, from 1 to 200. */
   readonly limit: number;
-  /** From a former page. */
+  /** The `next` value of the previous page. */
   readonly cursor?: string;
   /**
-   * Jobs that are looked at for this page, at most, where the filter asks for more than state, queue and name. A store may stop
-   * earlier, so that nobody waits for it. Default 20,000.
+   * The maximum number of jobs to scan for this page, if the filter uses more than state, queue and name. A store may
+   * stop earlier to stay responsive. Default 20,000.
    */
   readonly scanMax?: number;
   /**
@@ -61,7 +61,7 @@ export interface PageRequest {
   readonly withPayload?: boolean;
 }
 
-/** A number that was counted to its end, or only so far. */
+/** A count that is either exact or a lower bound. */
 export interface Total {
   readonly value: number;
   readonly relation: 'exact' | 'atLeast';
@@ -70,21 +70,21 @@ export interface Total {
 export interface Page<Row> {
   readonly rows: readonly Row[];
   /**
-   * Absent on the last page. A page of a search, or of a store without `capabilities.fillsPages`, may be short or empty
-   * and still have a next one.
+   * The cursor of the next page; absent on the last page. In a search, or in a store without `capabilities.fillsPages`,
+   * a short or empty page may still have a next one.
    */
   readonly next?: string;
-  /** How many match in all: exact, or at least that many. */
+  /** The number of matches across all pages. */
   readonly total: Total;
-  /** Present where the filter asks for more than state, queue and name. */
+  /** Present if the filter uses more than state, queue and name. */
   readonly scan?: PageScan;
 }
 
-/** How far a search has looked, the newest jobs first. */
+/** The progress of a search, which scans the newest jobs first. */
 export interface PageScan {
-  /** Jobs that were looked at for this page. */
+  /** The number of jobs scanned for this page. */
   readonly scanned: number;
-  /** Nothing is left to be looked at. */
+  /** Whether all candidate jobs have been scanned. */
   readonly exhausted: boolean;
   /**
    * An estimate of how many jobs the whole search examines, over all its pages. Progress is the sum of `scanned` divided
@@ -94,15 +94,18 @@ export interface PageScan {
 }
 
 /**
- * Jobs by id (one that is named twice counts once), or all jobs that are in a state as of now: those that come into it while the
- * act is under way are not among them, and one that left it before its turn is skipped. Or a piece of all that match a filter as of a
- * plan.
+ * The jobs that an operator action applies to:
+ * - jobs by id (duplicates count once);
+ * - all jobs now in a state, excluding those that enter or leave it while the action runs;
+ * - or one batch of the jobs that matched a plan.
  */
 export type Selection = NamedJobs | { readonly all: JobsInState } | PlannedBatch;
 
 export interface NamedJobs {
   readonly ids: readonly JobId[];
-  /** From `plan`: a job that has come or changed its state since is skipped, and counted under the state that it has now. */
+  /**
+   * From `plan`. A job that was created or changed state since the plan is skipped and counted under its current state.
+   */
   readonly asOf?: string;
 }
 
@@ -113,32 +116,32 @@ export interface JobsInState {
 }
 
 /**
- * Some of the jobs that match a filter and have not changed their state since a plan was made, the newest first. One that
- * changed after the plan is never touched, whatever it has become.
+ * One batch of the jobs that match a filter, newest first. A job that changed state after the plan was made is never
+ * affected, even if it still matches.
  */
 export interface PlannedBatch {
   readonly all: JobFilter & { readonly state: JobState };
   /** From `plan`. */
   readonly asOf: string;
-  /** Jobs of this piece, at most: 1 to 1,000. */
+  /** The maximum number of jobs in this batch, from 1 to 1,000. */
   readonly limit: number;
-  /** From the outcome of the piece before. */
+  /** The `next` value from the outcome of the previous batch. */
   readonly cursor?: string;
 }
 
-/** Jobs by id, or all that match. */
+/** Jobs by id, or all jobs that match a filter. */
 export type PlanRequest = { readonly ids: readonly JobId[] } | { readonly all: JobFilter };
 
-/** What an act on these jobs would meet, and the moment for which that holds. */
+/** A preview of the jobs that an action would affect, as of one moment. */
 export interface SelectionPlan {
-  /** For a `Selection`. Opaque; valid as long as the store exists. */
+  /** Identifies that moment in a `Selection`. Opaque, and valid for the lifetime of the store. */
   readonly asOf: string;
   readonly matched: Total;
-  /** `missing`: of ids that the store does not know. */
+  /** Job counts by state. `missing` counts unknown ids. */
   readonly states: Readonly<Partial<Record<JobState | 'missing', number>>>;
-  /** Those with the most jobs, at most 100. */
+  /** Up to 100 queues, those with the most matching jobs first. */
   readonly queues: readonly { readonly queue: string; readonly count: number }[];
-  /** Up to five of the newest. */
+  /** The ids of up to five of the newest matching jobs. */
   readonly samples: readonly JobId[];
 }
 
@@ -147,11 +150,14 @@ export interface ActionOrigin {
   readonly reason?: string;
 }
 
-/** `matched` = `done` + all of `skipped`; a job that is not in a fitting state is skipped and counted under its state. */
+/**
+ * The result of an operator action. Jobs whose state does not allow the action are counted by state in `skipped`.
+ * `matched` equals `done` plus the sum of `skipped`.
+ */
 export interface ActionOutcome {
   readonly matched: number;
   readonly done: number;
   readonly skipped: Readonly<Partial<Record<JobState | 'missing', number>>>;
-  /** Of a piece that is not the last one: where the next begins. */
+  /** The cursor of the next batch of a planned action. Absent after the last batch. */
   readonly next?: string;
 }

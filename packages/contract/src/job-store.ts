@@ -29,202 +29,211 @@ import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js
 import type { WorkerSummary } from './worker-summary.js';
 
 /**
- * What every store of jobs promises, whatever keeps the bytes. `enqueue` answers after the jobs are on stable
- * storage; a job is leased to one worker at a time; every call that settles a lease carries its token and a stale
- * token changes nothing. Durations cross this boundary, never wall-clock deadlines.
+ * The interface that every job store implements. It guarantees that:
+ * - `enqueue` resolves only after the jobs are durable;
+ * - a job is leased to one worker at a time;
+ * - settling a lease requires its token, and a stale token changes nothing.
  *
- * Errors: a call that fails as a whole throws a `HoldfastError`. Its `outcome` says whether the call was `rejected`
- * (certainly not applied) or is `unknown` (may be applied; look, or rely on an idempotent handler). What concerns one
- * item of a batch is never thrown: it is that item's answer, in input order.
+ * Leases and timeouts are passed as durations, never as wall-clock deadlines.
  *
- * @typeParam Transaction What `enqueue` takes as a transaction of the caller's: see EnqueueOptions.
+ * A call that fails as a whole throws a `HoldfastError`, whose `outcome` is `rejected` (definitely not applied) or
+ * `unknown` (possibly applied: check, or rely on an idempotent handler). A problem with one item of a batch is not
+ * thrown but returned as that item's result, in input order.
+ *
+ * @typeParam Transaction The type of the application's database transactions. See `EnqueueOptions.transaction`.
  */
 export interface JobStore<Transaction = never> {
   readonly capabilities: StoreCapabilities;
 
   /**
-   * Stores all jobs or none. Resolves after they are durable, in input order.
-   * @throws InvalidJobError (rejected) before anything is written, naming the job's index and field.
-   * @throws RequestMismatchError (rejected) if the request id stands for other jobs.
-   * @throws StoreFullError (rejected) while the disk has no room.
-   * @throws StoreFailedError (rejected) from a log store while too many enqueues wait for its disk: await earlier ones.
-   * @throws StoreClosedError (rejected), StoreFailedError (unknown): safe to repeat if the call had a request id.
+   * Stores all of the jobs or none. Resolves once they are durable, with results in input order.
+   * @throws InvalidJobError (rejected) before anything is written, with the job's index and the field
+   * @throws RequestMismatchError (rejected) if the request id was used for different jobs
+   * @throws StoreFullError (rejected) while the disk is full
+   * @throws StoreClosedError (rejected)
+   * @throws StoreFailedError (rejected) if too many enqueues are waiting for a log store's disk: await earlier ones
+   * @throws StoreFailedError (unknown), which is safe to retry if the call had a request id
    */
   enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]>;
 
   /**
-   * Leases up to `limit` ready jobs of the queues, first those of smaller priority number, then those due earlier,
-   * then in order of enqueue. With `waitMs` and nothing ready it waits that long for a first job; it answers `[]` when
-   * none came or `signal` aborted. Every job handed out counts as an attempt, also if this process dies with it.
+   * Leases up to `limit` ready jobs, ordered by priority (lowest number first), then due time, then enqueue order. If
+   * none is ready, waits up to `waitMs` for one, and returns `[]` on timeout or abort. Every claim of a job counts as
+   * an attempt, even if the process then crashes.
    */
   claim(request: ClaimRequest): Promise<LeasedJob[]>;
 
-  /** Completes leased jobs. A lost ack re-runs the job: see the promise of the store for when an ack is durable. */
+  /** Completes leased jobs. When an ack becomes durable depends on the store; if it is lost, the job runs again. */
   ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]>;
 
-  /** Ends attempts as failed: retried with the job's backoff, retried at a chosen time, dead at once, or cancelled. */
+  /** Records failed attempts. Each item's `then` decides whether the job is retried, dead or cancelled. */
   fail(items: readonly FailItem[]): Promise<SettleResult[]>;
 
-  /** Hands jobs back unfinished; the attempt is not counted. Without `delayMs` they are claimable at once. */
+  /**
+   * Returns leased jobs to their queue without counting the attempt. Without `delayMs` they are claimable immediately.
+   */
   release(items: readonly ReleaseItem[]): Promise<SettleResult[]>;
 
-  /** Makes leases last `leaseMs` from now. */
+  /** Renews leases so that each expires `leaseMs` from now. */
   extend(items: readonly ExtendItem[]): Promise<SettleResult[]>;
 
   /**
-   * Keeps what handlers tell while they work: their progress, and lines of a log (JobDetail.attemptLog). It is seen at once, and as
-   * durable as an ack. Absent where a store keeps none.
-   * @throws StoreFullError (rejected) while the disk has no room.
+   * Records the progress and log lines of running jobs (see `JobDetail.attemptLog`). They are visible immediately and
+   * are as durable as an ack. Absent if the store does not record them.
+   * @throws StoreFullError (rejected) while the disk is full
    */
   note?(items: readonly NoteItem[]): Promise<SettleResult[]>;
 
   /**
-   * Every queue that has held a job or was paused, by name; with `names` those of them alone, which costs no more than they do. Very many are
-   * perhaps not all shown as of the same moment. A log store that is opened again may have forgotten a queue without jobs or a pause.
+   * Lists, by name, every queue that has held a job or was paused. With `names`, reads only those queues. A very long
+   * list may not be a consistent snapshot. A reopened log store may omit queues that are empty and not paused.
    */
   queues(names?: readonly string[]): Promise<QueueSummary[]>;
 
-  /** One job with its payload and history, or `undefined` if the store does not know it (any more). */
+  /** Returns a job with its payload and history, or `undefined` if it does not exist or is no longer retained. */
   job(id: JobId): Promise<JobDetail | undefined>;
 
   /**
-   * Resolves when the job has ended, at once if it already has. An end during the wait is reported even if retention
-   * does not keep the job. Keeps the process alive. Without this method, `Queue.waitFor` uses `events` and `job`.
-   * @throws StoreClosedError, StoreFailedError (safe to repeat), or the reason of the signal.
+   * Resolves when the job has ended, immediately if it already has. An end during the wait is reported even if the job
+   * is not retained. Keeps the process alive. Without this method, `Queue.waitFor` uses `events` and `job`.
+   * @throws StoreClosedError, StoreFailedError (safe to retry), or the signal's reason
    */
   waitForEnd?(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd>;
 
   /**
-   * Jobs by filter, newest first, a page at a time; neither skips nor repeats jobs that did not change between pages. What counters do
-   * not answer is searched, a bounded number of jobs for each page (`PageRequest.scanMax`), in slices between other calls.
+   * Returns one page of matching jobs, newest first. Paging neither skips nor repeats jobs that did not change in
+   * between. A filter on more than state, queue and name scans up to `PageRequest.scanMax` jobs per page, without
+   * blocking other calls.
    */
   browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>>;
 
-  /** Dead jobs by what killed them, without a look at each. Absent where a store does not know. */
+  /** Groups dead jobs by the cause of their last error, without scanning them. Absent if unsupported. */
   deadGroups?(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage>;
 
   /**
-   * Counts what an act on these jobs would meet, and names the moment for which that holds: `asOf`, for a `Selection`. A filter that
-   * counters do not answer looks at `scanMax` jobs at most (default: all of them), in slices between other calls. Changes nothing.
+   * Counts the jobs that an action would affect, and returns the `asOf` to use in a `Selection`. Changes nothing. A
+   * filter on more than state, queue and name scans up to `scanMax` jobs (default: all), without blocking other calls.
    */
   plan?(jobs: PlanRequest, options?: { readonly scanMax?: number }): Promise<SelectionPlan>;
 
-  /** Who claims jobs, as far as this store can tell, by name; at most 1,000. Absent where it cannot. */
+  /** Lists up to 1,000 recently active workers, by name. Absent if unsupported. */
   workers?(): Promise<WorkerSummary[]>;
 
   /*
-   * Acts of operators: recorded with actor, reason and time (JobDetail.acts) and durable when they are answered. A large selection is
-   * worked off in slices between other calls, so claims do not wait for it; it still has one answer. If the store
-   * fails on the way (`unknown`), a part of the jobs may have been changed. Each job is changed as a whole or not at all. Where the disk has no room
-   * for an act it is rejected with StoreFullError; a log store that runs out of room on the way skips the jobs that are left.
+   * Operator actions are recorded with actor, reason and time (`JobDetail.acts`), and are durable when they resolve. A
+   * large selection is processed in batches so that claims are not blocked. Each job changes atomically, but after an
+   * `unknown` failure only some of the jobs may have changed. On a full disk the action throws StoreFullError; a log
+   * store that fills up partway skips the remaining jobs.
    */
 
-  /** Dead jobs become ready again with their attempts at 0, ranking as if they had been enqueued now. */
+  /** Makes dead jobs ready again. Their attempts restart at 0, and they are ordered as if enqueued now. */
   redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
-   * Scheduled, ready and leased jobs are cancelled and will not run any more. The token of a leased one settles nothing from then on: its
-   * worker learns of it at once (`onLeasesCancelled`) or with its next extension, which aborts the handler's signal, and a late ack is answered
-   * `cancelled`.
+   * Cancels scheduled, ready and leased jobs. The token of a leased job becomes invalid, so a late ack returns
+   * `cancelled`. Its worker finds out through `onLeasesCancelled` or its next `extend`, and aborts the handler's
+   * signal.
    */
   cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
-   * Calls the listener with leases that `cancel` has ended, as soon as that is written: whoever runs these jobs can abort them at once. Only a
-   * hint: a listener that misses it (it came late, the store was lost) learns the same from its next extension. Costs nothing while
-   * nobody cancels, and does not keep the process alive. Absent where a store cannot tell.
-   * @returns how to stop listening
+   * Calls the listener with the leases that `cancel` ended, as soon as that is written, so that workers can abort the
+   * handlers. Best effort: a worker that misses it finds out from its next `extend`. Has no cost until a job is
+   * cancelled, and does not keep the process alive. Absent if unsupported.
+   * @returns a function that removes the listener
    */
   onLeasesCancelled?(listener: (leases: readonly LeaseRef[]) => void): () => void;
 
-  /** The store forgets jobs, whatever their state, unless they are leased (cancel those first). They cannot be brought back. */
+  /** Permanently deletes jobs in any state except `leased`. Cancel leased jobs first. */
   remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
-  /** Scheduled jobs, also those that wait for a retry, are ready at once. */
+  /** Makes scheduled jobs ready immediately, including those waiting for a retry. */
   runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome>;
 
-  /** Scheduled and ready jobs take another priority number, and their place among those that have it. */
+  /** Changes the priority of scheduled and ready jobs, and reorders them accordingly. */
   reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
-   * Scheduled and ready jobs go to another queue, which need not exist before, and keep everything else: priority, place in the order, attempts,
-   * history. A dedupe key is given up. One that is in that queue already is skipped, under its state. Absent where a store cannot.
+   * Moves scheduled and ready jobs to another queue, which need not exist yet. They keep their priority, order,
+   * attempts and history, but release their dedupe keys. Jobs already in that queue are skipped. Absent if unsupported.
    */
   transfer?(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome>;
 
   /**
-   * Enqueues a new job that is like the one with this id, in whatever state that is, with another payload if one is given. It may start
-   * at once, has all its attempts and no expiry, and names the other as `clonedFrom`; that one is not changed. Durable when
-   * answered; `undefined` if the store does not know the job.
+   * Durably enqueues a copy of a job in any state, optionally with a new payload. The copy is ready immediately, starts
+   * at 0 attempts, has no expiry and refers to the original in `clonedFrom`. The original is unchanged. Returns
+   * `undefined` if the job does not exist.
    */
   clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined>;
 
   /**
-   * From now on no job of the queue is claimed; jobs that are leased go on. Durable when answered and valid across restarts, until
-   * `resume` or until `forMs` have passed on the wall clock. A queue that never held a job can be paused. Pausing a paused queue
-   * replaces end, actor and reason.
+   * Stops claims from the queue until `resume` is called or `forMs` of wall-clock time has passed. Leased jobs keep
+   * running. The pause is durable and survives restarts. The queue need not exist yet. Pausing a paused queue replaces
+   * the end time, actor and reason.
    */
   pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause>;
 
-  /** Jobs of the queue are claimed again; waiting claims get them at once. Answers whether the queue was paused. */
+  /** Resumes a paused queue; waiting claims receive its jobs immediately. Returns whether the queue was paused. */
   resume(queue: string, by: ActionOrigin): Promise<boolean>;
 
-  /** Live leases, those that end first at the head. At most `limit`. */
+  /** Lists up to `limit` active leases, soonest to expire first. */
   leases(limit: number): Promise<LeaseRow[]>;
 
-  /** Leases that expired, the latest first: the last 200 of this store's run. */
+  /** Lists the last 200 leases that expired since the store was opened, most recent first. */
   leaseExpiries(): Promise<LeaseExpiry[]>;
 
   /**
-   * What happens in the store, from this call on or after a cursor, until the signal aborts or the store is closed; then the iteration
-   * ends. Listening begins with this call, not with the first `next`.
+   * Streams store events, from now or after a cursor, until the signal is aborted or the store is closed. The
+   * subscription starts with this call, not with the first `next()`, and keeps the process alive.
    *
-   * A store remembers the last 4,096 events, while somebody listens and for a minute after, and nothing without listeners. What was missed (the
-   * listener was too slow, the store was opened anew, nobody listened) is told as a `gap`, never silently. Events tell
-   * of what was decided and written; only `enqueued` of what is durable. An iteration keeps the process alive. Absent where a store cannot tell.
-   * @throws CursorInvalidError, InvalidArgumentError, StoreClosedError at once
+   * The store buffers the last 4,096 events while it has subscribers and for one minute afterwards. Missed events (slow
+   * subscriber, reopened store, nothing buffered) are always reported as a `gap`. Events describe changes that were
+   * written; only `enqueued` also implies that they are durable. Absent if unsupported.
+   * @throws CursorInvalidError, InvalidArgumentError or StoreClosedError, synchronously
    */
   events?(request?: EventsRequest): AsyncIterable<StoreEvent>;
 
   metrics(): Promise<StoreMetrics>;
 
-  /** One measure as mergeable histograms, oldest interval first. Since the store was opened. Absent where a store measures nothing. */
+  /** Returns histograms of one measurement since the store was opened, oldest interval first. Absent if unsupported. */
   histograms?(request: HistogramsRequest): Promise<HistogramSeries>;
 
-  /** What the bytes are kept in, and what the last recovery found. */
+  /** Describes the underlying storage and the last recovery. */
   storage(): Promise<StorageReport>;
 
-  /** Answered without the engine, so that it can say that the engine is gone. */
+  /** Returns the current status without any I/O, so it works even when the engine or database is unavailable. */
   health(): StoreHealth;
 
   /**
-   * Settles what is pending, makes everything durable and lets go of the storage. Calls after it are rejected with
-   * StoreClosedError. Idempotent; always ends.
+   * Finishes pending calls, makes all changes durable and releases the storage. Later calls are rejected with
+   * StoreClosedError. Idempotent, and never hangs.
    */
   close(): Promise<void>;
 }
 
-/** @typeParam Transaction What a store takes as a transaction of the caller; `never` where it takes none, so that one does not compile. */
+/**
+ * @typeParam Transaction The store's transaction type. `never` if unsupported, so that passing one does not compile.
+ */
 export interface EnqueueOptions<Transaction = never> {
   /**
-   * Makes the call safe to repeat, also by another process and after a crash: a call with the same id and the same jobs stores nothing
-   * and is answered as the first one was. An id stands for its jobs for 24 hours, but only the last 100,000 calls with an id, of a million jobs
-   * together, are remembered. At most 200 bytes; a random UUID is a good one.
+   * Makes the call safe to retry, even from another process or after a crash: a call with the same id and the same jobs
+   * stores nothing and returns the original result. An id is remembered for 24 hours, but only for the last 100,000
+   * calls with an id and 1,000,000 jobs in total. At most 200 bytes; a random UUID works well.
    */
   readonly requestId?: string;
   /**
-   * Stores the jobs in a transaction of the caller's, in the store's own database: if it is rolled back there were never any jobs, and
-   * nobody can claim one before it is committed. The answer is then provisional, and durable with the commit. Stores that share no
-   * database with the caller refuse it.
+   * Stores the jobs within the application's transaction on the store's database. They become durable and claimable
+   * when it commits, and never exist if it rolls back, so the result is provisional. Stores that do not share a
+   * database with the application reject this option.
    */
   readonly transaction?: Transaction;
 }
 
-/** @typeParam Transaction As of EnqueueOptions. */
+/** @typeParam Transaction See `EnqueueOptions`. */
 export interface AckOptions<Transaction = never> {
   /**
-   * Completes the jobs in a transaction of the caller's, in the store's own database: what a handler writes there and that its job is done are
-   * one. The answers are provisional until the commit. Where one is not `ok` the caller rolls back: somebody else has the job.
+   * Completes the jobs within the application's transaction on the store's database, atomically with the handler's own
+   * writes. The results are provisional until the commit. Roll back if one is not `ok`: that lease was lost.
    */
   readonly transaction?: Transaction;
 }
@@ -233,45 +242,47 @@ export interface StoreCapabilities {
   /** `log`, `memory`, `postgres`, … */
   readonly kind: string;
   readonly payloadBytesMax: number;
-  /** Most jobs in one enqueue. */
+  /** The maximum number of jobs in one enqueue. */
   readonly enqueueJobsMax: number;
-  /** Most jobs in one claim. */
+  /** The maximum number of jobs in one claim. */
   readonly claimJobsMax: number;
-  /** A filter by state, queue, name and id returns a full page wherever the jobs are. A whole id is a direct lookup. */
+  /**
+   * A filter on state, queue, name and id always fills the page if enough jobs match. A complete id is a direct lookup.
+   */
   readonly fillsPages?: boolean;
   /** The store supports `JobFilter.text`, and its `errorText` also matches the error class. */
   readonly searchesText?: boolean;
   /** The store supports `PageRequest.withPayload`. */
   readonly listsPayloads?: boolean;
-  /** Present in a store that only shows jobs: every call that would change something is rejected with StoreReadOnlyError. */
+  /** Present if the store is read-only. Calls that would change data are rejected with StoreReadOnlyError. */
   readonly readOnly?: StoreReadOnly;
 }
 
-/** That a store only shows jobs. Of which moment says `StoreHealth.asOfMs`. */
+/** Describes a read-only store. `StoreHealth.asOfMs` gives the time of its data. */
 export interface StoreReadOnly {
-  /** A sentence or two for people: why, and where to act instead. */
+  /** A human-readable explanation of why the store is read-only and where to make changes instead. */
   readonly because: string;
 }
 
-/** Says who works: shown to operators beside the job. */
+/** Identifies a worker. Operators see it next to the jobs that the worker runs. */
 export type WorkerName = string;
 
 export interface ClaimRequest {
   readonly queues: readonly string[];
-  /** Only jobs of these names; without it, all names. */
+  /** Claims only jobs with these names. Default: all names. */
   readonly names?: readonly string[];
   readonly limit: number;
   readonly leaseMs: number;
-  /** 0 or absent: answer at once. */
+  /** How long to wait if no job is ready. Default 0. */
   readonly waitMs?: number;
   readonly worker: WorkerName;
   /** How many jobs the worker can run at once. Only used for `WorkerSummary.free`. Default: `limit`. */
   readonly concurrency?: number;
-  /** Aborting ends the wait. Jobs that were already leased to this call are then handed back uncounted. */
+  /** Aborting ends the wait. Jobs already leased to this call are released without counting an attempt. */
   readonly signal?: AbortSignal;
 }
 
-/** The lease that a settling call speaks of. */
+/** Identifies a lease. */
 export interface LeaseRef {
   readonly id: JobId;
   readonly token: LeaseToken;
@@ -279,15 +290,17 @@ export interface LeaseRef {
 
 export interface AckItem extends LeaseRef {
   readonly result?: Payload;
-  /** In the place of `result`: there was one, but none that a store can keep. The job says so for as long as it is kept. */
+  /** Set instead of `result` if the handler's result cannot be stored. Reported as `JobDetail.resultLost`. */
   readonly resultLost?: true;
 }
 
 export interface FailItem extends LeaseRef {
   readonly error: JobError;
   /**
-   * `backoff` and `retryInMs`: another attempt, unless this was the last one. `dead`: no further one can help. `cancel`: the handler found
-   * that the job is not needed any more; the error says why.
+   * What happens to the job next.
+   * - `backoff` or `retryInMs`: it is retried, unless this was its last attempt.
+   * - `dead`: it is not retried.
+   * - `cancel`: it is cancelled, with `error` as the reason.
    */
   readonly then: 'backoff' | 'dead' | 'cancel' | { readonly retryInMs: number };
 }
@@ -300,49 +313,52 @@ export interface ExtendItem extends LeaseRef {
   readonly leaseMs: number;
 }
 
-/** What is new since the last note of this lease. */
+/** The progress and log lines of a lease since its previous note. */
 export interface NoteItem extends LeaseRef {
-  /** JSON of at most 1 KiB. It takes the place of what was told before. */
+  /** JSON of at most 1 KiB. Replaces the previous progress. */
   readonly progress?: string;
-  /** Oldest first. Where they are too many, the last ones are kept. */
+  /** Oldest first. If there are too many, the newest are kept. */
   readonly lines?: readonly LogLine[];
-  /** So many more lines came before these, and were not sent because they were too many. */
+  /** The number of earlier lines that the worker dropped instead of sending. */
   readonly droppedLines?: number;
 }
 
 /**
- * `ok`: done. `stale`: the job is not leased under this token (any more); nothing changed. An ack of a job that this very
- * token completed is `ok` again. `cancelled`: nothing changed either, and the reason is that the job was cancelled. `missing`: the
- * store does not know the job. `okWithoutResult`, only to an ack: the job is completed, but the disk had no room for the result that was given.
+ * The result for one item of `ack`, `fail`, `release`, `extend` or `note`.
+ * - `ok`: applied. Repeating a successful ack with the same token also returns `ok`.
+ * - `okWithoutResult` (ack only): the job completed, but the disk was too full to store its result.
+ * - `stale`: the job is not leased under this token. Nothing changed.
+ * - `cancelled`: the job was cancelled. Nothing changed.
+ * - `missing`: the job does not exist.
  */
 export type SettleResult = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
 
 export interface QueueSummary {
   readonly name: string;
   readonly counts: Readonly<Record<JobState, number>>;
-  /** Of the scheduled ones: those that failed before. */
+  /** How many of the scheduled jobs are waiting for a retry. */
   readonly retrying: number;
-  /** Since when the longest-waiting ready job could have started; absent when none is ready. */
+  /** When the longest-waiting ready job became ready. Absent if none is ready. */
   readonly oldestReadyAtMs?: number;
   /**
-   * Jobs an interval, oldest first, from `throughput.fromMs` in steps of `throughput.stepMs`. Of the time before its open a log store
-   * counts only what compaction has left.
+   * Job counts per interval of `stepMs`, starting at `fromMs`. For the time before it was opened, a log store counts
+   * only records that survived compaction.
    */
   readonly throughput: QueueThroughput;
-  /** Present while no job of the queue is claimed. */
+  /** Present while the queue is paused. */
   readonly paused?: QueuePause;
 }
 
 export interface PauseOptions {
-  /** The pause ends by itself after this many milliseconds. Without it, it lasts until `resume`. */
+  /** Resumes the queue automatically after this many milliseconds. Default: paused until `resume`. */
   readonly forMs?: number;
 }
 
-/** That a queue is paused, since when, by whom, and why. */
+/** The details of a queue's pause. */
 export interface QueuePause {
-  /** When the queue was paused first; pausing it again does not change that. */
+  /** When the pause began. Pausing again does not change it. */
   readonly sinceMs: number;
-  /** When it ends by itself; absent where it does not. */
+  /** When the queue resumes automatically. Absent for an indefinite pause. */
   readonly untilMs?: number;
   readonly actor: string;
   readonly reason?: string;
@@ -353,7 +369,7 @@ export interface QueueThroughput {
   readonly stepMs: number;
   readonly enqueued: readonly number[];
   readonly completed: readonly number[];
-  /** Attempts that failed, expired or were cut off by the end of a process. */
+  /** Attempts that failed, lost their lease or were interrupted by a crash. */
   readonly failed: readonly number[];
 }
 
@@ -367,10 +383,10 @@ export interface LeaseRow {
   readonly token: LeaseToken;
   readonly leasedAtMs: number;
   readonly leaseMs: number;
-  /** Until the lease ends, from the moment of the answer; negative when it is overdue. */
+  /** The time left on the lease when the row was read. Negative if the lease is overdue. */
   readonly remainingMs: number;
   readonly extensions: number;
-  /** What the handler last told, as JSON. */
+  /** The latest progress reported by the handler, as JSON. */
   readonly progress?: string;
 }
 
@@ -381,7 +397,7 @@ export interface LeaseExpiry {
   readonly worker: WorkerName;
   readonly attempt: number;
   readonly atMs: number;
-  /** How long after its deadline the lease was ended. */
+  /** How long after its deadline the store expired the lease. */
   readonly lateMs: number;
   readonly then: 'scheduled' | 'dead';
 }

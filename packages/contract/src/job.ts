@@ -1,119 +1,125 @@
-/**
- * The words of Holdfast: a job, its states and what is told about it. Plain data only, so that every shape
- * here can cross a thread, a socket or a database driver unchanged.
- */
+/** Jobs and their states. These types are plain data, so they can be passed between threads and processes unchanged. */
 
 import type { Total } from './job-selection.js';
 
-/** Names a job for ever: never reused by the same store, opaque to everyone but the store that made it. */
+/** An opaque job identifier. A store never reuses one. */
 export type JobId = string;
 
 /**
- * Names one lease of one job. Opaque but for one thing: a later lease of a store has a token that is greater as text, so
- * that a handler can fence a write of its own (`… WHERE last_token < $token`).
+ * Identifies one lease of one job. Opaque, except that a store's later tokens compare greater as strings, so a handler
+ * can use one as a fencing token (`… WHERE last_token < $token`).
  */
 export type LeaseToken = string;
 
-/** The life of a job: see docs/internals/job-lifecycle.md. A job that waits for a retry is `scheduled` with `attempts > 0`. */
+/** A job's state (docs/internals/job-lifecycle.md). A job waiting for a retry is `scheduled` with `attempts > 0`. */
 export type JobState = 'scheduled' | 'ready' | 'leased' | 'completed' | 'dead' | 'cancelled';
 
 /** All states, in the order in which user interfaces list them. */
 export const JOB_STATES: readonly JobState[] = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'];
 
-/** What travels with a job: text (JSON from the default codec) or raw bytes. A store never looks inside. */
+/** A job's data: a string (JSON with the default codec) or raw bytes. Stores keep it unchanged. */
 export type Payload = string | Uint8Array;
 
 /**
- * When a failed attempt is tried again. The delay before attempt n + 1 is `baseMs` (fixed) or
- * `baseMs * 2 ** (n - 1)` (exponential), at most `maxMs`. `full` jitter then draws evenly from 0 to that delay. `decorrelated` jitter takes
- * the place of the doubling: the delay is the n-th step of a walk from `baseMs` on, each step drawn evenly from `baseMs` to three times
- * the one before, at most `maxMs`.
+ * The delay between a failed attempt and its retry. After attempt n, it is `baseMs` (fixed) or `baseMs * 2 ** (n - 1)`
+ * (exponential), capped at `maxMs`.
  *
- * A `named` one is a function that workers know by this name (WorkerOptions.backoffs). Where nobody can ask it, because the lease
- * ended or the worker has no such function, the delay is that of an exponential one.
+ * `full` jitter picks uniformly between 0 and that delay. `decorrelated` jitter replaces the doubling with n steps of a
+ * random walk: each picks uniformly between `baseMs` and three times the previous step, capped at `maxMs`.
+ *
+ * A `named` backoff refers to a function in `WorkerOptions.backoffs`. It falls back to exponential if the lease was
+ * lost or the worker has no such function.
  */
 export interface Backoff {
   readonly kind: 'fixed' | 'exponential' | 'named';
   readonly baseMs: number;
   readonly maxMs: number;
-  /** `decorrelated` is not for fixed ones. */
+  /** `decorrelated` is not allowed with a fixed backoff. */
   readonly jitter: 'none' | 'full' | 'decorrelated';
-  /** Present on a `named` one. */
+  /** Present if `kind` is `named`. */
   readonly name?: string;
 }
 
-/** A backoff as callers give it: without `maxMs` at most an hour (fixed: `baseMs`), without `jitter` full, a named one from 1 s on. */
+/**
+ * A backoff with optional fields. `maxMs` defaults to one hour (to `baseMs` if fixed), `jitter` to `full`, and the
+ * `baseMs` of a named backoff to one second.
+ */
 export type BackoffOptions =
   | Backoff
   | ({ readonly kind: 'fixed' | 'exponential'; readonly baseMs: number } & Partial<Pick<Backoff, 'maxMs' | 'jitter'>>)
   | ({ readonly kind: 'named'; readonly name: string } & Partial<Pick<Backoff, 'baseMs' | 'maxMs' | 'jitter'>>);
 
-/** One job to be stored. Durations are milliseconds; nothing here is a wall-clock deadline except `runAtMs`. */
+/** A job to enqueue. Durations are in milliseconds. Only `runAtMs` is a wall-clock time. */
 export interface NewJob {
   readonly queue: string;
   readonly name: string;
   readonly payload: Payload;
-  /** 0 (first) to 4294967295 (last); default 0. */
+  /** From 0 (runs first) to 4294967295 (runs last). Default 0. */
   readonly priority?: number;
-  /** Start no earlier than this many milliseconds after the store accepts the job. Excludes `runAtMs`. */
+  /** Start no earlier than this long after the store accepts the job. Cannot be combined with `runAtMs`. */
   readonly delayMs?: number;
-  /** Start no earlier than this wall-clock time, in epoch milliseconds. Excludes `delayMs`. */
+  /** Start no earlier than this time, in epoch milliseconds. Cannot be combined with `delayMs`. */
   readonly runAtMs?: number;
   /**
-   * A job that no worker has started this many milliseconds after the store accepted it is cancelled instead, by the wall clock. Counts
-   * until the first start only: retries may come later. Default: it may wait for ever.
+   * Cancels the job if it has not started within this much wall-clock time of being accepted. Applies to the first
+   * attempt only; retries may start later. Default: no expiry.
    */
   readonly expiresInMs?: number;
-  /** Attempts before the job is dead; `null` never gives up. Default 5. */
+  /** The number of attempts before the job is dead, or `null` for no limit. Default 5. */
   readonly maxAttempts?: number | null;
   /** Default: exponential from 1 s to 1 h with full jitter. */
   readonly backoff?: BackoffOptions;
   /**
-   * How long one attempt may take, in milliseconds. Kept with the job and handed to whoever works on it; the store itself ends no
-   * attempt for it. Default: as long as the lease is extended.
+   * The time limit for one attempt. The worker enforces it, not the store. Default: no limit while the lease is
+   * renewed.
    */
   readonly timeoutMs?: number;
-  /** Keeps the same work from being stored twice. Default: every job is work of its own. */
+  /** Prevents duplicate jobs with the same key. Default: no deduplication. */
   readonly dedupe?: Dedupe;
-  /** Texts that travel beside the payload, such as a trace context. Names and values have at most 8 KiB together. */
+  /** Metadata stored with the payload, such as a trace context. At most 8 KiB of names and values in total. */
   readonly headers?: JobHeaders;
 }
 
-/** Says which jobs mean the same work, and what becomes of one whose work is stored already. */
+/** Deduplication options: the key that identifies duplicates, and how to handle one. */
 export interface Dedupe {
   /**
-   * 1 to 255 bytes, within its queue. It is taken while its job is scheduled, ready or leased. A job that is completed, dead, cancelled or
-   * removed takes no key, and one that is redriven does not take it again.
+   * 1 to 255 bytes, scoped to the queue. A job holds its key while it is scheduled, ready or leased. It releases the
+   * key when it ends or is removed, and does not take it again if redriven.
    */
   readonly key: string;
   /**
-   * What an enqueue does whose key is taken. `keep` (default): stores nothing. `replace`: a job that waits becomes this one, whole
-   * and as if it were enqueued now, under the id that it has; if it is leased nothing is stored. `runOnceMore`: if the job is
-   * leased this one is stored too, so that the work is done once more; if one waits already nothing is stored.
+   * What to do if another job holds the key.
+   * - `keep` (default): store nothing.
+   * - `replace`: overwrite the waiting job, which keeps its id but is otherwise enqueued anew. If it is leased, store
+   *   nothing.
+   * - `runOnceMore`: if that job is leased, store this one too. If a job with the key is already waiting, store
+   *   nothing.
    */
   readonly onConflict?: 'keep' | 'replace' | 'runOnceMore';
   /**
-   * The key stays taken for at least this long after the store accepted the job, by the wall clock, though the job has completed before
-   * and was forgotten. Default: no longer than the job is live.
+   * Holds the key for at least this much wall-clock time after the job is accepted, even if the job completes and is
+   * deleted sooner. Default: only until the job ends.
    */
   readonly forMs?: number;
 }
 
-/** Texts by name. No name is empty; a value may be. */
+/** String metadata. Names must not be empty; values may be. */
 export type JobHeaders = Readonly<Record<string, string>>;
 
 /**
- * The answer to one enqueued job: durable when it is given. `created`: it was stored. `duplicate`: its key is taken by the job that is named
- * here, and nothing was stored. `replaced`: the job that is named here has become this one.
+ * The durable result of enqueueing one job. `outcome` is one of:
+ * - `created`: the job was stored.
+ * - `duplicate`: the job with this `id` holds the dedupe key, so nothing was stored.
+ * - `replaced`: the new job overwrote the job with this `id`.
  */
 export interface Enqueued {
   readonly id: JobId;
-  /** Of the job with this id, when the store took the call. */
+  /** The state of the job with this id when the store processed the call. */
   readonly state: JobState;
   readonly outcome: 'created' | 'duplicate' | 'replaced';
 }
 
-/** A job handed to a worker, with the lease that fences it. */
+/** A job that a worker has claimed, with its lease. */
 export interface LeasedJob {
   readonly id: JobId;
   readonly token: LeaseToken;
@@ -121,38 +127,38 @@ export interface LeasedJob {
   readonly name: string;
   readonly payload: Payload;
   readonly priority: number;
-  /** 1 for the first start. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   readonly maxAttempts: number | null;
   readonly enqueuedAtMs: number;
-  /** The lease ends this many milliseconds after it was given unless it is extended. */
+  /** The lease expires this many milliseconds after the claim, unless it is extended. */
   readonly leaseMs: number;
-  /** How long this attempt may take, if the job says so. */
+  /** The time limit for this attempt, if the job has one. */
   readonly timeoutMs?: number;
-  /** Present if the job has any. */
+  /** Absent if the job has no headers. */
   readonly headers?: JobHeaders;
-  /** Which function of the worker says how long to wait when this attempt fails: present if the backoff of the job is `named`. */
+  /** The name of the worker's backoff function, if the job has a `named` backoff. */
   readonly backoffName?: string;
 }
 
-/** Why an attempt did not complete. Kept with the job and shown to operators. */
+/** Why an attempt failed. Stored with the job and shown to operators. */
 export interface JobError {
-  /** Class name of the error, or a word of the store (`LeaseExpired`, `ProcessEnded`). */
+  /** The error's class name, or `LeaseExpired` or `ProcessEnded` for failures that the store records itself. */
   readonly class: string;
   readonly message: string;
-  /** At most 8 KiB; longer stacks are cut. */
+  /** Truncated to 8 KiB. */
   readonly stack?: string;
 }
 
-/** One line of what a handler told of its work. */
+/** A line that a handler logged for its job. */
 export interface LogLine {
-  /** By the wall clock of the worker. */
+  /** The worker's wall-clock time. */
   readonly atMs: number;
-  /** At most 1 KiB; longer ones are cut. */
+  /** Truncated to 1 KiB. */
   readonly text: string;
 }
 
-/** How one attempt ended. `running` has no end yet. */
+/** How an attempt ended, or `running` if it has not. */
 export type AttemptOutcome =
   | 'running'
   | 'completed'
@@ -169,29 +175,32 @@ export interface Attempt {
   readonly endedAtMs?: number;
   readonly outcome: AttemptOutcome;
   readonly error?: JobError;
-  /** What the handler last told of its progress, as JSON. */
+  /** The latest progress reported by the handler, as JSON. */
   readonly progress?: string;
-  /** Oldest first. Of all attempts of a job together, the last 100 lines are kept, of at most 16 KiB. Absent where there are none. */
+  /**
+   * Log lines, oldest first; absent if there are none. A job retains its last 100 lines, up to 16 KiB, across all
+   * attempts.
+   */
   readonly lines?: readonly LogLine[];
-  /** So many lines came before those and are not kept. Absent where all are there. */
+  /** The number of earlier lines that were not retained. Absent if none was dropped. */
   readonly droppedLines?: number;
 }
 
-/** An operator's act on a job, as recorded. */
+/** An operator action in a job's history. */
 export interface OperatorAction {
-  /** `clone` stands with the job that it made. A removed job leaves its act only in the log. */
+  /** `clone` is recorded on the copy, not the original. A removal is recorded only in the log. */
   readonly act: 'redrive' | 'cancel' | 'runNow' | 'reprioritise' | 'transfer' | 'clone';
   readonly atMs: number;
   readonly actor: string;
   readonly reason?: string;
-  /** The new priority: present on `reprioritise`. */
+  /** The new priority, for `reprioritise`. */
   readonly priority?: number;
-  /** The queues that it went from and to: present on `transfer`. */
+  /** The source and destination queues, for `transfer`. */
   readonly fromQueue?: string;
   readonly toQueue?: string;
 }
 
-/** A job in a list: no result, no stack, and a payload only on request. */
+/** A job as it appears in lists: without result or stack trace, and with its payload only on request. */
 export interface JobRow {
   readonly id: JobId;
   readonly queue: string;
@@ -202,29 +211,28 @@ export interface JobRow {
   readonly attempts: number;
   readonly maxAttempts: number | null;
   readonly enqueuedAtMs: number;
-  /** When it may start (scheduled) or could have started (all other states). */
+  /** The earliest time at which the job can, or could, start. */
   readonly runAtMs: number;
   /** When the state last changed. */
   readonly updatedAtMs: number;
   readonly payloadBytes: number;
-  /** Cancelled at this wall-clock time unless it was started before. Absent once it was started, and on jobs that may wait for ever. */
+  /** When the job will be cancelled if it has not started. Absent after its first start, and if it has no expiry. */
   readonly expiresAtMs?: number;
   /**
-   * On jobs that came to an end and are kept for a time: the wall-clock time at which the store forgets them. It may forget them earlier
-   * where it keeps only so many.
+   * When this finished job will be deleted, or sooner if a count or size limit is reached. Absent without an age limit.
    */
   readonly keptUntilMs?: number;
   /** Present while leased. */
   readonly lease?: LeaseFacts;
-  /** First line of the last error: present on retrying and dead jobs. */
+  /** The last error, with the first line of its message. Present on retrying and dead jobs. */
   readonly lastError?: { readonly class: string; readonly message: string };
   /** Present with `PageRequest.withPayload`. */
   readonly payload?: Payload;
 }
 
 /**
- * What is known of a live lease. `remainingMs` counts from the moment of the answer and may be negative. A store that only shows jobs does not know
- * of extensions: there it counts from the beginning of the lease.
+ * An active lease. `remainingMs` is measured when the job is read and may be negative. A read-only store cannot see
+ * extensions, so it measures from the start of the lease.
  */
 export interface LeaseFacts {
   readonly worker: string;
@@ -234,30 +242,30 @@ export interface LeaseFacts {
   readonly remainingMs: number;
 }
 
-/** Everything about one job. Attempts are oldest first and reach back over redrives. */
+/** A job with its payload, result and history. The history includes attempts from before a redrive. */
 export interface JobDetail extends JobRow {
   readonly payload: Payload;
   readonly timeoutMs?: number;
   readonly headers?: JobHeaders;
-  /** The key that it was enqueued with, whether it still takes it or not. */
+  /** The dedupe key that the job was enqueued with, even if it no longer holds the key. */
   readonly dedupeKey?: string;
   readonly result?: Payload;
-  /** Present on a completed job whose result was not kept: no store could hold it, or the disk had no room (docs/internals/recovery.md, "The last room"). */
+  /** Set if the job completed but its result was not stored, because it was unstorable or the disk was full. */
   readonly resultLost?: true;
-  /** How many ready jobs of its queue are handed out before it: present on ready jobs, where a store can tell. */
+  /** The number of ready jobs ahead of this one in its queue. Present on ready jobs, if the store supports it. */
   readonly ahead?: Total;
-  /** That of the latest attempt, as JSON, if it told any. */
+  /** The progress of the latest attempt, as JSON, if it reported any. */
   readonly progress?: string;
-  /** Oldest first, as `acts`. Of a long history a log store keeps the end: about fifty attempts (docs/internals/job-lifecycle.md, "Long histories"). */
+  /** Oldest first, like `acts`. A log store retains only about the last 50 attempts. */
   readonly attemptLog: readonly Attempt[];
   readonly acts: readonly OperatorAction[];
-  /** The job that this one was made from; the store may have forgotten it. */
+  /** The job that this one was cloned from, which may no longer exist. */
   readonly clonedFrom?: JobId;
   /**
-   * Present on cancelled jobs: by an act of an operator (see `acts`), because nobody started it in time, or by its handler (the
-   * error of its last attempt says why).
+   * Why a cancelled job was cancelled: by an operator (see `acts`), because it did not start in time, or by its handler
+   * (see the error of its last attempt).
    */
   readonly cancelCause?: 'operator' | 'expired' | 'handler';
-  /** Where the store keeps it, for those who want to look with their own eyes: file, byte offset, bytes. */
+  /** The location of the job's record on disk, for inspection. */
   readonly record?: { readonly file: string; readonly offset: number; readonly bytes: number };
 }

@@ -1,25 +1,25 @@
 /**
- * What one store tells another one that takes its place: docs/operations/moving-stores.md. Not for applications: it shows jobs as stores keep them, and
- * changes with the inside of the stores.
+ * The interface for moving all data from one store to another (docs/operations/moving-stores.md). Not for applications:
+ * it exposes the stores' internal representation and changes with it.
  */
 import { HoldfastError } from './errors.js';
 import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
 import type { QueuePause } from './job-store.js';
 
-/** Who a store is, and how far it has counted. */
+/** A store's id and counters. */
 export interface StoreIdentity {
-  /** 16 bytes in hexadecimal digits. */
+  /** 16 bytes, in hexadecimal. */
   readonly storeId: string;
-  /** All job numbers that it gave out are lower. */
+  /** Greater than every job number issued so far. */
   readonly nextNumber: number;
   readonly nextToken: number;
-  /** The same of the places in the order of ends. */
+  /** Greater than every `ExportedEnd.order` issued so far. */
   readonly nextEnd: number;
-  /** No job that comes without a delay ranks before it. */
+  /** The lower bound for the `rankAtMs` of jobs that are enqueued without a delay. */
   readonly rankFloorMs: number;
 }
 
-/** All that a store knows of one job, with numbers for its ids and tokens. */
+/** A job's complete state, with numeric ids and tokens. */
 export interface ExportedJob {
   readonly number: number;
   readonly queue: string;
@@ -35,55 +35,55 @@ export interface ExportedJob {
   readonly enqueuedAtMs: number;
   readonly runAtMs: number;
   readonly updatedAtMs: number;
-  /** The second part of its rank, of a job that may be claimed (again). */
+  /** The sort key within a priority. Present if the job can still be claimed. */
   readonly rankAtMs?: number;
-  /** Present while it can expire. */
+  /** Present while the job can expire. */
   readonly expiresAtMs?: number;
   readonly dedupe?: ExportedKey;
-  /** Of a leased job. */
+  /** Present if the job is leased. */
   readonly lease?: {
     readonly token: number;
     readonly worker: string;
     readonly leasedAtMs: number;
     readonly leaseMs: number;
   };
-  /** Of a job that came to its end. */
+  /** Present if the job has ended. */
   readonly end?: ExportedEnd;
   readonly clonedFrom?: number;
-  /** Oldest first, with the one that runs or that completed the job. */
+  /** Oldest first, including the running or successful attempt. */
   readonly attemptLog: readonly ExportedAttempt[];
   /** Oldest first. */
   readonly acts: readonly OperatorAction[];
-  /** Older attempts or acts are not kept. */
+  /** Whether older attempts or actions were dropped from the history. */
   readonly historyCut: boolean;
 }
 
 export interface ExportedKey {
   readonly key: string;
-  /** Present where the job takes the key: how long at least, 0 for as long as it is live. */
+  /** Present if the job holds the key: the end of its deduplication window, or 0 if it has no window. */
   readonly takenUntilMs?: number;
 }
 
 export interface ExportedEnd {
-  /** Its place in the order of ends. */
+  /** The job's position in the order in which jobs ended. */
   readonly order: number;
-  /** That completed it. */
+  /** The token of the lease that completed the job. */
   readonly token?: number;
   readonly result?: Payload;
   readonly resultLost?: true;
-  /** Why it is cancelled. */
+  /** Present if the job was cancelled. */
   readonly cancelCause?: 'operator' | 'expired' | 'handler';
 }
 
 export type ExportedAttempt = Attempt & { readonly token: number };
 
-/** A queue that ever held a job or was paused. */
+/** A queue that has held a job or was paused. */
 export interface MovedQueue {
   readonly name: string;
   readonly pause?: QueuePause;
 }
 
-/** A key that a job takes which is forgotten. */
+/** A dedupe key whose window is still open although its job has been deleted. */
 export interface MovedKey {
   readonly queue: string;
   readonly key: string;
@@ -91,7 +91,7 @@ export interface MovedKey {
   readonly untilMs: number;
 }
 
-/** An enqueue under a request id, and its answer. The ids in it are those of the store. */
+/** A remembered `requestId` and the result of its enqueue. */
 export interface MovedRequest {
   readonly id: string;
   readonly fingerprint: string;
@@ -99,46 +99,53 @@ export interface MovedRequest {
   readonly answers: readonly Enqueued[];
 }
 
-/** Jobs by queue and state. */
+/** Job counts by queue and state. */
 export type JobCounts = ReadonlyMap<string, Readonly<Record<JobState, number>>>;
 
-/** A store that is read as it was at one moment. */
+/** A consistent snapshot of a store. */
 export interface StoreContents {
   readonly identity: StoreIdentity;
-  /** Counted apart from `jobs`. */
+  /** Counted independently of `jobs`, so that the two can be compared. */
   counts(): Promise<JobCounts>;
   queues(): Promise<readonly MovedQueue[]>;
-  /** Anew from the first one with each call, by their numbers. */
+  /** Yields batches in order of job number. Each call starts from the beginning. */
   jobs(): AsyncIterable<readonly ExportedJob[]>;
   keys(): AsyncIterable<readonly MovedKey[]>;
-  /** The oldest first. */
+  /** Oldest first. */
   requests(): AsyncIterable<readonly MovedRequest[]>;
-  /** Asked when all is copied, before that counts. @throws MoveRefusedError if somebody has worked with the store meanwhile */
+  /**
+   * Called after copying and before the copy is committed.
+   * @throws MoveRefusedError if the store was used in the meantime
+   */
   requireUnchanged(): Promise<void>;
 }
 
-/** A store that can be read whole, and that can take the place of another one. */
+/** A store that can be the source or the target of a move. */
 export interface MovableStore {
-  /** For messages: without a password. */
+  /** For display. Never contains a password. */
   readonly location: string;
-  /** The same text for two names of one store, as two spellings of a URL are. */
+  /** A canonical location, equal for different paths or URLs of the same store. */
   place(): Promise<string>;
-  /** Its id; `undefined` where there is none yet, or it was never used. */
+  /** Returns the store's id, or `undefined` if the store does not exist or has never been used. */
   storeId(): Promise<string | undefined>;
-  /** @throws MoveRefusedError while somebody works with it */
+  /**
+   * Calls `read` with a snapshot of the entire store.
+   * @throws MoveRefusedError if the store is in use
+   */
   readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer>;
   /**
-   * Becomes the other store, as a whole or not at all. `check` looks at all that was written before it counts; where it throws, nothing is kept.
-   * @throws MoveRefusedError where anything is in it, or somebody has it open
+   * Atomically imports another store's contents and identity. `check` verifies the copy before it is committed; if it
+   * throws, nothing is kept.
+   * @throws MoveRefusedError if this store is not empty or is in use
    */
   take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer>;
   close(): Promise<void>;
 }
 
-/** A store cannot be moved, or not to there, as it is. Nothing was changed. */
+/** The source or target store is not in a state that allows the move. Nothing was changed. */
 export class MoveRefusedError extends HoldfastError {
   readonly location: string;
-  /** The end of a sentence that begins with the location. */
+  /** What is wrong, worded to follow the location: `is not empty`. */
   readonly problem: string;
   readonly nextStep: string;
 
@@ -150,15 +157,16 @@ export class MoveRefusedError extends HoldfastError {
   }
 }
 
-/** A store that had answered could not be reached any more while it was moved. */
+/** The connection to a store was lost during a move. */
 export class MoveInterruptedError extends HoldfastError {
   readonly location: string;
-  /** What it, or the way to it, said last: a sentence. */
+  /** The last error from the store or the network, as a sentence. */
   readonly detail: string;
-  readonly nextStep = 'Move again once it answers: what was not finished is not there, and what was finished is found.';
+  readonly nextStep =
+    'Run the move again when the store is reachable. An unfinished move leaves nothing behind, and a finished one is detected.';
 
   constructor(location: string, detail: string, options?: { cause?: unknown }) {
-    super('MOVE_INTERRUPTED', 'unknown', `${location} was lost while it was moved. ${detail}`, options);
+    super('MOVE_INTERRUPTED', 'unknown', `The connection to ${location} was lost during the move. ${detail}`, options);
     this.location = location;
     this.detail = detail;
   }

@@ -2,31 +2,31 @@ import type { JobId, JobState } from './job.js';
 import type { JobFilter } from './job-selection.js';
 import type { AdminRole } from './rest.js';
 
-/** `drain` cancels all that is ready or scheduled in a queue. */
+/** `drain` cancels all ready and scheduled jobs in a queue. */
 export type BulkAction =
   | { readonly kind: 'redrive' | 'runNow' | 'cancel' | 'remove' | 'drain' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 
-/** Jobs by id (1 to 1,000), or all that match; `drain` takes a filter that names a queue and nothing else. */
+/** An action and its jobs: 1 to 1,000 ids, or a filter. For `drain`, the filter must contain only a queue. */
 export interface BulkTarget {
   readonly act: BulkAction;
   readonly selection: { readonly ids: readonly JobId[] } | { readonly filter: JobFilter };
 }
 
-/** An act on many jobs that the server works off in pieces. */
+/** An action on many jobs, which the server processes in batches. */
 export interface BulkOperation extends BulkTarget {
   readonly id: string;
-  /** `waiting`: not begun, see `startsAtMs`. `failed`: see `problem`; what was done stays done. */
+  /** `waiting`: not started yet, see `startsAtMs`. `failed`: see `problem`; changes already made are not undone. */
   readonly status: 'waiting' | 'running' | 'paused' | 'done' | 'aborted' | 'failed';
   /** The class and message pattern of the group that the filter's `errorFingerprint` names. */
   readonly errorLabel?: string;
-  /** Jobs that the plan counted. */
+  /** The number of jobs in the plan. */
   readonly planned: number;
   readonly done: number;
   /**
-   * `changed`: jobs of the plan that were not found again as they were (they ran, were acted on or were forgotten meanwhile), known
-   * at the end.
+   * Skipped jobs by state. `changed` is set at the end and counts planned jobs that ran, were modified or were deleted
+   * in the meantime.
    */
   readonly skipped: Readonly<Partial<Record<JobState | 'missing' | 'changed', number>>>;
   readonly ratePerSecond: number;
@@ -34,7 +34,7 @@ export interface BulkOperation extends BulkTarget {
   readonly role: AdminRole;
   readonly reason?: string;
   readonly createdAtMs: number;
-  /** Nothing is done before this time: until then an abort leaves every job as it is. */
+  /** The operation starts at this time. Aborting it earlier leaves all jobs unchanged. */
   readonly startsAtMs: number;
   readonly updatedAtMs: number;
   readonly endedAtMs?: number;

@@ -10,7 +10,7 @@ export interface EnqueueBody {
   readonly delayMs?: number;
   readonly priority?: number;
   readonly reason?: string;
-  /** Makes the call safe to repeat: the same user, id and job return the job that the first call created. */
+  /** Makes the call safe to retry: the same user, id and job return the job that the first call created. */
   readonly requestId?: string;
 }
 

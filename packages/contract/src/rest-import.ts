@@ -10,7 +10,7 @@ export interface ImportReport {
   readonly queues: readonly { readonly queue: string; readonly jobs: number; readonly isNew: boolean }[];
   /** Jobs that were completed or cancelled when they were exported. Importing them makes them run. */
   readonly finished: number;
-  /** Jobs that were enqueued. In a preview: at most so many would be. */
+  /** Jobs that were enqueued. In a preview, the maximum that would be. */
   readonly created: number;
   /** Jobs that are skipped because the store has them. A preview counts only originals, not earlier imports. */
   readonly duplicates: number;

@@ -1,21 +1,21 @@
 import type { JobState } from './job.js';
 import type { Total } from './job-selection.js';
 
-/** One reason why a job is not running, or (`leased`) what is known of its running. */
+/** A reason why a job is not running or, for `leased`, the details of its current attempt. */
 export type WhyReason =
-  /** The store takes or hands out nothing: its health says why. */
+  /** The store is unavailable, so no job can be claimed. */
   | { readonly kind: 'storeDown'; readonly status: 'opening' | 'failed' | 'closed'; readonly detail?: string }
   | {
       readonly kind: 'queuePaused';
       readonly actor: string;
       readonly reason?: string;
       readonly sinceMs: number;
-      /** Absent where it lasts until somebody resumes the queue. */
+      /** Absent for an indefinite pause. */
       readonly untilMs?: number;
     }
-  /** It was enqueued for a time that has not come. */
+  /** The job is scheduled for a later time. */
   | { readonly kind: 'notDue'; readonly dueAtMs: number }
-  /** An attempt failed, and the next one is due at this time. */
+  /** An attempt failed, and the retry is due at `dueAtMs`. */
   | {
       readonly kind: 'retry';
       readonly attempts: number;
@@ -23,22 +23,25 @@ export type WhyReason =
       readonly dueAtMs: number;
       readonly error?: { readonly class: string; readonly message: string };
     }
-  /** Nobody who was seen lately claims jobs of this queue and name. `queueWorkers`: how many claim others of the queue. */
+  /**
+   * No recently active worker claims this queue and job name. `queueWorkers` counts those that claim other names in the
+   * queue.
+   */
   | { readonly kind: 'noHandler'; readonly queueWorkers: number }
-  /** Those who would take it have no free slot, as of their last claims. */
+  /** All workers that could run the job were at full concurrency at their last claim. */
   | { readonly kind: 'workersBusy'; readonly workers: number; readonly busy: number }
-  /** Ready jobs of its queue that come before it. */
+  /** Other ready jobs in the queue are ahead of this one. */
   | { readonly kind: 'behind'; readonly jobs: Total }
-  /** Nothing is in its way: it is handed out with the next claim. */
+  /** The next claim will take this job. */
   | { readonly kind: 'next' }
   | {
       readonly kind: 'leased';
       readonly worker: string;
       readonly sinceMs: number;
       readonly attempt: number;
-      /** Since the lease was given or last extended. */
+      /** The time since the lease was granted or last extended. */
       readonly heartbeatAgeMs: number;
       readonly remainingMs: number;
-      /** What becomes of it when the lease ends without a word. */
+      /** The job's next state if the lease expires. */
       readonly then: Extract<JobState, 'scheduled' | 'dead'>;
     };

@@ -1,7 +1,6 @@
 /**
- * What the admin controller and the dashboard say to each other, under `<mount>/api/v1`. JSON; ids and sequence numbers
- * are strings, times are epoch milliseconds. docs/reference/rest-api.md describes every route that is served; a shape whose route is
- * not there is not served yet.
+ * Request and response types of the admin API under `<mount>/api/v1` (docs/reference/rest-api.md). Ids and sequence
+ * numbers are strings, and times are epoch milliseconds.
  */
 
 import type { CancelledRun } from './cancelled-run.js';
@@ -16,10 +15,10 @@ import type { WhyReason } from './rest-why.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
 import type { WorkerSummary } from './worker-summary.js';
 
-/** What a person may do: look; look and mend; everything. Each role holds the ones before it. */
+/** A `viewer` can read, an `operator` can also act on jobs and queues, and an `admin` can do everything. */
 export type AdminRole = 'viewer' | 'operator' | 'admin';
 
-/** Every answer carries the server's clock, so that ages and countdowns do not depend on the browser's. */
+/** Every response includes the server's time, so that ages and countdowns do not depend on the browser's clock. */
 export interface ServerTime {
   readonly serverTimeMs: number;
 }
@@ -29,9 +28,9 @@ export interface MetaResponse extends ServerTime {
   readonly version: string;
   readonly role: AdminRole;
   readonly actor: string;
-  /** Shown as a badge, so that nobody takes production for a playground. */
+  /** Displayed as a badge, so that production is not mistaken for a test environment. */
   readonly environment?: { readonly label: string; readonly tone: 'neutral' | 'caution' | 'danger' };
-  /** What this server and its store can do; a control for what is false or absent is shown disabled. */
+  /** The features that this server and its store support. The dashboard disables the controls for the others. */
   readonly features?: {
     readonly search: boolean;
     readonly deadGroups: boolean;
@@ -40,20 +39,20 @@ export interface MetaResponse extends ServerTime {
     readonly workers: boolean;
     readonly latency: boolean;
     readonly events: boolean;
-    /** Edit and retry: off unless the application allows it. */
+    /** Edit and retry. Off unless the application allows it. */
     readonly clone: boolean;
-    /** The enqueue form: off unless the application allows it. */
+    /** The enqueue form. Off unless the application allows it. */
     readonly enqueue?: boolean;
-    /** To another queue. */
+    /** Moving jobs to another queue. */
     readonly transfer?: boolean;
   };
-  /** Present where the store only shows jobs: every act is refused. */
+  /** Present if the store is read-only, in which case all actions are rejected. */
   readonly readOnly?: StoreReadOnly;
-  /** How long a bulk removal waits before it begins, and can be aborted with nothing lost. */
+  /** The delay before a bulk removal starts. Aborting it within this time removes nothing. */
   readonly undoWindowMs?: number;
 }
 
-/** Jobs a second over the last whole minute. */
+/** Jobs per second over the last complete minute. */
 export interface QueueRates {
   readonly enqueuedPerSecond: number;
   readonly completedPerSecond: number;
@@ -64,7 +63,7 @@ export interface QueueRates {
 export interface OverviewResponse extends ServerTime {
   readonly health: StoreHealth;
   readonly queues: readonly (QueueSummary & { readonly rates?: QueueRates })[];
-  /** All queues together. */
+  /** Sums over all queues. */
   readonly totals?: {
     readonly counts: Readonly<Record<JobState, number>>;
     readonly retrying: number;
@@ -82,7 +81,7 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
   readonly preview?: boolean;
   readonly payloadPath?: string;
   readonly payloadValue?: string;
-  /** Enqueued at least so long ago, by the server's clock. */
+  /** Only jobs enqueued at least this long ago, by the server's clock. */
   readonly olderThanMs?: number;
   readonly limit?: number;
   readonly cursor?: string;
@@ -92,34 +91,34 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
 export interface JobsResponse extends ServerTime {
   /** `payloadPreview` is the start of the redacted payload. Binary payloads and those above 64 KiB have none. */
   readonly rows: readonly (JobRow & { readonly payloadPreview?: string })[];
-  /** How the query was read, with absolute times. A bulk plan takes it as `selection.filter`. */
+  /** The parsed query, with absolute times. Can be passed to a bulk plan as `selection.filter`. */
   readonly filter?: JobFilter;
   readonly next?: string;
   readonly total: Total;
-  /** Present where the filter asks for more than state, queue and name: how far this page has looked. */
+  /** The progress of the search. Present if the filter uses more than state, queue and name. */
   readonly scan?: PageScan;
 }
 
-/** A payload or result as text: as it is, or base64 of its bytes. */
+/** A payload or result as text. Binary data is base64-encoded. */
 export interface PayloadText {
   readonly encoding: 'text' | 'base64';
   readonly text: string;
-  /** Of the whole payload; `text` holds less when `truncated`. */
+  /** The size of the complete payload, even if `text` is truncated. */
   readonly bytes: number;
   readonly truncated: boolean;
-  /** Something in it was replaced by `[redacted]`. */
+  /** Whether part of the text was replaced by `[redacted]`. */
   readonly redacted?: boolean;
 }
 
-/** GET jobs/:id. The whole payload, as a file: GET jobs/:id/payload; the result: GET jobs/:id/result. */
+/** GET jobs/:id. To download the complete payload or result, use GET jobs/:id/payload or GET jobs/:id/result. */
 export interface JobResponse extends ServerTime {
   readonly job: Omit<JobDetail, 'payload' | 'result'> & {
     readonly payload: PayloadText;
     readonly result?: PayloadText;
   };
-  /** Why it is not running, or what keeps it so: the most important reason first. Empty for a job that is over. */
+  /** Why the job is in its current state, most important reason first. Empty for a finished job. */
   readonly why?: readonly WhyReason[];
-  /** Present on jobs that an operator cancelled while they ran. */
+  /** Present if an operator cancelled the job while it was running. */
   readonly cancelledRun?: CancelledRun;
 }
 
@@ -135,10 +134,10 @@ export interface DeadGroupsResponse extends ServerTime {
   readonly total: Total;
 }
 
-/** GET attention: the worst first */
+/** GET attention, most severe first */
 export interface AttentionResponse extends ServerTime {
   readonly items: readonly AttentionItem[];
-  /** How many there are, also those that are not listed. */
+  /** The total number of items, including those not listed. */
   readonly total: number;
 }
 
@@ -160,7 +159,10 @@ export interface StorageResponse extends ServerTime {
   readonly metrics: StoreMetrics;
 }
 
-/** GET latency?measure&stepMs&fromMs. `histogramPercentile` and `histogramBucketRange` of `@holdfast/contract/rules` read the points. */
+/**
+ * GET latency?measure&stepMs&fromMs. Read the points with `histogramPercentile` and `histogramBucketRange` from
+ * `@holdfast/contract/rules`.
+ */
 export interface LatencyQuery {
   readonly measure: HistogramName;
   /** 1000, 10000 or 60000. */
@@ -176,7 +178,7 @@ export interface LatencyResponse extends ServerTime {
   readonly points: readonly HistogramPoint[];
 }
 
-/** POST redrives: jobs by id, or all dead ones (of one queue). Needs the role operator. */
+/** POST redrives (operator): jobs by id, or all dead jobs, optionally of one queue. */
 export type RedrivesBody =
   | { readonly ids: readonly JobId[]; readonly reason?: string }
   | { readonly allDead: { readonly queue?: string }; readonly reason?: string };
@@ -190,10 +192,10 @@ export interface JobActionBody {
   readonly reason?: string;
 }
 
-/** POST jobs/:id/acts/transfer (operator): to another queue */
+/** POST jobs/:id/acts/transfer (operator): moves the job to another queue. */
 export interface TransferBody extends JobActionBody {
   readonly queue: string;
-  /** Accepts a queue that does not exist although its name resembles that of another. */
+  /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
 }
 
@@ -202,18 +204,21 @@ export interface ReprioritiseBody extends JobActionBody {
   readonly priority: number;
 }
 
-/** The job as it is after the act; absent once it is removed. A state that refuses the act is 409 `JOB_STATE`. */
+/**
+ * The job after the action; absent if it was removed. If its state does not allow the action, the response is 409
+ * `JOB_STATE`.
+ */
 export interface JobActionResponse extends ServerTime {
   readonly job?: JobRow;
 }
 
-/** POST jobs/:id/acts/clone (admin, and only where the application allows it) */
+/** POST jobs/:id/acts/clone (admin, and only if the application allows it) */
 export interface CloneBody extends JobActionBody {
-  /** Text of the new payload; without it, that of the job. */
+  /** The new payload as text. Default: the original job's payload. */
   readonly payload?: string;
   /**
-   * Makes the call safe to repeat: another one of the same person with the same id, for the same job with the same payload and reason, is
-   * answered with the copy that the first one has made. 1 to 200 characters; a random UUID is a good one.
+   * Makes the call safe to retry: the same user, id, job, payload and reason return the copy that the first call
+   * created. 1 to 200 characters; a random UUID works well.
    */
   readonly requestId?: string;
 }
@@ -225,7 +230,7 @@ export interface CloneResponse extends ServerTime {
 /** POST queues/pause (operator) */
 export interface QueuePauseBody {
   readonly queue: string;
-  /** Accepts a queue that does not exist although its name resembles that of another. */
+  /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
   readonly forMs?: number;
   readonly reason?: string;
@@ -238,28 +243,28 @@ export interface QueuePauseResponse extends ServerTime {
 /** POST queues/resume (operator) */
 export interface QueueResumeBody {
   readonly queue: string;
-  /** Accepts a queue that does not exist although its name resembles that of another. */
+  /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
   readonly reason?: string;
 }
 
 export interface QueueResumeResponse extends ServerTime {
-  /** Whether it was paused. */
+  /** Whether the queue was paused before this call. */
   readonly resumed: boolean;
 }
 
-/** POST bulk/plans (viewer: it changes nothing) */
+/** POST bulk/plans (viewer, because it changes nothing) */
 export type BulkPlanBody = BulkTarget & Pick<TransferBody, 'allowNewQueue'>;
 
 export interface BulkPlanResponse extends ServerTime {
-  /** For POST bulk/operations. Opaque, and as good as the plan itself: it needs no memory of the server. */
+  /** Pass this to POST bulk/operations. It is opaque and self-contained: the server stores nothing for a plan. */
   readonly planId: string;
   readonly plan: Omit<SelectionPlan, 'asOf'> & {
-    /** Jobs in a state that allows the act. */
+    /** The number of jobs whose state allows the action. */
     readonly eligible: number;
     readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
     readonly asOfMs: number;
-    /** The plan is refused after this time. */
+    /** The plan is rejected after this time. */
     readonly expiresAtMs: number;
   };
 }
@@ -267,13 +272,13 @@ export interface BulkPlanResponse extends ServerTime {
 /** POST bulk/operations (operator; admin for `remove`): 202 */
 export interface BulkOperationBody {
   readonly planId: string;
-  /** Jobs a second, 1 to 10,000. Default 50. */
+  /** Jobs per second, from 1 to 10,000. Default 50. */
   readonly ratePerSecond?: number;
-  /** Needed for `remove`. */
+  /** Required for `remove`. */
   readonly reason?: string;
   /**
-   * Makes the call safe to repeat: another one of the same person with the same id begins nothing and is answered with the operation that the
-   * first one has begun. 1 to 200 characters; a random UUID is a good one.
+   * Makes the call safe to retry: the same user and id return the operation that the first call started. 1 to 200
+   * characters; a random UUID works well.
    */
   readonly requestId?: string;
 }
@@ -283,40 +288,40 @@ export interface BulkOperationResponse extends ServerTime {
   readonly operation: BulkOperation;
 }
 
-/** GET bulk/operations: the last 100 and all that are not over, newest first */
+/** GET bulk/operations: the last 100 and all unfinished ones, newest first */
 export interface BulkOperationsResponse extends ServerTime {
   readonly operations: readonly BulkOperation[];
 }
 
-/** One act of an operator. */
+/** An entry in the audit log of operator actions. */
 export interface ActivityEntry {
   readonly id: string;
   readonly atMs: number;
   readonly actor: string;
   readonly role: AdminRole;
   readonly act: string;
-  /** What it was done to. */
+  /** What the action was applied to. */
   readonly target: {
     readonly ids?: readonly JobId[];
-    /** How many ids there were, where not all are listed. */
+    /** The total number of ids, if `ids` is truncated. */
     readonly idsCount?: number;
     readonly filter?: JobFilter;
     /** The class and message pattern of the group that `filter.errorFingerprint` names. */
     readonly errorLabel?: string;
     readonly queue?: string;
     readonly operation?: string;
-    /** Where jobs went that were taken to another queue. */
+    /** The destination queue of a transfer. */
     readonly toQueue?: string;
   };
   readonly reason?: string;
-  /** `begun`: it is under way, or its server ended before it could say more. */
+  /** `begun`: the action is in progress, or the server stopped before recording its outcome. */
   readonly status: 'begun' | 'done' | 'failed';
   readonly outcome?: ActionOutcome;
-  /** The job that a clone has made. */
+  /** The id of the job that a clone created. */
   readonly cloned?: JobId;
-  /** Code of the error that it failed with. */
+  /** The error code, if the action failed. */
   readonly error?: string;
-  /** It failed, but may have been done all the same: the store could not say. */
+  /** The action failed with an unknown outcome, so it may have been applied. */
   readonly uncertain?: boolean;
 }
 
@@ -324,13 +329,13 @@ export interface ActivityEntry {
 export interface ActivityResponse extends ServerTime {
   readonly entries: readonly ActivityEntry[];
   readonly next?: string;
-  /** Entries are kept for so long, and so many at most. */
+  /** The retention limits of the activity log. */
   readonly kept: { readonly ageMs: number; readonly count: number };
 }
 
 /**
- * GET events: server-sent events, each with an `id` for `Last-Event-ID`. `hello` comes first; `resync` where something was missed: fetch
- * anew what is shown. `counts` at most once a second and only where they changed.
+ * GET events: server-sent events, each with an `id` for `Last-Event-ID`. `hello` is sent first. `resync` means that
+ * events were missed and the client should refetch. `counts` is sent on change, at most once per second.
  */
 export type ServerSentEvent =
   | { readonly event: 'hello'; readonly data: ServerTime & { readonly resumed: boolean } }
@@ -338,7 +343,10 @@ export type ServerSentEvent =
   | { readonly event: 'counts'; readonly data: OverviewResponse }
   | { readonly event: 'operation'; readonly data: BulkOperationResponse };
 
-/** Every error answer: RFC 9457 problem details, with a stable code and an id that is in the server's log too. */
+/**
+ * The body of every error response: RFC 9457 problem details, with a stable code and a request id that also appears in
+ * the server's log.
+ */
 export interface Problem {
   readonly type: string;
   readonly title: string;
@@ -346,8 +354,8 @@ export interface Problem {
   readonly detail: string;
   readonly code: string;
   readonly requestId: string;
-  /** The query parameter or body field that was refused, such as `limit` or `ids.3`; present on 400 where there is one. */
+  /** The invalid query parameter or body field of a 400 response, such as `limit` or `ids.3`. */
   readonly field?: string;
-  /** Present on 429: when to try again. */
+  /** How long to wait before retrying, in a 429 response. */
   readonly retryAfterMs?: number;
 }

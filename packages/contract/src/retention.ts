@@ -1,29 +1,31 @@
 /**
- * How many jobs that came to an end a store keeps, to be looked at and (dead ones) redriven. A job is forgotten as soon as one of the
- * bounds is passed, those that ended first before others.
+ * Limits on the finished jobs that a store retains per queue and state. When any limit is exceeded, the jobs that ended
+ * first are deleted.
  */
 export interface RetentionBounds {
-  /** Jobs of a queue. 0 keeps none. */
+  /** The maximum number of jobs. 0 retains none. */
   readonly count: number;
-  /** Milliseconds since the end of the job, on the wall clock; rounded up a little, see `keptUntilMs`. `null`: no bound. */
+  /**
+   * The maximum wall-clock time since the job ended, rounded up slightly (see `keptUntilMs`), or `null` for no limit.
+   */
   readonly ageMs: number | null;
-  /** Payloads and results of a queue together; what the store writes beside them is not counted. `null`: no bound. */
+  /** The maximum total size of payloads and results, excluding storage overhead, or `null` for no limit. */
   readonly bytes: number | null;
 }
 
-/** What is kept of one queue. */
+/** The retention limits of one queue. */
 export interface QueueRetention {
   readonly completed: RetentionBounds;
   readonly cancelled: RetentionBounds;
   readonly dead: RetentionBounds;
 }
 
-/** What is kept of each queue: of those that are named, and of all others. */
+/** The store-wide retention limits, with overrides for individual queues. */
 export interface Retention extends QueueRetention {
   readonly queues: Readonly<Record<string, QueueRetention>>;
 }
 
-/** What is left out is as for the other queues. */
+/** Omitted limits are inherited from the store-wide settings. */
 export interface QueueRetentionOptions {
   readonly completed?: Partial<RetentionBounds>;
   readonly cancelled?: Partial<RetentionBounds>;
@@ -31,8 +33,8 @@ export interface QueueRetentionOptions {
 }
 
 /**
- * Default: of each queue the last 1,000 completed and the last 1,000 cancelled jobs, none of them for longer than 24 hours; the last
- * 100,000 dead ones for 14 days. Holds from the open on, also for jobs that ended before.
+ * By default, each queue retains its last 1,000 completed and 1,000 cancelled jobs for 24 hours, and its last 100,000
+ * dead jobs for 14 days. The limits apply when the store opens, including to jobs that ended earlier.
  */
 export interface RetentionOptions extends QueueRetentionOptions {
   readonly queues?: Readonly<Record<string, QueueRetentionOptions>>;

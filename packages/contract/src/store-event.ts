@@ -11,32 +11,34 @@ interface EventOfAttempt extends EventOfJob {
   readonly error: Pick<JobError, 'class' | 'message'>;
 }
 
-/** What happened, without when and where it stands among the others. */
+/** A store event without its cursor and time. */
 export type StoreEventData =
-  /** So many jobs came to a queue since the last such event, and are durable. */
+  /** `count` jobs were durably added to the queue since its previous `enqueued` event. */
   | { readonly kind: 'enqueued'; readonly queue: string; readonly count: number }
   | ({ readonly kind: 'completed' | 'cancelled' | 'redriven' | 'removed' } & EventOfJob)
-  /** An attempt ended without an ack and the job will be tried again. */
+  /** An attempt failed and the job will be retried. */
   | ({ readonly kind: 'retried' } & EventOfAttempt)
-  /** An attempt ended without an ack and was the last. */
+  /** The final attempt failed. */
   | ({ readonly kind: 'dead' } & EventOfAttempt)
-  /** Stands before the `retried` or `dead` that follows from it. */
+  /** Precedes the resulting `retried` or `dead` event. */
   | ({ readonly kind: 'leaseExpired'; readonly attempt: number; readonly worker: string } & EventOfJob)
   | { readonly kind: 'paused' | 'resumed'; readonly queue: string; readonly actor: string }
-  /** Only of a log store: the wall clock of its machine was set by a second or more, or the machine has slept. Below zero: backwards. */
+  /**
+   * Log store only: the wall clock jumped by a second or more, or the machine was suspended. Negative means backwards.
+   */
   | { readonly kind: 'clockJumped'; readonly byMs: number }
-  /** Events before this one are not known (any more): look at the store itself, then go on. */
+  /** Earlier events were missed. Query the store for the current state, then continue. */
   | { readonly kind: 'gap' };
 
 export type StoreEventKind = StoreEventData['kind'];
 
-/** `cursor`: a later event has a greater one, as text, also across restarts of the store. */
+/** Later events have cursors that compare greater as strings, even across restarts of the store. */
 export type StoreEvent = StoreEventData & { readonly cursor: string; readonly atMs: number };
 
 export interface EventsRequest {
-  /** The cursor of the last event that was seen. Without one, events from now on. */
+  /** The cursor of the last event received. Default: only events from now on. */
   readonly after?: string;
-  /** Only these kinds; without it, all. A `gap` is always told. */
+  /** The kinds to receive. Default: all. A `gap` is always delivered. */
   readonly kinds?: readonly Exclude<StoreEventKind, 'gap'>[];
   /** Ends the iteration. */
   readonly signal?: AbortSignal;

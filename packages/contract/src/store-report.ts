@@ -1,4 +1,4 @@
-/** Figures of one interval of a series. Times are milliseconds with fractions. */
+/** Latency statistics for one interval, in fractional milliseconds. */
 export interface LatencyPoint {
   readonly atMs: number;
   readonly count: number;
@@ -7,7 +7,7 @@ export interface LatencyPoint {
   readonly maxMs: number;
 }
 
-/** Sizes of the commits of one interval. */
+/** Commit statistics for one interval. */
 export interface CommitPoint {
   readonly atMs: number;
   readonly commits: number;
@@ -16,12 +16,12 @@ export interface CommitPoint {
   readonly bytes: number;
 }
 
-/** A series has a point only where something happened: a missing interval means no data, not zero. */
+/** The series omit intervals without activity: a missing interval means no data, not zero. */
 export interface StoreMetrics {
   readonly stepMs: number;
   readonly syncLatency: readonly LatencyPoint[];
   readonly commits: readonly CommitPoint[];
-  /** Since the store was opened. */
+  /** Totals since the store was opened. */
   readonly totals: {
     readonly enqueued: number;
     readonly claimed: number;
@@ -32,13 +32,16 @@ export interface StoreMetrics {
     readonly commits: number;
     readonly bytesWritten: number;
   };
-  /** Leases that expired since the store was opened, by queue and worker; those that came first where there are very many. */
+  /**
+   * Lease expiries by queue and worker since the store was opened. If there are very many combinations, only the first
+   * are listed.
+   */
   readonly leaseExpiriesBy?: readonly { readonly queue: string; readonly worker: string; readonly count: number }[];
-  /** Longest time the engine was late for its own timer, since the store was opened. */
+  /** The longest delay of the engine's own timer since the store was opened. */
   readonly engineStallMsMax: number;
   /**
-   * Longest time the application's event loop was blocked when a lease was due to end, since the store was opened: the lease
-   * stood that much longer. Absent for stores that end leases without asking.
+   * The longest time, since the store was opened, that an overdue lease was kept alive because the application's event
+   * loop was blocked. Absent if the store expires leases without checking for that.
    */
   readonly applicationStallMsMax?: number;
 }
@@ -50,41 +53,46 @@ export interface SegmentReport {
   readonly firstSeq: string;
   readonly lastSeq: string;
   readonly state: 'active' | 'sealed';
-  /** Of the records that hold the jobs that are kept, and of what is remembered beside them; the rest is history, and what became of jobs that are gone. */
+  /** The size of the records still needed for retained jobs and metadata. Compaction can free the rest. */
   readonly liveBytes?: number;
-  /** Of these, what is remembered beside the jobs: requests, keys in their window, pauses, and which ended jobs are forgotten. */
+  /** The part of `liveBytes` that is metadata: request ids, dedupe windows, pauses and retention marks. */
   readonly rememberedBytes?: number;
 }
 
-/** A backup that was made of a store. */
+/** Describes a completed backup. */
 export interface SnapshotReport {
   readonly directory: string;
   readonly segments: number;
-  /** Of the segments. */
+  /** The total size of the segments. */
   readonly bytes: number;
-  /** Of those that share their bytes with the store's own files: they cost no room, but live on the same disk. The rest was copied. */
+  /**
+   * The size of the segments that were hard-linked rather than copied. They use no extra space, but are on the same
+   * disk as the store.
+   */
   readonly linkedBytes: number;
 }
 
-/** How a log frees its disk: the jobs that old segments still hold are written again, then these are removed. */
+/** The state of log compaction, which copies live jobs out of old segments and then deletes those segments. */
 export interface CompactionReport {
-  /** Jobs are being written again, or files removed. */
+  /** Whether jobs are being copied or segments deleted right now. */
   readonly running: boolean;
-  /** Since the store was opened. */
+  /** This and the next two fields count from when the store was opened. */
   readonly movedJobs: number;
   readonly movedBytes: number;
   readonly freedBytes: number;
-  /** When a job was written again or a file removed for the last time; absent before the first. */
+  /** When compaction last copied a job or deleted a segment. Absent if it has not yet. */
   readonly lastAtMs?: number;
-  /** Why the oldest segment cannot be freed: the disk fills up until this is looked at. */
+  /** Why the oldest segment cannot be compacted. The log keeps growing until this is fixed. */
   readonly stoppedBy?: { readonly file: string; readonly problem: string };
 }
 
-/** What the last open found and did. */
+/** What recovery found and did when the store was last opened. */
 export interface RecoveryReport {
   /**
-   * `new`: an empty directory. `clean`: closed by its last owner. `unclean`: its last owner was cut off. `read`: nothing was opened; the log was read
-   * as it is, by a store that only shows jobs, which does not know how its owner ends.
+   * - `new`: the directory was empty.
+   * - `clean`: the previous process closed the store.
+   * - `unclean`: the previous process crashed or was killed.
+   * - `read`: the store is read-only, so no recovery ran and the state of the owning process is unknown.
    */
   readonly kind: 'new' | 'clean' | 'unclean' | 'read';
   readonly atMs: number;
@@ -92,7 +100,9 @@ export interface RecoveryReport {
   readonly segments: number;
   readonly bytesRead: number;
   readonly recordsReplayed: number;
-  /** The bytes after the last whole commit, cut off and kept in `keptAs`; absent when there were none. */
+  /**
+   * The bytes after the last complete commit, which were truncated and saved to `keptAs`. Absent if there were none.
+   */
   readonly tornTail?: {
     readonly file: string;
     readonly offset: number;
@@ -100,22 +110,22 @@ export interface RecoveryReport {
     readonly keptAs: string;
   };
   /**
-   * Present where `tornTail` may be what is left of records. Nearly always that is a commit which a crash cut short, and nobody was told of. But
-   * the last one that was answered would look the same if the disk had damaged it since.
+   * Set if `tornTail` may contain records. This is almost always an unacknowledged commit that a crash interrupted, but
+   * disk damage to the last acknowledged commit would look the same.
    */
   readonly ambiguousTail?: true;
-  /** Jobs that were leased when the last owner ended: each counted as an attempt. */
+  /** Jobs that were leased when the previous process ended. Each counts as a failed attempt. */
   readonly leasesEnded: { readonly retried: number; readonly dead: number };
   readonly epoch: number;
 }
 
-/** What a store keeps back on its disk, so that jobs can still be ended when that is full. */
+/** Disk space that the store reserves so that existing jobs can still finish when the disk is full. */
 export interface DiskReserveReport {
-  /** Bytes that it shall have. */
+  /** The target size of the reserve. */
   readonly bytes: number;
-  /** Bytes that it has: less after an open for a moment, and when some were given up to a full disk. */
+  /** The current size. Lower briefly after opening, and after part of the reserve was used on a full disk. */
   readonly heldBytes: number;
-  /** Since when enqueues are refused because the disk is full; absent when they are taken. */
+  /** When the store began rejecting enqueues because the disk is full. Absent while it accepts them. */
   readonly fullSinceMs?: number;
 }
 
@@ -126,24 +136,24 @@ export interface StorageReport {
   readonly segments: readonly SegmentReport[];
   readonly bytes: number;
   readonly diskFreeBytes?: number;
-  /** Absent in a store that keeps nothing back. */
+  /** Absent if the store has no reserve. */
   readonly diskReserve?: DiskReserveReport;
-  /** The highest commit that is durable. */
+  /** The sequence number of the latest durable commit. */
   readonly durableSeq: string;
-  /** The fields that the database did not disclose. Each holds a zero that means nothing. Absent if all are known. */
+  /** The fields that the database did not report, which hold a meaningless zero. Absent if all are known. */
   readonly unknown?: readonly ('bytes' | 'durableSeq')[];
   readonly recovery: RecoveryReport;
-  /** Absent in a store that frees its disk in another way. */
+  /** Absent if the store does not use log compaction. */
   readonly compaction?: CompactionReport;
 }
 
 export interface StoreHealth {
-  /** `full`: as `open`, but for new jobs, which are rejected with `STORE_FULL` until its disk has room again. */
+  /** `full` is like `open`, except that new jobs are rejected with `STORE_FULL` until disk space is freed. */
   readonly status: 'opening' | 'open' | 'full' | 'failed' | 'closed';
-  /** In plain words, with the next step; present unless open. */
+  /** A human-readable explanation and next step. Present unless the status is `open`. */
   readonly detail?: string;
-  /** How often the engine was lost and reopened since this store was opened. */
+  /** How many times the engine was lost and restarted since the store was opened. */
   readonly reopened: number;
-  /** In a store that only shows jobs: they are those of this moment. */
+  /** The time of the data in a read-only store. */
   readonly asOfMs?: number;
 }

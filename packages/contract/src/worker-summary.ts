@@ -1,18 +1,18 @@
 import type { WorkerName } from './job-store.js';
 
-/** Who claims jobs, or has some leased. */
+/** A worker that recently claimed jobs or holds leases. */
 export interface WorkerSummary {
   readonly name: WorkerName;
-  /** Of its claims in the last minutes. */
+  /** The queues that it claimed from in the last few minutes. */
   readonly queues: readonly string[];
-  /** Names of jobs that it claims; absent if it takes all. */
+  /** The job names that it claims. Absent if it claims all names. */
   readonly names?: readonly string[];
-  /** Jobs that it has leased. */
+  /** The number of jobs that it has leased. */
   readonly busy: number;
   /** Its concurrency minus `busy`, at least 0. */
   readonly free: number;
-  /** A claim of it waits for jobs now. */
+  /** Whether one of its claims is currently waiting for jobs. */
   readonly waiting: boolean;
-  /** When it last claimed, extended or settled. */
+  /** When it last claimed a job, or extended or settled a lease. */
   readonly lastSeenAtMs: number;
 }

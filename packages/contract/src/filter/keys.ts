@@ -5,7 +5,7 @@ import { nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
 import { comparisonOf, durationMs, jobIdOf, knownName, stateOf } from './values.js';
 
-/** What the meaning of a filter depends on. `filterContextOf` reads the first three from a store. */
+/** The context needed to interpret a filter. `filterContextOf` reads the first three fields from a store. */
 export interface FilterContext {
   /** All queues. If absent, any queue name is accepted as typed. */
   readonly queues?: readonly string[] | undefined;

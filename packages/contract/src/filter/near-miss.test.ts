@@ -13,7 +13,7 @@ it.each([
   ['send_mail', 'send-mail'],
   ['SMS', 'sms'],
   ['bu\u0308ro', 'büro'],
-])('takes %j for a misspelling of %j', (name, meant) => {
+])('treats %j as a misspelling of %j', (name, meant) => {
   expect(nearMiss(name, KNOWN)).toBe(meant);
 });
 

@@ -20,7 +20,7 @@ export function stateOf(word: string): JobState | undefined {
 }
 
 /**
- * The known name that is spelled exactly so, or else the only one that differs just in case, spaces or Unicode form.
+ * Returns the known name that matches exactly, or else the only one that differs just in case, spaces or Unicode form.
  */
 export function knownName(typed: string, known: readonly string[]): string | undefined {
   if (known.includes(typed)) return typed;
