@@ -17,6 +17,10 @@ export type {
   SettleResult as SettleAnswer,
 } from './job-store.js';
 export type {
+  /** @deprecated Use `BulkAction`. */
+  BulkAction as BulkAct,
+} from './rest/bulk.js';
+export type {
   /** @deprecated Use `ActivityResponse`. */
   ActivityResponse as ActivityAnswer,
   /** @deprecated Use `AttentionResponse`. */
@@ -57,11 +61,7 @@ export type {
   StorageResponse as StorageAnswer,
   /** @deprecated Use `WorkersResponse`. */
   WorkersResponse as WorkersAnswer,
-} from './rest.js';
-export type {
-  /** @deprecated Use `BulkAction`. */
-  BulkAction as BulkAct,
-} from './rest-bulk.js';
+} from './rest/routes.js';
 export type {
   /** @deprecated Use `StoreEventData`. */
   StoreEventData as StoreHappening,

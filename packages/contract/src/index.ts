@@ -1,4 +1,3 @@
-export type { CancelledRun, HandlerAfterCancel } from './cancelled-run.js';
 export type { Clock, Random, TimerHandle } from './clock.js';
 export type { DeadGroup, DeadGroupFilter, DeadGroupPage, ShownDeadGroup } from './dead-group.js';
 export * from './deprecated.js';
@@ -101,6 +100,18 @@ export type {
   StoreReadOnly,
   WorkerName,
 } from './job-store.js';
+export type { AttentionFact, AttentionItem } from './rest/attention.js';
+export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
+export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
+export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
+export type { ImportReport, ImportResponse } from './rest/import.js';
+export type {
+  DurationPercentiles,
+  JobNameStatistics,
+  QueueStatisticsResponse,
+  QueueTimings,
+  RecentError,
+} from './rest/queue-statistics.js';
 export type {
   ActivityEntry,
   ActivityResponse,
@@ -140,19 +151,8 @@ export type {
   StorageResponse,
   TransferBody,
   WorkersResponse,
-} from './rest.js';
-export type { AttentionFact, AttentionItem } from './rest-attention.js';
-export type { BulkAction, BulkOperation, BulkTarget } from './rest-bulk.js';
-export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest-enqueue.js';
-export type { ImportReport, ImportResponse } from './rest-import.js';
-export type {
-  DurationPercentiles,
-  JobNameStatistics,
-  QueueStatisticsResponse,
-  QueueTimings,
-  RecentError,
-} from './rest-queue-statistics.js';
-export type { WhyReason } from './rest-why.js';
+} from './rest/routes.js';
+export type { WhyReason } from './rest/why.js';
 export type {
   QueueRetention,
   QueueRetentionOptions,

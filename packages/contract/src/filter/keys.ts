@@ -1,6 +1,6 @@
 import { JOB_STATES } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
-import { isInternalQueue } from '../rules/filter-rules.js';
+import { isInternalQueue } from '../rules/filter-matching.js';
 import { nearMiss } from './near-miss.js';
 import { type Period, periodOf } from './times.js';
 import { comparisonOf, durationMs, jobIdOf, knownName, stateOf } from './values.js';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import type { JobError } from '../job.js';
-import { cutText } from './cut-text.js';
 import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './error-codes.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
-import { withRecentAnswers } from './recent-answers.js';
+import { withRecentAnswers } from './memoize.js';
+import { cutText } from './truncate.js';
 
 /**
  * A fingerprint is `<version>-<hash>`, followed by `-<hash of the codes>` if the error has a status or error code. SQL

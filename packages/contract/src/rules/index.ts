@@ -19,13 +19,13 @@ export {
   checkKeys,
   checkText,
 } from './call-checks.js';
-export { cutBytes, cutText } from './cut-text.js';
 export * from './deprecated.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
 export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './error-codes.js';
 export { type ErrorKind, errorKind, OTHER_ERRORS, refinesFingerprint } from './error-fingerprint.js';
 export { type CheckedEvents, checkedEvents, EventBuffer, type EventsPage } from './event-buffer.js';
-export { holdsText, isInternalQueue, isSearch, payloadHas } from './filter-rules.js';
+export { Listening } from './event-subscription.js';
+export { holdsText, isInternalQueue, isSearch, payloadHas } from './filter-matching.js';
 export {
   checkedHistograms,
   HISTOGRAM_BUCKETS,
@@ -34,7 +34,7 @@ export {
   histogramBucketRange,
   histogramPercentile,
   mergedHistogram,
-} from './histogram-rules.js';
+} from './histogram-buckets.js';
 export { type IdMatch, type IdRange, idRanges } from './id-ranges.js';
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './identity.js';
 export {
@@ -55,7 +55,6 @@ export {
 export { leaseExpiredError, processEndedError } from './lease-errors.js';
 export { STORE_LIMITS } from './limits.js';
 export { Listeners } from './listeners.js';
-export { Listening } from './listening.js';
 export { type CheckedNote, checkedNote, LineAllowance } from './note-rules.js';
 export { checkedRequestId, rejectTransaction, requestFingerprint } from './request-rules.js';
 export { boundsOf, checkedRetention, DEFAULT_RETENTION, keptUntilMs, retentionOf } from './retention.js';
@@ -69,3 +68,4 @@ export {
 export { checkAck, checkedThen, checkLease, checkResult, shortened } from './settle-checks.js';
 export { isDetached, payloadBytes, payloadProblem, textProblem } from './text-problem.js';
 export { type SearchedJob, TextSearch } from './text-search.js';
+export { cutBytes, cutText } from './truncate.js';

@@ -2,9 +2,9 @@ import { InvalidArgumentError } from '../errors.js';
 import type { LogLine } from '../job.js';
 import type { NoteItem } from '../job-store.js';
 import { checkInteger } from './call-checks.js';
-import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { storableText, textProblem } from './text-problem.js';
+import { cutText } from './truncate.js';
 
 /** A validated progress and log update for an attempt. */
 export interface CheckedNote {

@@ -3,9 +3,9 @@ import { InvalidArgumentError } from '../errors.js';
 import type { JobError } from '../job.js';
 import type { AckItem, FailItem, LeaseRef } from '../job-store.js';
 import { checkedMs, checkItems } from './call-checks.js';
-import { cutText } from './cut-text.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { bytesBeyond, isDetached, storablePayload, textProblem } from './text-problem.js';
+import { cutText } from './truncate.js';
 
 /** Checks the limits on the number of items and the total size of the results in one ack call. */
 export function checkAck(items: readonly AckItem[]): void {

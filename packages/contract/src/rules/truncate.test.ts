@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cutBytes, cutText } from './cut-text.js';
+import { cutBytes, cutText } from './truncate.js';
 
 describe('cutBytes', () => {
   it.each([

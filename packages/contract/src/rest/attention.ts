@@ -1,6 +1,6 @@
-import type { DeadGroup } from './dead-group.js';
-import type { QueuePause } from './job-store.js';
-import type { StoreHealth } from './store-report.js';
+import type { DeadGroup } from '../dead-group.js';
+import type { QueuePause } from '../job-store.js';
+import type { StoreHealth } from '../store-report.js';
 
 /** Something that needs an operator's attention. `danger` marks a problem; `caution` is informational. */
 export type AttentionItem = { readonly tone: 'danger' | 'caution' } & AttentionFact;

@@ -1,5 +1,5 @@
-import type { JobId } from './job.js';
-import type { ServerTime } from './rest.js';
+import type { JobId } from '../job.js';
+import type { ServerTime } from './routes.js';
 
 /**
  * `GET queues/statistics?queue=…`. Every figure is computed from a bounded sample of the queue's newest retained jobs,

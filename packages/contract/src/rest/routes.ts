@@ -3,17 +3,17 @@
  * numbers are strings, and times are epoch milliseconds.
  */
 
+import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
+import type { HistogramName, HistogramPoint } from '../histograms.js';
+import type { JobDetail, JobId, JobRow, JobState } from '../job.js';
+import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, Total } from '../job-selection.js';
+import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, StoreReadOnly } from '../job-store.js';
+import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
+import type { WorkerSummary } from '../worker-summary.js';
+import type { AttentionItem } from './attention.js';
+import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
-import type { DeadGroupFilter, ShownDeadGroup } from './dead-group.js';
-import type { HistogramName, HistogramPoint } from './histograms.js';
-import type { JobDetail, JobId, JobRow, JobState } from './job.js';
-import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, Total } from './job-selection.js';
-import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, StoreReadOnly } from './job-store.js';
-import type { AttentionItem } from './rest-attention.js';
-import type { BulkOperation, BulkTarget } from './rest-bulk.js';
-import type { WhyReason } from './rest-why.js';
-import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
-import type { WorkerSummary } from './worker-summary.js';
+import type { WhyReason } from './why.js';
 
 /** A `viewer` can read, an `operator` can also act on jobs and queues, and an `admin` can do everything. */
 export type AdminRole = 'viewer' | 'operator' | 'admin';

@@ -7,7 +7,7 @@ import {
   histogramBucketRange,
   histogramPercentile,
   mergedHistogram,
-} from './histogram-rules.js';
+} from './histogram-buckets.js';
 
 function histogramOf(values: readonly number[]): Histogram {
   const parts = values.map((value) => ({

@@ -1,4 +1,4 @@
-import type { ServerTime } from './rest.js';
+import type { ServerTime } from './routes.js';
 
 /** What an import found in a file, and what it stored. */
 export interface ImportReport {

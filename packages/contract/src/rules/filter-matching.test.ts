@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isInternalQueue, isSearch, payloadHas } from './filter-rules.js';
+import { isInternalQueue, isSearch, payloadHas } from './filter-matching.js';
 
 describe('filter rules', () => {
   it('treat a filter as a search if counters cannot give its total', () => {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { withRecentAnswers } from './recent-answers.js';
+import { withRecentAnswers } from './memoize.js';
 
 it.each([
   { texts: 10, calls: 10 },
