@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { type HoldfastErrorCode, LogCorruptError, LogVersionError, StoreLockedError } from '@holdfast/contract';
-import type { MoveInterruptedError, MoveRefusedError } from '@holdfast/contract/moving';
+import type { MoveInterruptedError, MoveRejectedError } from '@holdfast/contract/moving';
 import { isDiskFull, SegmentNumbersError } from '@holdfast/core/log';
 import { EXIT, type ExitCode } from './exit-code.js';
 
@@ -63,7 +63,7 @@ export function toCommandError(thrown: unknown): CommandError | undefined {
   if (thrown instanceof SegmentNumbersError) {
     return new CommandError(EXIT.refused, `The log cannot go on: ${thrown.message}`, 'Nothing was changed.', cause);
   }
-  if (hasCode<MoveRefusedError>(thrown, 'MOVE_REFUSED')) {
+  if (hasCode<MoveRejectedError>(thrown, 'MOVE_REFUSED')) {
     return new CommandError(EXIT.refused, `${thrown.location} ${thrown.problem}.`, thrown.nextStep, cause);
   }
   if (hasCode<MoveInterruptedError>(thrown, 'MOVE_INTERRUPTED')) {

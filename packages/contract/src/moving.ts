@@ -115,7 +115,7 @@ export interface StoreContents {
   requests(): AsyncIterable<readonly MovedRequest[]>;
   /**
    * Called after copying and before the copy is committed.
-   * @throws MoveRefusedError if the store was used in the meantime
+   * @throws MoveRejectedError if the store was used in the meantime
    */
   requireUnchanged(): Promise<void>;
 }
@@ -130,20 +130,20 @@ export interface MovableStore {
   storeId(): Promise<string | undefined>;
   /**
    * Calls `read` with a snapshot of the entire store.
-   * @throws MoveRefusedError if the store is in use
+   * @throws MoveRejectedError if the store is in use
    */
   readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer>;
   /**
    * Atomically imports another store's contents and identity. `check` verifies the copy before it is committed; if it
    * throws, nothing is kept.
-   * @throws MoveRefusedError if this store is not empty or is in use
+   * @throws MoveRejectedError if this store is not empty or is in use
    */
   take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer>;
   close(): Promise<void>;
 }
 
 /** The source or target store is not in a state that allows the move. Nothing was changed. */
-export class MoveRefusedError extends HoldfastError {
+export class MoveRejectedError extends HoldfastError {
   readonly location: string;
   /** What is wrong, worded to follow the location: `is not empty`. */
   readonly problem: string;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { StoreLockedError } from '@holdfast/contract';
-import { type MovableStore, MoveRefusedError, type StoreContents } from '@holdfast/contract/moving';
+import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { examineLog, LOCK_NAME, LogSnapshot, lockDirectoryShared, NodeFileSystem } from '@holdfast/core/log';
 import { Replay } from '@holdfast/core/records';
@@ -100,7 +100,7 @@ export class LogDirectory implements MovableStore {
     const now = LogSnapshot.take(new NodeFileSystem(), this.location);
     now.close();
     if (!existsSync(join(this.location, LOCK_NAME)) && now.fingerprint === fingerprint) return;
-    throw new MoveRefusedError(
+    throw new MoveRejectedError(
       this.location,
       'was opened while it was read, so nothing was moved',
       'Stop the application first, in all its processes.',

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LogCorruptError } from '@holdfast/contract';
-import { MoveRefusedError } from '@holdfast/contract/moving';
+import { MoveRejectedError } from '@holdfast/contract/moving';
 import {
   decodeSegmentHeader,
   LOCK_NAME,
@@ -37,7 +37,7 @@ export function movePlace(directory: string): TargetPlace {
   const requireFree = () => {
     const state = targetState(directory);
     if (state === 'empty' || state === 'leftover') return;
-    throw new MoveRefusedError(directory, 'is not empty', 'Choose a directory that is empty or does not exist.');
+    throw new MoveRejectedError(directory, 'is not empty', 'Choose a directory that is empty or does not exist.');
   };
   return { directory, unfinished: UNFINISHED, requireFree };
 }

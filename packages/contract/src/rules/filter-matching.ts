@@ -17,7 +17,7 @@ export function isSearch({ state: _state, queue: _queue, name: _name, ...more }:
 }
 
 /** Whether a message contains the text, ignoring case and Unicode composition. */
-export function holdsText(message: string, text: string): boolean {
+export function containsText(message: string, text: string): boolean {
   return new TextSearch(text).inText(message);
 }
 

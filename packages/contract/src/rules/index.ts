@@ -25,7 +25,7 @@ export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } fro
 export { type ErrorKind, errorKind, OTHER_ERRORS, refinesFingerprint } from './error-fingerprint.js';
 export { type CheckedEvents, checkedEvents, EventBuffer, type EventsPage } from './event-buffer.js';
 export { Listening } from './event-subscription.js';
-export { holdsText, isInternalQueue, isSearch, payloadHas } from './filter-matching.js';
+export { containsText, isInternalQueue, isSearch, payloadHas } from './filter-matching.js';
 export {
   checkedHistograms,
   HISTOGRAM_BUCKETS,

@@ -1,4 +1,4 @@
-import { type MovableStore, MoveRefusedError, type StoreContents } from '@holdfast/contract/moving';
+import { type MovableStore, MoveRejectedError, type StoreContents } from '@holdfast/contract/moving';
 import type { MoveFailures } from './move-failures.js';
 import {
   type HeartbeatRow,
@@ -123,8 +123,8 @@ export class MovableSqlStore implements MovableStore {
     throw this.#refused('was used while it was read, so nothing was moved', STOP_FIRST);
   }
 
-  #refused(problem: string, nextStep: string): MoveRefusedError {
-    return new MoveRefusedError(this.location, problem, nextStep);
+  #refused(problem: string, nextStep: string): MoveRejectedError {
+    return new MoveRejectedError(this.location, problem, nextStep);
   }
 }
 
@@ -133,8 +133,8 @@ function isSame(one: HeartbeatRow, other: HeartbeatRow): boolean {
 }
 
 /** Somebody holds what has to be locked. */
-export function storeInUseError(location: string): MoveRefusedError {
-  return new MoveRefusedError(
+export function storeInUseError(location: string): MoveRejectedError {
+  return new MoveRejectedError(
     location,
     'is being used, opened or moved by another process',
     'Wait until that has ended.',

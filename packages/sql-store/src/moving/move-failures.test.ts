@@ -1,5 +1,5 @@
 import { StoreFailedError, StoreOpenError } from '@holdfast/contract';
-import { MoveRefusedError } from '@holdfast/contract/moving';
+import { MoveRejectedError } from '@holdfast/contract/moving';
 import { describe, expect, it } from 'vitest';
 import type { DriverErrors } from '../connection/call-failure.js';
 import { MoveFailures } from './move-failures.js';
@@ -41,7 +41,7 @@ describe('MoveFailures', () => {
   });
 
   it('passes on what is said already, and tells a refusal and a full disk as such', async () => {
-    const refused = new MoveRefusedError('a', 'b', 'c');
+    const refused = new MoveRejectedError('a', 'b', 'c');
     const some = await answered();
     await expect(some.told(failing(refused))).rejects.toBe(refused);
     await expect(some.told(failing(REFUSED))).rejects.toMatchObject({ code: 'STORE_OPEN_FAILED', cause: REFUSED });

@@ -57,9 +57,9 @@ export interface MovingDatabase {
   requireStore(): Promise<void>;
   /** Makes the tables. @throws StoreOpenError where the server could not keep the promises of a store */
   make(): Promise<void>;
-  /** From the beginning to the end of the work nobody opens the store or changes it. @throws MoveRefusedError while it is used */
+  /** From the beginning to the end of the work nobody opens the store or changes it. @throws MoveRejectedError while it is used */
   reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer>;
-  /** What the work writes is there when it has ended, or never; nobody opens the store meanwhile. @throws MoveRefusedError while it is used */
+  /** What the work writes is there when it has ended, or never; nobody opens the store meanwhile. @throws MoveRejectedError while it is used */
   writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer>;
   end(): Promise<void>;
 }

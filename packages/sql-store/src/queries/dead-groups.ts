@@ -5,7 +5,7 @@ import {
   type DeadGroupPage,
   type PageRequest,
 } from '@holdfast/contract';
-import { holdsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
+import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { QueueNames } from '../queue-registry.js';
 import type { JobNames } from '../rows/job-ids.js';
 import type { DeadGroupRow, SqlDatabase } from '../statements.js';
@@ -65,7 +65,7 @@ async function kindsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<
   if (queueId === undefined) return [];
   const byKind = new Map<string, DeadGroupRow[]>();
   for (const row of await database.run('deaths', [queueId, name ?? null, errorClass ?? null])) {
-    if (text !== undefined && !holdsText(textOf(row), text)) continue;
+    if (text !== undefined && !containsText(textOf(row), text)) continue;
     const rows = byKind.get(row.fingerprint) ?? [];
     rows.push(row);
     byKind.set(row.fingerprint, rows);

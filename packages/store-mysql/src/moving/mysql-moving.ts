@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { MoveRefusedError } from '@holdfast/contract/moving';
+import { MoveRejectedError } from '@holdfast/contract/moving';
 import {
   type LockedStore,
   type LockedTarget,
@@ -140,7 +140,7 @@ export class MysqlMoving implements MovingDatabase {
       if (number === LOCK_WAIT_TIMEOUT) throw storeInUseError(this.location);
       if (number !== DATABASE_DENIED && number !== TABLE_DENIED) throw error;
       const { schema } = await this.#find();
-      throw new MoveRefusedError(
+      throw new MoveRejectedError(
         this.location,
         'cannot be kept from being changed, because the user of the URL may not lock its tables',
         `Let it: GRANT LOCK TABLES ON ${schema.quotedDatabase}.* TO …`,

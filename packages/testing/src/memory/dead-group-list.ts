@@ -5,7 +5,7 @@ import {
   type DeadGroupPage,
   type PageRequest,
 } from '@holdfast/contract';
-import { type ErrorKind, errorKind, holdsText, STORE_LIMITS } from '@holdfast/contract/rules';
+import { containsText, type ErrorKind, errorKind, STORE_LIMITS } from '@holdfast/contract/rules';
 import { jobMatches, lastErrorOf } from './job-matches.js';
 import type { MemoryJob } from './memory-job.js';
 
@@ -24,7 +24,7 @@ export function deadGroupList(
     if (error === undefined) continue;
     const kind = errorKind(error);
     if (errorClass !== undefined && kind.errorClass !== errorClass) continue;
-    if (text !== undefined && !holdsText(`${kind.errorClass}: ${kind.message} ${kind.frame ?? ''}`, text)) continue;
+    if (text !== undefined && !containsText(`${kind.errorClass}: ${kind.message} ${kind.frame ?? ''}`, text)) continue;
     const group = groups.get(kind.fingerprint) ?? { kind, jobs: [] };
     group.jobs.push(job);
     groups.set(kind.fingerprint, group);

@@ -6,7 +6,7 @@ import {
   type JobId,
   type PageRequest,
 } from '@holdfast/contract';
-import { holdsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
+import { containsText, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { formatId } from '../../identity.js';
 import type { DeadCell, DeadErrors } from '../../state/jobs/dead-groups.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -62,7 +62,7 @@ function inOrder(one: Place, other: Place): number {
 
 function matchingCells({ kind, cells }: DeadErrors, { queue, name, errorClass, text }: DeadGroupFilter): DeadCell[] {
   if (errorClass !== undefined && errorClass !== kind.errorClass) return [];
-  if (text !== undefined && !holdsText(`${kind.errorClass}: ${kind.message} ${kind.frame ?? ''}`, text)) return [];
+  if (text !== undefined && !containsText(`${kind.errorClass}: ${kind.message} ${kind.frame ?? ''}`, text)) return [];
   return [...cells.values()].filter(
     (cell) =>
       (queue === undefined ? !isInternalQueue(cell.queue) : cell.queue === queue) &&
