@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { JobError } from '../job.js';
 import { codesOfFields, codesOfStack, codesSuffix, replaceAroundCodes } from './error-codes.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
-import { withRecentAnswers } from './memoize.js';
+import { memoizeRecent } from './memoize.js';
 import { cutText } from './truncate.js';
 
 /**
@@ -56,8 +56,8 @@ const FRAME = /^\s*at (?:(?:async )?(?:new )?(.+?) \()?(.+?)(?::\d+)?(?::\d+)?\)
 
 // Thousands of jobs often fail for one cause, with messages that differ only in an id. Their stack frames and hash
 // input are identical, so both steps are memoized.
-const framesBelowTitle = withRecentAnswers((lines) => framesAmong(lines.split('\n', STACK_LINES_MAX - 1)));
-const hashOf = withRecentAnswers((text) => createHash('sha256').update(text).digest('hex'));
+const framesBelowTitle = memoizeRecent((lines) => framesAmong(lines.split('\n', STACK_LINES_MAX - 1)));
+const hashOf = memoizeRecent((text) => createHash('sha256').update(text).digest('hex'));
 
 /**
  * Identifies the cause of an error by its class, its status and error codes, its message without the parts that differ

@@ -2,7 +2,7 @@
 const KEPT = 32;
 
 /** Memoizes a pure function of a string for its most recent distinct arguments. */
-export function withRecentAnswers<Answer>(answerTo: (text: string) => Answer): (text: string) => Answer {
+export function memoizeRecent<Answer>(answerTo: (text: string) => Answer): (text: string) => Answer {
   const texts: string[] = [];
   const answers: Answer[] = [];
   let oldest = 0;

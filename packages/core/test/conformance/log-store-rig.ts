@@ -5,7 +5,7 @@ import { openInThreadStore } from '../../src/open-in-thread-store.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem } from '../sim/sim-file-system.js';
 
-export interface LogStoreRigOptions {
+export interface LogStoreHarnessOptions {
   readonly clock?: VirtualClock;
   /** What the store draws from; the disk has a source of its own. */
   readonly random?: Random;
@@ -15,16 +15,16 @@ export interface LogStoreRigOptions {
 }
 
 /** The whole log store in this thread, on a simulated disk and a virtual clock, opened again and again. */
-export class LogStoreRig {
+export class LogStoreHarness {
   readonly clock: VirtualClock;
-  readonly #options: LogStoreRigOptions;
+  readonly #options: LogStoreHarnessOptions;
   readonly #random: Random;
   readonly #diskRandom = new SeededRandom(1);
   readonly #disk = new SimDisk();
   #directory = '/data';
   #store: LogStore | undefined;
 
-  constructor(options: LogStoreRigOptions = {}) {
+  constructor(options: LogStoreHarnessOptions = {}) {
     this.#options = options;
     this.#random = options.random ?? new SeededRandom(2);
     this.clock = options.clock ?? new VirtualClock();

@@ -1,10 +1,10 @@
 import { exerciseJobStore } from '@holdfast/testing/conformance';
-import { LogStoreRig } from './log-store-rig.js';
+import { LogStoreHarness } from './log-store-rig.js';
 
 exerciseJobStore({
   name: 'the log store in one thread',
   async open({ retention }) {
-    const rig = new LogStoreRig({ retention });
+    const rig = new LogStoreHarness({ retention });
     const store = await rig.open();
     return {
       store,

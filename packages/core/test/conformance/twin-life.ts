@@ -11,7 +11,7 @@ import {
 } from '@holdfast/contract';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { LogStoreRig } from './log-store-rig.js';
+import { LogStoreHarness } from './log-store-rig.js';
 import type { Operation } from './twin-operations.js';
 
 /** Both stores draw the same, in whatever order they ask. */
@@ -125,7 +125,7 @@ class Twin {
 /** The log store and the store in memory, led through one life. Throws where their answers differ. */
 export class TwinLife {
   readonly #clock = new VirtualClock();
-  readonly #rig: LogStoreRig;
+  readonly #rig: LogStoreHarness;
   readonly #memory: MemoryStore;
   readonly #isCompacted: boolean;
   readonly #twins: readonly [Twin, Twin];
@@ -134,11 +134,11 @@ export class TwinLife {
   static async begin(segmentBytes?: number): Promise<TwinLife> {
     const clock = new VirtualClock();
     const disk = segmentBytes === undefined ? {} : { segmentBytes };
-    const rig = new LogStoreRig({ ...disk, clock, retention: RETENTION, random: new EvenRandom(1) });
+    const rig = new LogStoreHarness({ ...disk, clock, retention: RETENTION, random: new EvenRandom(1) });
     return new TwinLife(clock, rig, await rig.open(), segmentBytes !== undefined);
   }
 
-  private constructor(clock: VirtualClock, rig: LogStoreRig, log: JobStore, isCompacted: boolean) {
+  private constructor(clock: VirtualClock, rig: LogStoreHarness, log: JobStore, isCompacted: boolean) {
     this.#isCompacted = isCompacted;
     this.#clock = clock;
     this.#rig = rig;

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { JobError, JobStore, LeaseRef, LogLine, NewJob, Payload } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { LIMITS } from '../../src/limits.js';
-import { LogStoreRig } from '../conformance/log-store-rig.js';
+import { LogStoreHarness } from '../conformance/log-store-rig.js';
 import { chooseSeed, SeededRandom } from '../sim/seeded-random.js';
 import { EdgeSizes } from './edge-sizes.js';
 
@@ -24,10 +24,10 @@ class SizedRun {
   readonly #random = new SeededRandom(seed);
   readonly #sizes = new EdgeSizes(this.#random);
   readonly #given = new Map<string, Given>();
-  readonly #rig: LogStoreRig;
+  readonly #rig: LogStoreHarness;
   #store: JobStore;
 
-  constructor(rig: LogStoreRig, store: JobStore) {
+  constructor(rig: LogStoreHarness, store: JobStore) {
     this.#rig = rig;
     this.#store = store;
   }
@@ -132,7 +132,7 @@ function expectSame(what: string, found: unknown, given: unknown): void {
 }
 
 it(`gives back every byte at sizes around all limits and buffers (HOLDFAST_SEED=${seed})`, async () => {
-  const rig = new LogStoreRig({ segmentBytes: 512 * 1024 });
+  const rig = new LogStoreHarness({ segmentBytes: 512 * 1024 });
   const life = new SizedRun(rig, await rig.open());
   let moved = 0;
   for (let round = 0; round < ROUNDS; round++) {

@@ -3,12 +3,12 @@ import { settled } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { Queue } from '../../src/queue/producer/queue.js';
 import { Worker } from '../../src/queue/worker/worker.js';
-import { LogStoreRig } from '../conformance/log-store-rig.js';
+import { LogStoreHarness } from '../conformance/log-store-rig.js';
 
 const RESERVE_BYTES = 128 * 1024;
 
 it('tells the worker and those who ask of a result that had no room, also after a restart', async () => {
-  const rig = new LogStoreRig({ diskReserveBytes: RESERVE_BYTES });
+  const rig = new LogStoreHarness({ diskReserveBytes: RESERVE_BYTES });
   const store = await rig.open();
   const queue = new Queue('mail', { store });
   const long = await queue.enqueue('long', null);
@@ -46,7 +46,7 @@ it.each([
   ['the codec refuses', () => ({ at: new Map() })],
   ['is too large', () => 'r'.repeat(300 * 1024)],
 ])('tells those who ask of a result that %s', async (_, handler) => {
-  const rig = new LogStoreRig();
+  const rig = new LogStoreHarness();
   const store = await rig.open();
   const queue = new Queue('mail', { store });
   const { id } = await queue.enqueue('send', null);
