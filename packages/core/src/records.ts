@@ -10,7 +10,7 @@ export { formatId, formatToken, parseId, storeTag } from './identity.js';
 export { LIMITS } from './limits.js';
 export * from './records-deprecated.js';
 export { JobColumns, NONE } from './state/jobs/job-columns.js';
-export { EVENT, refuses, STATE, stateName, stateNumber } from './state/jobs/job-state.js';
+export { EVENT, rejectsEvent, STATE, stateName, stateNumber } from './state/jobs/job-state.js';
 export { JobTable } from './state/jobs/job-table.js';
 export type { LeaseStart } from './state/jobs/lease-table.js';
 export { decodeTemplate, type Shape } from './state/jobs/shape-table.js';

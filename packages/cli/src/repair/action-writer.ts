@@ -14,7 +14,7 @@ import {
   NONE,
   queueBytes,
   RECORD,
-  refuses,
+  rejectsEvent,
 } from '@holdfast/core/records';
 import { leftOut } from './damaged-record.js';
 import type { EndOrders } from './end-orders.js';
@@ -93,7 +93,7 @@ export class ActionWriter {
       this.#loss.unknownJob(id, wasWaiting ? 'waiting' : 'completed');
       return NONE;
     }
-    if (!refuses(columns.state[slot]!, EVENT[kind]) && (kind !== 'expire' || expiries.has(slot))) return slot;
+    if (!rejectsEvent(columns.state[slot]!, EVENT[kind]) && (kind !== 'expire' || expiries.has(slot))) return slot;
     this.#loss.leftOut.push(leftOut(record, `the record says ${kind} of job ${id}, which is not in a state for that`));
     return NONE;
   }

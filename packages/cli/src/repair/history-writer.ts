@@ -25,7 +25,7 @@ import {
   namesEnd,
   RECORD,
   RecordError,
-  refuses,
+  rejectsEvent,
   SHAPE_AT,
   STATE,
   stateName,
@@ -183,7 +183,7 @@ export class HistoryWriter {
   /** Whether a job that waits is another one in these fields: nothing but a REPLACE changes them. */
   #wasReplaced(slot: number, { enqueuedAtMs, payloadBytes }: EnqueueFields): boolean {
     const { columns } = this.#table;
-    if (refuses(this.#stateOf(slot), EVENT.replace)) return false;
+    if (rejectsEvent(this.#stateOf(slot), EVENT.replace)) return false;
     return enqueuedAtMs !== columns.enqueuedAtMs[slot] || payloadBytes !== columns.payloadBytes.at(slot);
   }
 
@@ -212,7 +212,7 @@ export class HistoryWriter {
     if (slot === NONE) {
       this.#write.recreateReplaced(record, fields, shape);
       this.#loss.foundJob(fields.id);
-    } else if (refuses(table.columns.state[slot]!, EVENT.replace)) {
+    } else if (rejectsEvent(table.columns.state[slot]!, EVENT.replace)) {
       const problem = `the record replaces job ${fields.id}, which is ${stateName(table.columns.state[slot]!)}: records before it are lost`;
       this.#loss.leftOut.push(leftOut(record, problem));
     } else {

@@ -12,7 +12,7 @@ import { parseId } from '../../identity.js';
 import { type AsOf, unchangedSince } from '../../state/jobs/as-of.js';
 import { NONE } from '../../state/jobs/job-columns.js';
 import { countJobs } from '../../state/jobs/job-scan.js';
-import { EVENT, refuses, STATE, stateName, stateNumber } from '../../state/jobs/job-state.js';
+import { EVENT, rejectsEvent, STATE, stateName, stateNumber } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import {
   ACTION_PARTS,
@@ -183,7 +183,7 @@ export class Actions {
     const state = stateNumber(all.state);
     const filter = { state, queue: all.queue, name: all.name };
     const call = new ActCall(act, by, [], state, done);
-    if (!refuses(state, EVENT[act.kind])) {
+    if (!rejectsEvent(state, EVENT[act.kind])) {
       call.choice = new JobSelection(table, filter);
       return call;
     }
@@ -224,7 +224,7 @@ export class Actions {
       const slot = table.ids.find(call.ids[call.next]!);
       const state = slot === NONE ? undefined : table.columns.state[slot]!;
       if (state === undefined) call.skip('missing', 1);
-      else if (refuses(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
+      else if (rejectsEvent(state, event) || state !== (call.state ?? state)) call.skip(stateName(state), 1);
       else if (call.asOf !== undefined && !unchangedSince(table, slot, call.asOf)) call.skip(stateName(state), 1);
       else if (call.act.kind === 'transfer' && this.#isIn(slot, call.act.queue)) call.skip(stateName(state), 1);
       else this.#slots[count++] = slot;

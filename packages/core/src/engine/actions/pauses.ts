@@ -57,7 +57,7 @@ export class Pauses {
     const name = Buffer.from(queue, 'utf8');
     const act = actionBytes(by.actor, by.reason);
     const bodyBytes = pauseBodyBytes(name, act);
-    if (this.#refuses(bodyBytes, done)) return;
+    if (this.#rejectsEvent(bodyBytes, done)) return;
     commits.room(bodyBytes);
     const record = commits.reserve(RECORD.pause, bodyBytes);
     const { location, recordBytes } = record;
@@ -74,7 +74,7 @@ export class Pauses {
     const name = Buffer.from(queue, 'utf8');
     const act = actionBytes(by.actor, by.reason);
     const bodyBytes = resumeBodyBytes(name, act);
-    if (table.shapes.queue(queue)?.pause !== undefined && this.#refuses(bodyBytes, done)) return;
+    if (table.shapes.queue(queue)?.pause !== undefined && this.#rejectsEvent(bodyBytes, done)) return;
     const resumed = table.pauses.resume(queue);
     if (resumed !== undefined) {
       commits.room(bodyBytes);
@@ -93,7 +93,7 @@ export class Pauses {
   }
 
   /** Answers the call if the disk has no room for it. */
-  #refuses<Answer>(bodyBytes: number, done: Done<Answer>): boolean {
+  #rejectsEvent<Answer>(bodyBytes: number, done: Done<Answer>): boolean {
     const { commits, room } = this.#parts;
     if (bodyBytes <= room.bytesFor('upkeep')) return false;
     const refusal = room.refusal();

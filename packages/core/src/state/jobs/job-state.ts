@@ -46,7 +46,7 @@ const REFUSED = 255;
 const NEXT_STATE = compile();
 
 /** Whether a job in this state refuses the event. */
-export function refuses(state: number, event: number): boolean {
+export function rejectsEvent(state: number, event: number): boolean {
   return nextState(state, event) === REFUSED;
 }
 

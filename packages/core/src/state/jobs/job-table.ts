@@ -14,7 +14,7 @@ import { WaitingJobs } from '../scheduling/waiting-jobs.js';
 import { DeadGroups } from './dead-groups.js';
 import { IdIndex } from './id-index.js';
 import { JobColumns, NONE } from './job-columns.js';
-import { EVENT, eventName, nextState, refuses, STATE, STATES, stateName } from './job-state.js';
+import { EVENT, eventName, nextState, rejectsEvent, STATE, STATES, stateName } from './job-state.js';
 import { type LeaseStart, LeaseTable } from './lease-table.js';
 import { EndOrder, RankOrder, TokenOrder } from './order-counters.js';
 import { PauseTable } from './pause-table.js';
@@ -420,7 +420,7 @@ export class JobTable {
 
   #refuse(slot: number, event: number): void {
     const state = this.columns.state[slot]!;
-    if (!refuses(state, event)) return;
+    if (!rejectsEvent(state, event)) return;
     const name = state < STATES ? stateName(state) : 'not stored';
     throw new RecordError(`wants to ${eventName(event)} job ${this.columns.id[slot]}, which is ${name}`);
   }
