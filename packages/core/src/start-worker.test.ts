@@ -1,12 +1,13 @@
 import { hostname } from 'node:os';
+import { memoryStore } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { MemoryStore } from '../test/queue/memory-store.js';
 import { Queue } from './queue/producer/queue.js';
 import { createWorker, startWorker } from './start-worker.js';
 import { systemClock } from './system-clock.js';
+import { systemRandom } from './system-random.js';
 
 it('names a worker after host, process and queues, within the limit', () => {
-  const store = new MemoryStore(systemClock);
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
   const handler = () => undefined;
   expect(createWorker({ store, queue: ['mail', 'fax'], handler }).name).toBe(`${hostname()}:${process.pid}/mail+fax`);
   expect(Buffer.byteLength(createWorker({ store, queue: 'é'.repeat(50), handler }).name)).toBeLessThanOrEqual(100);
@@ -17,7 +18,7 @@ it('names a worker after host, process and queues, within the limit', () => {
 });
 
 it('starts a worker on real time', async () => {
-  const store = new MemoryStore(systemClock);
+  const store = memoryStore({ clock: systemClock, random: systemRandom });
   const queue = new Queue('mail', { store });
   const worker = startWorker({ store, queue: 'mail', handlers: { send: (job) => job.payload } });
   const completed = new Promise<string>((resolve) => worker.on('completed', ({ job }) => resolve(job.id)));

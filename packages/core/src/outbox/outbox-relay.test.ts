@@ -1,7 +1,8 @@
+import type { JobStore } from '@holdfast/contract';
 import { InvalidArgumentError, InvalidJobError, StoreFailedError, StoreFullError } from '@holdfast/contract';
-import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
+import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MemoryStore } from '../../test/queue/memory-store.js';
+import { StoreHarness } from '../../test/queue/store-harness.js';
 import { jsonCodec } from '../queue/codecs/json-codec.js';
 import { Queue } from '../queue/producer/queue.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
@@ -60,13 +61,15 @@ class Gate {
 }
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let outbox: ListedOutbox;
 let told: (OutboxFailedError | OutboxRowRefusedError)[];
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
   outbox = new ListedOutbox();
   told = [];
 });
@@ -76,17 +79,17 @@ function start(options: Partial<OutboxRelayOptions> = {}): OutboxRelay {
   return OutboxRelay.start({ queue, outbox, onError: (error) => void told.push(error), clock, ...options });
 }
 
-const namesStored = () => store.jobs.map(({ job }) => job.name);
+const namesStored = async () => (await harness.jobs()).map(({ name }) => name);
 
 describe('OutboxRelay', () => {
   it('carries what is there when it starts, in order, and looks again until the table is empty', async () => {
     outbox.put('a', 'b', 'c', 'd', 'e');
     const relay = start({ rowsMax: 2 });
     await clock.advance(0);
-    expect(namesStored()).toEqual(['a', 'b', 'c', 'd', 'e']);
+    expect(await namesStored()).toEqual(['a', 'b', 'c', 'd', 'e']);
     expect([outbox.carries, outbox.rows]).toEqual([[2, 2, 1], []]);
     await relay.close();
-    expect(clock.timers).toBe(0);
+    expect(harness.timers).toBe(0);
   });
 
   it('enqueues a row with its options, under its request id', async () => {
@@ -127,7 +130,7 @@ describe('OutboxRelay', () => {
     outbox.put('a');
     for (let call = 0; call < 10; call++) relay.wake();
     await clock.advance(0);
-    expect([namesStored(), outbox.carries]).toEqual([['a'], [0, 0, 1]]);
+    expect([await namesStored(), outbox.carries]).toEqual([['a'], [0, 0, 1]]);
     await relay.close();
   });
 
@@ -139,10 +142,10 @@ describe('OutboxRelay', () => {
     for (let call = 0; call < 10; call++) relay.wake();
     outbox.put('late');
     await clock.advance(0);
-    expect(namesStored()).toEqual([]);
+    expect(await namesStored()).toEqual([]);
     gate.open();
     await clock.advance(0);
-    expect([namesStored(), outbox.carries, outbox.underWayMost]).toEqual([['late'], [0, 1], 1]);
+    expect([await namesStored(), outbox.carries, outbox.underWayMost]).toEqual([['late'], [0, 1], 1]);
     await relay.close();
   });
 
@@ -174,7 +177,7 @@ describe('OutboxRelay', () => {
     expect(told[0]?.message).toContain('ECONNREFUSED. Its rows are kept');
     outbox.disturb = () => {};
     await clock.advance(5000);
-    expect([namesStored(), outbox.rows]).toEqual([['a'], []]);
+    expect([await namesStored(), outbox.rows]).toEqual([['a'], []]);
     outbox.disturb = broken;
     await clock.advance(60_000);
     expect(told).toHaveLength(2);
@@ -187,16 +190,14 @@ describe('OutboxRelay', () => {
     new StoreFullError('/data', 0),
   ])('leaves all rows when the store fails, and marks none: %s', async (failure) => {
     outbox.put('a', 'b');
-    store.disturb = () => {
-      throw failure;
-    };
+    harness.fail('enqueue', failure);
     const relay = start();
     await clock.advance(0);
     expect([outbox.rows.length, outbox.refused.size, told.length]).toEqual([2, 0, 1]);
     expect(told[0]?.cause).toBe(failure);
-    store.disturb = () => {};
+    harness.clear();
     await clock.advance(100);
-    expect([outbox.rows.length, store.jobs.length, told.length]).toEqual([0, 2, 1]);
+    expect([outbox.rows.length, (await harness.jobs()).length, told.length]).toEqual([0, 2, 1]);
     await relay.close();
   });
 
@@ -222,7 +223,7 @@ describe('OutboxRelay', () => {
   });
 
   it('goes past rows that the queue does not take, and tells of each once', async () => {
-    outbox.add({ requestId: 'big', payload: JSON.stringify('x'.repeat(2000)) });
+    outbox.add({ requestId: 'big', payload: JSON.stringify('x'.repeat(store.capabilities.payloadBytesMax)) });
     outbox.add({ requestId: 'text', payload: 'no JSON' });
     outbox.add({ requestId: 'option', options: '{"delay":5}' });
     outbox.add({ requestId: 'list', options: '[]' });
@@ -231,33 +232,31 @@ describe('OutboxRelay', () => {
     await clock.advance(20_000);
     relay.wake();
     await clock.advance(0);
-    expect(namesStored()).toEqual(['good', 'better']);
+    expect(await namesStored()).toEqual(['good', 'better']);
     expect(outbox.rows.map(({ requestId }) => requestId)).toEqual(['big', 'text', 'option', 'list']);
     expect(told.map((error) => 'requestId' in error && error.requestId)).toEqual(['big', 'text', 'option', 'list']);
     expect(told[0]).toMatchObject({ code: 'OUTBOX_ROW_REFUSED', queue: 'receipts', jobName: 'send' });
     expect(told[0]?.cause).toBeInstanceOf(InvalidJobError);
-    expect([...outbox.refused.values()][0]).toContain('payload is too big');
+    expect([...outbox.refused.values()][0]).toMatch(new RegExp(`payload .*${store.capabilities.payloadBytesMax}`));
     await relay.close();
   });
 
   it('says of a row that was stored before, under other defaults, that its job is there and the row can go', async () => {
-    const requests = memoryStore({ clock, random: new SeededRandom(1) });
     outbox.put('send');
     outbox.disturb = (step) => {
       if (step === 'remove') throw new Error('connection lost');
     };
-    const before = start({ queue: new Queue('receipts', { store: requests, defaults: { maxAttempts: 3 } }) });
+    const before = start({ queue: new Queue('receipts', { store, defaults: { maxAttempts: 3 } }) });
     await clock.advance(0);
     await before.close();
     outbox.disturb = () => {};
     told = [];
-    const after = start({ queue: new Queue('receipts', { store: requests, defaults: { maxAttempts: 5 } }) });
+    const after = start({ queue: new Queue('receipts', { store, defaults: { maxAttempts: 5 } }) });
     await clock.advance(0);
     expect(told).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', requestId: 'request-0' }]);
     expect(told[0]?.message).toContain('the job is in the queue: delete the row');
-    expect((await requests.browse({}, { limit: 10 })).rows).toHaveLength(1);
+    expect(await harness.jobs()).toHaveLength(1);
     await after.close();
-    await requests.close();
   });
 
   it('tries rows that were refused again when it starts, and every hour', async () => {
@@ -269,7 +268,7 @@ describe('OutboxRelay', () => {
     expect([outbox.retries, told.length]).toEqual([2, 2]);
     outbox.rows[0] = { ...outbox.rows[0]!, payload: '{}' };
     await clock.advance(3_600_000);
-    expect([outbox.rows.length, store.jobs.length, told.length]).toEqual([0, 1, 2]);
+    expect([outbox.rows.length, (await harness.jobs()).length, told.length]).toEqual([0, 1, 2]);
     await relay.close();
   });
 
@@ -287,8 +286,7 @@ describe('OutboxRelay', () => {
   });
 
   it('finishes the batch that it carries before it is closed, and begins no other', async () => {
-    const gate = new Gate();
-    store.disturb = () => gate.opened;
+    const enqueues = harness.hold('enqueue');
     outbox.put('a', 'b', 'c');
     const relay = start({ rowsMax: 2 });
     await clock.advance(0);
@@ -296,9 +294,9 @@ describe('OutboxRelay', () => {
     const closing = relay.close().then(() => (closed = true));
     await clock.advance(0);
     expect(closed).toBe(false);
-    gate.open();
+    enqueues.release();
     await closing;
-    expect([namesStored(), outbox.rows.map(({ name }) => name), clock.timers]).toEqual([['a', 'b'], ['c'], 0]);
+    expect([await namesStored(), outbox.rows.map(({ name }) => name), harness.timers]).toEqual([['a', 'b'], ['c'], 0]);
     relay.wake();
     await relay.close();
     await clock.advance(60_000);
@@ -312,7 +310,7 @@ describe('OutboxRelay', () => {
     const relay = start();
     await clock.advance(0);
     await relay.close();
-    expect(clock.timers).toBe(0);
+    expect(harness.timers).toBe(0);
   });
 
   it('goes on when the listener throws', async () => {
@@ -326,7 +324,7 @@ describe('OutboxRelay', () => {
     });
     outbox.put('good');
     await clock.advance(0);
-    expect(namesStored()).toEqual(['good']);
+    expect(await namesStored()).toEqual(['good']);
     expect((await warned).message).toBe('The listener is broken.');
     await relay.close();
   });

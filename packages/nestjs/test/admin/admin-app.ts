@@ -19,7 +19,7 @@ import { ADMIN_CLOCK } from '../../src/admin/admin-clock.js';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { DashboardFiles } from '../../src/admin/dashboard/dashboard-files.js';
 import { HOLDFAST_STORE } from '../../src/holdfast.tokens.js';
-import { FakeJobStore } from './fake-job-store.js';
+import { faultyStore } from './test-store.js';
 
 export const PLATFORMS = ['express', 'fastify'] as const;
 export type Platform = (typeof PLATFORMS)[number];
@@ -84,7 +84,7 @@ export const viewer: HoldfastAdminSettings = { authorize: () => ({ role: 'viewer
 
 /** An application on a free port of this machine with nothing in it but the dashboard and a store. */
 export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {}) {
-  const store = setup.store ?? new FakeJobStore();
+  const store = setup.store ?? faultyStore().store;
   const admin = setup.module ?? HoldfastAdminModule.forRoot({ path: setup.path ?? '/admin/queues', ...setup.settings });
   const log = new CapturedLog();
   const testing = await Test.createTestingModule({

@@ -19,6 +19,7 @@ import type {
 } from '@holdfast/contract';
 import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
+import { FaultInjector } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
@@ -461,18 +462,13 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   });
 });
 
-/** The store, but that the first job for a queue does not get to it: as where its server ends just then. */
+/** Fails the first enqueue into `queue`, as if the server had died just before it. */
 function losingOnce(store: JobStore, queue: string): JobStore {
-  let isLost = false;
-  const enqueue: JobStore['enqueue'] = async (jobs, options) => {
-    if (isLost || jobs[0]?.queue !== queue) return store.enqueue(jobs, options);
-    isLost = true;
+  const faults = new FaultInjector(store);
+  const fault = faults.override('enqueue', async (proceed, jobs, options) => {
+    if (jobs[0]?.queue !== queue) return proceed(jobs, options);
+    fault.remove();
     throw new StoreFailedError('unknown', 'The connection was lost.');
-  };
-  return new Proxy(store, {
-    get(target, name) {
-      const value: unknown = name === 'enqueue' ? enqueue : Reflect.get(target, name);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
   });
+  return faults.store;
 }

@@ -1,32 +1,38 @@
+import type { FaultInjector } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { type AdminApp, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
-import { deadJob, FakeJobStore } from './fake-job-store.js';
+import { addDeadJob, addRunningJob, faultyStore } from './test-store.js';
 
 const ROUTE = '/admin/queues/api/v1/jobs';
 
 describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
   let app: AdminApp;
-  let store: FakeJobStore;
+  let faults: FaultInjector;
   const start = async (settings: HoldfastAdminSettings = viewer) => {
-    app = await startAdminApp(platform, { settings, store });
+    app = await startAdminApp(platform, { settings, store: faults.store });
     return app.http;
   };
   beforeEach(() => {
-    store = new FakeJobStore();
+    faults = faultyStore();
   });
   afterEach(() => app.close());
 
   it('lists rows by filter and page', async () => {
-    store.jobs.set('abcde-1', deadJob('abcde-1'));
+    const id = await addDeadJob(faults.inner);
     const http = await start();
     const plain = await http.get(ROUTE).expect(200);
-    expect(plain.body).toMatchObject({ rows: [{ id: 'abcde-1' }], total: { value: 1, relation: 'exact' } });
+    expect(plain.body).toMatchObject({ rows: [{ id }], total: { value: 1, relation: 'exact' } });
     expect(plain.body.rows[0]).not.toHaveProperty('payload');
+    // The store would reject the made-up cursor.
+    faults.override('browse', (proceed, filter, { limit }) => proceed(filter, { limit }));
     await http.get(`${ROUTE}?state=dead&queue=a%2Fb%20%C3%A9&name=send&limit=200&cursor=c%2B1`).expect(200);
-    expect(store.browsed).toEqual([
-      { filter: {}, page: { limit: 50 } },
-      { filter: { state: 'dead', queue: 'a/b é', name: 'send' }, page: { limit: 200, cursor: 'c+1' } },
+    expect(faults.callsTo('browse')).toEqual([
+      [{}, { limit: 50 }],
+      [
+        { state: 'dead', queue: 'a/b é', name: 'send' },
+        { limit: 200, cursor: 'c+1' },
+      ],
     ]);
   });
 
@@ -54,14 +60,17 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     expect(answer.status).toBe(400);
     expect(answer.body).toMatchObject({ code: 'INVALID_REQUEST', field, title: 'Bad Request' });
     expect(answer.body.detail).toMatch(new RegExp(`^${field} `));
-    expect(store.browsed).toEqual([]);
+    expect(faults.callsTo('browse')).toEqual([]);
   });
 
   it('shows a job with payload and result as text', async () => {
-    store.jobs.set('abcde-1', deadJob('abcde-1', { payload: '{"é":1}', result: new Uint8Array([0, 255]) }));
+    const { id, token } = await addRunningJob(faults.inner, { payload: '{"é":1}' });
+    await faults.inner.ack([{ id, token, result: new Uint8Array([0, 255]) }]);
     const http = await start();
-    const { body } = await http.get(`${ROUTE}/abcde-1`).expect(200);
-    expect(body.job).toMatchObject({ id: 'abcde-1', attemptLog: [], acts: [] });
+
+    const { body } = await http.get(`${ROUTE}/${id}`).expect(200);
+
+    expect(body.job).toMatchObject({ id, attemptLog: [{ outcome: 'completed' }], acts: [] });
     expect(body.job.payload).toEqual({ encoding: 'text', text: '{"é":1}', bytes: 8, truncated: false });
     expect(body.job.result).toEqual({ encoding: 'base64', text: 'AP8=', bytes: 2, truncated: false });
   });
@@ -90,13 +99,14 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     "';--",
     '\u0000',
   ])('takes the id %j as it is', async (id) => {
-    store.jobs.set(id, deadJob(id));
+    const job = await faults.inner.job(await addDeadJob(faults.inner));
+    faults.override('job', async () => ({ ...job!, id }));
     await start();
     const found = await app.raw(`${ROUTE}/${encodeURIComponent(id)}`);
     expect(found.status).toBe(200);
     expect(JSON.parse(found.text).job.id).toBe(id);
     expect(found.headers['content-type']).toMatch(/^application\/json/);
-    expect(store.asked).toEqual([id]);
+    expect(faults.callsTo('job')).toEqual([[id]]);
   });
 
   // Fastify refuses such a path before it looks for a route, and asks nobody.
@@ -122,7 +132,7 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
   );
 
   it('shows what redact gives, and nothing when it throws', async () => {
-    store.jobs.set('abcde-1', deadJob('abcde-1', { payload: '{"card":"4111"}' }));
+    const id = await addDeadJob(faults.inner, { payload: '{"card":"4111"}' });
     let broken = false;
     const http = await start({
       ...viewer,
@@ -131,10 +141,10 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
         return { ...job, payload: job.payload.toString().replace('4111', '••••') };
       },
     });
-    const redacted = await http.get(`${ROUTE}/abcde-1`).expect(200);
+    const redacted = await http.get(`${ROUTE}/${id}`).expect(200);
     expect(redacted.body.job.payload.text).toBe('{"card":"••••"}');
     broken = true;
-    const failed = await http.get(`${ROUTE}/abcde-1`).expect(500);
+    const failed = await http.get(`${ROUTE}/${id}`).expect(500);
     expect(failed.text).not.toMatch(/4111|redact failed/);
   });
 });

@@ -5,6 +5,7 @@ import {
   StoreClosedError,
   StoreFailedError,
 } from '@holdfast/contract';
+import type { FaultInjector } from '@holdfast/testing';
 import {
   type CallHandler,
   Controller,
@@ -17,13 +18,13 @@ import { APP_INTERCEPTOR } from '@nestjs/core';
 import { map } from 'rxjs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
-import { FakeJobStore } from './fake-job-store.js';
+import { faultyStore } from './test-store.js';
 
 describe.each(PLATFORMS)('problems on %s', (platform) => {
   let app: AdminApp;
-  let store: FakeJobStore;
+  let faults: FaultInjector;
   beforeEach(() => {
-    store = new FakeJobStore();
+    faults = faultyStore();
   });
   afterEach(() => app.close());
 
@@ -33,8 +34,8 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     [400, new CursorInvalidError()],
     [400, new InvalidArgumentError('limit', 0, 'at least 1')],
   ])('answers %i for what the store throws: %s', async (status, failure) => {
-    app = await startAdminApp(platform, { settings: viewer, store });
-    store.failure = failure;
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
+    faults.fail('browse', failure);
     const answer = await app.http.get('/admin/queues/api/v1/jobs');
     expect(answer.status).toBe(status);
     expect(answer.body).toMatchObject({ status, code: failure.code, detail: failure.message });
@@ -42,8 +43,10 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
   });
 
   it('answers 503 and the current health while the store has failed, and meta still', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
-    store.failure = new StoreFailedError('rejected', 'The engine is gone.');
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
+    const failure = new StoreFailedError('rejected', 'The engine is gone.');
+    faults.fail(['queues', 'browse', 'storage', 'metrics'], failure);
+    faults.override('health', () => ({ status: 'failed', detail: failure.message, reopened: 0 }));
     await app.http.get('/admin/queues/api/v1/overview').expect(503);
     await app.http.get('/admin/queues/api/v1/storage').expect(503);
     await app.http.get('/admin/queues/api/v1/meta').expect(200);
@@ -51,8 +54,8 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
   });
 
   it('tells nothing of an unexpected error; its id leads to the cause in the log', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
-    store.failure = new TypeError('cannot read /srv/secret.key', { cause: new Error('the deeper reason') });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
+    faults.fail('queues', new TypeError('cannot read /srv/secret.key', { cause: new Error('the deeper reason') }));
     const answer = await app.http.get('/admin/queues/api/v1/overview?token=t0p');
     expect(answer.status).toBe(500);
     expect(answer.text).not.toMatch(/secret|deeper|\.ts|at /);
@@ -86,7 +89,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
       }
     }
     const providers = [{ provide: APP_INTERCEPTOR, useClass: Logging }];
-    app = await startAdminApp(platform, { settings: viewer, store, providers });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store, providers });
     const requestId = async () => (await app.http.get('/admin/queues/api/v1/jobs/none')).body.requestId;
     expect(await requestId()).toBe('c0ffee00-7');
     for (id of [7, 'req-7', '<b>', 'x'.repeat(65), undefined]) expect(await requestId()).toMatch(/^[\da-f-]{36}$/);
@@ -102,7 +105,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     '/api/v1/jobs/1/payload/raw',
     '/api/index.html',
   ])('answers 404 as JSON for %s, whatever the client accepts', async (path) => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const answer = await app.http.get(`/admin/queues${path}`).set('Accept', 'text/html');
     expect(answer.status).toBe(404);
     expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
@@ -110,7 +113,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
   });
 
   it('answers 404 for a method that a route does not have', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const own = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
     expect((await app.http.get('/admin/queues/api/v1/redrives')).body.code).toBe('ROUTE_NOT_FOUND');
     expect((await app.http.delete('/admin/queues/api/v1/jobs/1').set(own).send('{}')).body.code).toBe(
@@ -119,7 +122,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
   });
 
   it('protects every answer of the API', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     for (const path of ['meta', 'jobs', 'jobs/none', 'nothing']) {
       const { headers } = await app.http.get(`/admin/queues/api/v1/${path}`);
       expect(headers).toMatchObject({
@@ -134,7 +137,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
 
   it('shows the environment', async () => {
     const environment = { label: 'production', tone: 'danger' } as const;
-    app = await startAdminApp(platform, { settings: { ...viewer, environment }, store });
+    app = await startAdminApp(platform, { settings: { ...viewer, environment }, store: faults.store });
     expect((await app.http.get('/admin/queues/api/v1/meta')).body.environment).toEqual(environment);
   });
 
@@ -147,7 +150,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
       }
     }
     const providers = [{ provide: APP_INTERCEPTOR, useClass: Envelope }];
-    app = await startAdminApp(platform, { settings: viewer, store, providers });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store, providers });
     expect((await app.http.get('/admin/queues/api/v1/meta')).body).toHaveProperty('role', 'viewer');
     expect((await app.http.get('/admin/queues/favicon.svg')).headers['content-type']).toBe('image/svg+xml');
     expect(seen).toEqual(['MetaController', 'StaticApp']);
@@ -162,7 +165,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
       }
     }
     const admin = { module: class Host {}, controllers: [Orders], imports: [] };
-    app = await startAdminApp(platform, { module: admin, store });
+    app = await startAdminApp(platform, { module: admin, store: faults.store });
     const answer = await app.http.get('/orders');
     expect(answer.body).toEqual({ statusCode: 500, message: 'Internal server error' });
   });

@@ -1,8 +1,9 @@
 import type { MetaResponse, OverviewResponse } from '@holdfast/contract';
+import type { FaultInjector } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
 import { type AdminApp, PLATFORMS, startAdminApp } from './admin-app.js';
-import { deadJob, FakeJobStore } from './fake-job-store.js';
+import { addDeadJob, faultyStore } from './test-store.js';
 
 const API = '/admin/queues/api/v1';
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -11,19 +12,20 @@ const admin = { authorize: () => ({ role: 'admin' as const, actor: 'ada@example.
 
 describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) => {
   let app: AdminApp;
-  let store: FakeJobStore;
+  let id: string;
+  let faults: FaultInjector;
   beforeEach(async () => {
-    store = new FakeJobStore();
-    store.capabilities = { ...store.capabilities, readOnly: { because: BECAUSE } };
-    store.jobs.set('abcde-1', deadJob('abcde-1'));
-    app = await startAdminApp(platform, { settings: admin, store });
+    faults = faultyStore();
+    Object.assign(faults.inner, { capabilities: { ...faults.inner.capabilities, readOnly: { because: BECAUSE } } });
+    id = await addDeadJob(faults.inner);
+    app = await startAdminApp(platform, { settings: admin, store: faults.store });
   });
   afterEach(() => app.close());
 
   it('says so, and why', async () => {
     const meta: MetaResponse = (await app.http.get(`${API}/meta`).expect(200)).body;
     expect(meta).toMatchObject({ role: 'admin', readOnly: { because: BECAUSE } });
-    store.health = () => ({ status: 'open', reopened: 0, asOfMs: 42 });
+    faults.override('health', (proceed) => ({ ...proceed(), asOfMs: 42 }));
     const overview: OverviewResponse = (await app.http.get(`${API}/overview`).expect(200)).body;
     expect(overview.health.asOfMs).toBe(42);
   });
@@ -33,17 +35,17 @@ describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) 
     expect(acts.length).toBeGreaterThan(10);
     for (const { path } of acts) {
       const answer = await app.http
-        .post(`${API}/${path.replace(':id', 'abcde-1')}`)
+        .post(`${API}/${path.replace(':id', id)}`)
         .set(OWN)
         .send('{}');
       expect([path, answer.status, answer.body.code]).toEqual([path, 403, 'STORE_READ_ONLY']);
       expect(answer.body.detail).toContain(BECAUSE);
     }
-    expect([store.redriven, store.enqueued, store.asked]).toEqual([[], [], []]);
+    expect([faults.callsTo('redrive'), faults.callsTo('enqueue'), faults.callsTo('job')]).toEqual([[], [], []]);
   });
 
   it('shows jobs', async () => {
-    await app.http.get(`${API}/jobs/abcde-1`).expect(200);
+    await app.http.get(`${API}/jobs/${id}`).expect(200);
     expect((await app.http.get(`${API}/jobs`).expect(200)).body.rows).toHaveLength(1);
   });
 });

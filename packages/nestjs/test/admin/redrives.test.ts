@@ -1,8 +1,9 @@
 import { STATUS_CODES } from 'node:http';
+import type { FaultInjector } from '@holdfast/testing';
 import { Controller, HttpException, type INestApplication, Post } from '@nestjs/common';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp, viewer } from './admin-app.js';
-import { FakeJobStore } from './fake-job-store.js';
+import { addDeadJob, faultyStore } from './test-store.js';
 
 const ROUTE = '/admin/queues/api/v1/redrives';
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -10,24 +11,28 @@ const BODY = { ids: ['abcde-1', 'abcde-2'], reason: '  mailbox is back ' };
 
 describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
   let app: AdminApp;
-  let store: FakeJobStore;
+  let faults: FaultInjector;
   beforeEach(() => {
-    store = new FakeJobStore();
+    faults = faultyStore();
   });
   afterEach(() => app.close());
 
   it('hands ids, actor and reason to the store', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
-    const answer = await app.http.post(ROUTE).set(OWN).send(BODY);
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
+    const ids = [await addDeadJob(faults.inner), await addDeadJob(faults.inner)];
+
+    const answer = await app.http
+      .post(ROUTE)
+      .set(OWN)
+      .send({ ...BODY, ids });
+
     expect(answer.status).toBe(200);
-    expect(answer.body).toEqual({ serverTimeMs: SERVER_TIME_MS, outcome: { matched: 1, done: 1, skipped: {} } });
-    expect(store.redriven).toEqual([
-      { selection: { ids: BODY.ids }, by: { actor: 'olga@example.org', reason: 'mailbox is back' } },
-    ]);
+    expect(answer.body).toEqual({ serverTimeMs: SERVER_TIME_MS, outcome: { matched: 2, done: 2, skipped: {} } });
+    expect(faults.callsTo('redrive')).toEqual([[{ ids }, { actor: 'olga@example.org', reason: 'mailbox is back' }]]);
   });
 
   it('redrives all dead jobs, or those of a queue, without a reason where none was given', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     await app.http.post(ROUTE).set(OWN).send({ allDead: {} }).expect(200);
     await app.http
       .post(ROUTE)
@@ -35,28 +40,28 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
       .send({ allDead: { queue: 'mail' }, reason: ' ' })
       .expect(200);
     const by = { actor: 'olga@example.org' };
-    expect(store.redriven).toEqual([
-      { selection: { all: { state: 'dead' } }, by },
-      { selection: { all: { state: 'dead', queue: 'mail' } }, by },
+    expect(faults.callsTo('redrive')).toEqual([
+      [{ all: { state: 'dead' } }, by],
+      [{ all: { state: 'dead', queue: 'mail' } }, by],
     ]);
   });
 
   it('refuses a viewer, whatever the dashboard shows', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const answer = await app.http.post(ROUTE).set(OWN).send(BODY);
     expect(answer.status).toBe(403);
     expect(answer.body).toMatchObject({
       code: 'ROLE_TOO_LOW',
       detail: expect.stringContaining('needs the role operator'),
     });
-    expect(store.redriven).toEqual([]);
+    expect(faults.callsTo('redrive')).toEqual([]);
     expect(app.log.lines).toContainEqual(expect.stringMatching(/^warn POST .*ROLE_TOO_LOW/));
   });
 
   it('refuses everyone while it is closed', async () => {
-    app = await startAdminApp(platform, { store });
+    app = await startAdminApp(platform, { store: faults.store });
     await app.http.post(ROUTE).set(OWN).send(BODY).expect(403);
-    expect(store.redriven).toEqual([]);
+    expect(faults.callsTo('redrive')).toEqual([]);
   });
 
   it.each([
@@ -71,37 +76,37 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     ['a missing header of our own', { 'X-Holdfast-Request': undefined }],
     ['a wrong header of our own', { 'X-Holdfast-Request': 'true' }],
   ])('refuses %s', async (_what, changes) => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const headers = Object.entries({ ...OWN, ...changes }).filter(([, value]) => value !== undefined);
     const request = app.http.post(ROUTE);
     for (const [name, value] of headers) request.set(name, value === 'own' ? app.origin : String(value));
     const answer = await request.send(JSON.stringify(BODY));
     expect(answer.status).toBe(403);
     expect(answer.body.code).toBe('CROSS_SITE_REQUEST');
-    expect(store.redriven).toEqual([]);
+    expect(faults.callsTo('redrive')).toEqual([]);
   });
 
   it('tells a script which header it lacks, and does not blame a proxy', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
     const answer = await app.http.post(ROUTE).set(headers).send(BODY).expect(403);
     expect(answer.body.detail).toContain('Sec-Fetch-Site: same-origin');
   });
 
   it('accepts the own Origin where the browser sends no Sec-Fetch-Site', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
     await app.http.post(ROUTE).set(headers).set('Origin', app.origin).send(BODY).expect(200);
-    expect(store.redriven).toHaveLength(1);
+    expect(faults.callsTo('redrive')).toHaveLength(1);
   });
 
   it.each(['text/plain', 'application/x-www-form-urlencoded', 'application/jsonp', 'text/json'])(
     'refuses the content type %s, which a form or a script of another site could send',
     async (type) => {
-      app = await startAdminApp(platform, { settings: operator, store });
+      app = await startAdminApp(platform, { settings: operator, store: faults.store });
       const answer = await app.http.post(ROUTE).set(OWN).set('Content-Type', type).send(JSON.stringify(BODY));
       expect(answer.status).toBe(415);
-      expect(store.redriven).toEqual([]);
+      expect(faults.callsTo('redrive')).toEqual([]);
     },
   );
 
@@ -122,23 +127,23 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     ['actor', { ids: ['a'], actor: 'somebody else' }],
     ['body', []],
   ])('names the field %s of a bad body', async (field, body) => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const answer = await app.http.post(ROUTE).set(OWN).send(body);
     expect(answer.status).toBe(400);
     expect(answer.body).toMatchObject({ code: 'INVALID_REQUEST', field });
     expect(answer.body.detail).toMatch(new RegExp(`^${field} .*Nothing was changed\\.$`));
-    expect(store.redriven).toEqual([]);
+    expect(faults.callsTo('redrive')).toEqual([]);
   });
 
   it('takes 1,000 ids and 500 characters of reason', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const ids = Array.from({ length: 1000 }, (_, index) => `abcde-${index}`);
     await app.http
       .post(ROUTE)
       .set(OWN)
       .send({ ids, reason: 'x'.repeat(500) })
       .expect(200);
-    expect(store.redriven).toHaveLength(1);
+    expect(faults.callsTo('redrive')).toHaveLength(1);
   });
 
   it.each([
@@ -154,7 +159,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     }
     app = await startAdminApp(platform, {
       settings: operator,
-      store,
+      store: faults.store,
       controllers: [Orders],
       configure: (nest) => nest.setGlobalPrefix('shop'),
     });
@@ -166,7 +171,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
       expect(answer.body).toMatchObject({ type: 'about:blank', status, code, title: STATUS_CODES[status] });
       expect(app.log.lines.filter((line) => line.includes(answer.body.requestId))).toHaveLength(1);
     }
-    expect(store.redriven).toEqual([]);
+    expect(faults.callsTo('redrive')).toEqual([]);
     const others = await app.http.post('/shop/orders').set(OWN).send(body);
     expect(others.body).toMatchObject({ statusCode: status });
     expect(others.body).not.toHaveProperty('code');
@@ -177,7 +182,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     async (status) => {
       app = await startAdminApp(platform, {
         settings: operator,
-        store,
+        store: faults.store,
         configure: (nest) => beforeEachRequest(nest, new HttpException('no tenant', status)),
       });
       const answer = await app.http
@@ -186,7 +191,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
         .send({ ids: ['a'] })
         .expect(status);
       expect(answer.body).toEqual({ statusCode: status, message: 'no tenant' });
-      expect(store.redriven).toEqual([]);
+      expect(faults.callsTo('redrive')).toEqual([]);
     },
   );
 });

@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
-import type { JobResponse, JobsResponse, LeaseRow, LeasesResponse } from '@holdfast/contract';
+import type { JobResponse, JobStore, JobsResponse, LeasesResponse } from '@holdfast/contract';
+import type { FaultInjector } from '@holdfast/testing';
 import { PATH_METADATA } from '@nestjs/common/constants.js';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { API_CONTROLLERS } from '../../src/admin/admin.module.js';
 import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
-import { deadJob, FakeJobStore } from './fake-job-store.js';
+import { addDeadJob, addRunningJob, faultyStore } from './test-store.js';
 
 const API = '/admin/queues/api/v1';
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -14,47 +15,26 @@ const SECRET = 'hunter2';
 
 describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   let app: AdminApp;
-  let store: FakeJobStore;
+  let faults: FaultInjector;
   beforeEach(() => {
-    store = new FakeJobStore();
+    faults = faultyStore();
   });
   afterEach(() => app.close());
 
   it('shows no secret of a job, wherever it stands', async () => {
-    app = await startAdminApp(platform, { settings: { ...viewer, redactPaths: ['user.email'] }, store });
-    const message = `login failed: password=${SECRET}`;
-    store.jobs.set(
-      'abcde-1',
-      deadJob('abcde-1', {
-        payload: `{"user":{"email":"${SECRET}","id":1970670598291982290},"apiKey":["${SECRET}"]}`,
-        result: `{"token":"${SECRET}"}`,
-        headers: { authorization: `Bearer ${SECRET}` },
-        lastError: { class: 'Error', message },
-        attemptLog: [
-          {
-            attempt: 1,
-            worker: 'w',
-            startedAtMs: 1,
-            outcome: 'failed',
-            error: { class: 'E', message, stack: message },
-            progress: `{"token":"${SECRET}","user":{"email":"${SECRET}"},"done":0.5}`,
-            lines: [{ atMs: 1, text: message }],
-          },
-        ],
-        progress: `{"token":"${SECRET}","done":0.5}`,
-      }),
-    );
-    store.leases = async () => [leaseThatTells(`{"token":"${SECRET}","done":0.5}`)];
-    const detail = await app.http.get(`${API}/jobs/abcde-1`).expect(200);
+    app = await startAdminApp(platform, { settings: { ...viewer, redactPaths: ['user.email'] }, store: faults.store });
+    const { id, deadId } = await addJobsWithSecrets(faults.inner);
+    expect((await app.http.get(`${API}/jobs/${deadId}`).expect(200)).text).not.toContain(SECRET);
+    const detail = await app.http.get(`${API}/jobs/${id}`).expect(200);
     expect(detail.text).not.toContain(SECRET);
     const { job } = detail.body as JobResponse;
     expect(job.payload.text).toBe('{"user":{"email":"[redacted]","id":1970670598291982290},"apiKey":"[redacted]"}');
     expect([job.payload.redacted, job.result?.redacted]).toEqual([true, true]);
     expect((await app.http.get(`${API}/jobs`)).text).not.toContain(SECRET);
-    const file = await app.http.get(`${API}/jobs/abcde-1/payload`).expect(200);
-    expect(file.headers['content-disposition']).toBe('attachment; filename="abcde-1-payload.txt"');
+    const file = await app.http.get(`${API}/jobs/${id}/payload`).expect(200);
+    expect(file.headers['content-disposition']).toBe(`attachment; filename="${id}-payload.txt"`);
     expect(file.text).toBe(job.payload.text);
-    expect((await app.http.get(`${API}/jobs/abcde-1/result`)).text).toBe('{"token":"[redacted]"}');
+    expect((await app.http.get(`${API}/jobs/${id}/result`)).text).toBe('{"token":"[redacted]"}');
     expect(job.progress).toBe('{"token":"[redacted]","done":0.5}');
     const [attempt] = job.attemptLog;
     expect(attempt?.progress).toBe('{"token":"[redacted]","user":{"email":"[redacted]"},"done":0.5}');
@@ -64,7 +44,10 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   });
 
   it('does not search what it does not show', async () => {
-    app = await startAdminApp(platform, { settings: { ...operator, redactPaths: ['user.email'] }, store });
+    app = await startAdminApp(platform, {
+      settings: { ...operator, redactPaths: ['user.email'] },
+      store: faults.store,
+    });
     for (const path of ['user.email', 'user.email.0', 'a.password.b', 'token']) {
       const answer = await app.http.get(`${API}/jobs?payloadPath=${path}&payloadValue=x`);
       expect([path, answer.status, answer.body.code]).toEqual([path, 400, 'FIELD_REDACTED']);
@@ -80,28 +63,24 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
       const operation = await app.http.post(`${API}/bulk/operations`).set(OWN).send({ planId });
       expect(operation.body.code).toBe('FIELD_REDACTED');
     }
-    expect(store.browsed).toEqual([]);
+    expect(faults.callsTo('browse')).toEqual([]);
   });
 
   it('hands a search to the store as it was asked', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const query =
       'state=dead&id=ab&errorClass=E&errorText=t&errorFingerprint=1-0&attemptsMin=2&enqueuedFromMs=1&updatedBeforeMs=9&payloadPath=a.b&payloadValue=&scanMax=7&limit=3';
     const { body } = await app.http.get(`${API}/jobs?${query}`).expect(200);
     expect((body as JobsResponse).rows).toEqual([]);
-    expect(store.browsed).toEqual([
-      {
-        filter: {
-          ...{ state: 'dead', id: 'ab', errorClass: 'E', errorText: 't', errorFingerprint: '1-0' },
-          ...{ attemptsMin: 2, enqueuedFromMs: 1, updatedBeforeMs: 9, payload: { path: 'a.b', value: '' } },
-        },
-        page: { limit: 3, scanMax: 7 },
-      },
-    ]);
+    const filter = {
+      ...{ state: 'dead', id: 'ab', errorClass: 'E', errorText: 't', errorFingerprint: '1-0' },
+      ...{ attemptsMin: 2, enqueuedFromMs: 1, updatedBeforeMs: 9, payload: { path: 'a.b', value: '' } },
+    };
+    expect(faults.callsTo('browse')).toEqual([[filter, { limit: 3, scanMax: 7 }]]);
   });
 
   it('stops who asks too much, and says when to come back', async () => {
-    app = await startAdminApp(platform, { settings: operator, store });
+    app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const answers = await Promise.all(
       Array.from({ length: 90 }, () => app.http.post(`${API}/queues/resume`).set(OWN).send({})),
     );
@@ -114,7 +93,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   });
 
   it('has a document of exactly its routes, with the schemas that it checks with', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const { body } = await app.http.get(`${API}/openapi.json`).expect(200);
     const documented = API_ROUTES.map(({ path }) => path).sort();
     expect(documented).toEqual(servedRoutes());
@@ -128,7 +107,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   });
 
   it('tells what changes as server-sent events, and what was missed', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const first = await listen(`${app.origin}${API}/events`);
     expect(first.response.headers).toMatchObject({
       'content-type': 'text/event-stream; charset=utf-8',
@@ -151,13 +130,13 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   });
 
   it('ends the answer to who asks for the headers of the events alone', async () => {
-    app = await startAdminApp(platform, { settings: viewer, store });
+    app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const { headers } = await app.http.head(`${API}/events`).expect(200);
     expect(headers['content-type']).toBe('text/event-stream; charset=utf-8');
   });
 
   it('lets nobody listen who may not look', async () => {
-    app = await startAdminApp(platform, { store });
+    app = await startAdminApp(platform, { store: faults.store });
     await app.http.get(`${API}/events`).expect(403);
     await app.http.get(`${API}/openapi.json`).expect(403);
   });
@@ -175,19 +154,23 @@ function servedRoutes(): string[] {
   }).sort();
 }
 
-function leaseThatTells(progress: string): LeaseRow {
-  return {
-    ...{
-      id: 'abcde-2',
-      queue: 'mail',
-      name: 'send',
-      worker: 'w',
-      attempt: 1,
-      maxAttempts: 5,
-      token: '000001.00000001',
-    },
-    ...{ leasedAtMs: 1, leaseMs: 30_000, remainingMs: 20_000, extensions: 0, progress },
-  };
+/** Adds a completed, a running and a dead job. Together they have the secret in every field that can hold one. */
+async function addJobsWithSecrets(store: JobStore): Promise<{ id: string; deadId: string }> {
+  const message = `login failed: password=${SECRET}`;
+  const progress = `{"token":"${SECRET}","done":0.5}`;
+  const { id, token } = await addRunningJob(store, {
+    payload: `{"user":{"email":"${SECRET}","id":1970670598291982290},"apiKey":["${SECRET}"]}`,
+    headers: { authorization: `Bearer ${SECRET}` },
+  });
+  const firstProgress = `{"token":"${SECRET}","user":{"email":"${SECRET}"},"done":0.5}`;
+  await store.note?.([{ id, token, progress: firstProgress, lines: [{ atMs: 1, text: message }] }]);
+  // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+  await store.fail([{ id, token, error: { class: 'Error', message, stack: message }, then: { retryInMs: 0 } }]);
+  const [retry] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 30_000, worker: 'w' });
+  await store.note?.([{ ...retry!, progress }]);
+  await store.ack([{ ...retry!, result: `{"token":"${SECRET}"}` }]);
+  await store.note?.([{ ...(await addRunningJob(store)), progress }]);
+  return { id, deadId: await addDeadJob(store, {}, { class: 'Error', message }) };
 }
 
 interface Told {

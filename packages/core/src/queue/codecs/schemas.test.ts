@@ -1,19 +1,22 @@
+import type { JobStore } from '@holdfast/contract';
 import { InvalidPayloadError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import * as v from 'valibot';
 import { beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
 import { z } from 'zod';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import { Worker } from '../worker/worker.js';
 import type { InputsOf, OutputsOf } from './schemas.js';
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
 });
 
 const ZOD = { send: z.object({ orderId: z.string(), copies: z.number().int().min(1).default(1) }) };
@@ -41,7 +44,7 @@ describe.each([
       { name: 'send', payload: wrong as { orderId: string } },
     ]);
     await expect(many).rejects.toThrow('jobs[1].payload.orderId');
-    expect(store.jobs).toEqual([]);
+    expect(await harness.jobs()).toEqual([]);
   });
 
   it('has payloads stored as they were when the call was made, whatever becomes of the object later', async () => {
@@ -52,7 +55,7 @@ describe.each([
     calls.push(queue.enqueueMany([{ name: 'send', payload }]));
     payload.orderId = 'o-3';
     await Promise.all(calls);
-    expect(store.jobs.map(({ job }) => job.payload)).toEqual(['{"orderId":"o-1"}', '{"orderId":"o-2"}']);
+    expect(harness.submitted.map((job) => job.payload)).toEqual(['{"orderId":"o-1"}', '{"orderId":"o-2"}']);
   });
 
   it('gives the handler what it makes of the payload, which is stored as it was given', async () => {
@@ -70,7 +73,7 @@ describe.each([
     await queue.enqueue('send', { orderId: 'o-1' });
     worker.start();
     await settled();
-    expect(store.jobs[0]?.job.payload).toBe('{"orderId":"o-1"}');
+    expect(harness.submitted[0]?.payload).toBe('{"orderId":"o-1"}');
     expect(seen).toEqual([{ orderId: 'o-1', copies: 1 }]);
   });
 
@@ -79,9 +82,9 @@ describe.each([
     const handler = () => expect.unreachable();
     new Worker({ store, queue: 'mail', name: 'tester', clock, schemas, handler }).start();
     await settled();
-    expect(store.jobs[0]).toMatchObject({ state: 'dead', attempts: 1 });
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: 'InvalidPayloadError' });
-    expect(store.jobs[0]?.errors[0]?.message).toContain('payload.orderId');
+    expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: 'InvalidPayloadError' });
+    expect((await harness.job(0)).attemptLog[0]?.error?.message).toContain('payload.orderId');
   });
 });
 
@@ -105,13 +108,13 @@ it('checks what needs a promise, and fails attempt or call when the schema itsel
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '"ada"' }]);
   await settled();
   await settled();
-  expect(store.jobs[1]).toMatchObject({ state: 'scheduled', attempts: 1 });
+  expect(await harness.job(1)).toMatchObject({ state: 'scheduled', attempts: 1 });
 });
 
 it('leaves names without a schema alone, also those that every object has', async () => {
   const queue = new Queue<Record<string, unknown>>('mail', { store, schemas: { send: z.string() } });
   await queue.enqueue('constructor', { any: 'thing' });
-  expect(store.jobs).toHaveLength(1);
+  expect(await harness.jobs()).toHaveLength(1);
 });
 
 it.each([{ type: 'string' }, null, 'string', { '~standard': { version: 1 } }])(
@@ -128,7 +131,7 @@ it.each([{ type: 'string' }, null, 'string', { '~standard': { version: 1 } }])(
 it('takes a function for a schema, as that of arktype is one', async () => {
   const schema = Object.assign(() => undefined, { '~standard': z.string()['~standard'] });
   await new Queue('mail', { store, schemas: { send: schema } }).enqueue('send', 'a');
-  expect(store.jobs).toHaveLength(1);
+  expect(await harness.jobs()).toHaveLength(1);
 });
 
 it('types jobs by their schemas, where queue and handlers are apart', () => {

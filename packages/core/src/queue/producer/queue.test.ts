@@ -1,7 +1,8 @@
+import type { JobStore } from '@holdfast/contract';
 import { InvalidDefaultsError, PayloadNotJsonError } from '@holdfast/contract';
 import { VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, expectTypeOf, it } from 'vitest';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from './queue.js';
 
 interface ReceiptJobs {
@@ -9,26 +10,28 @@ interface ReceiptJobs {
   void: { orderId: string; reason?: string };
 }
 
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let queue: Queue<ReceiptJobs>;
 
 beforeEach(() => {
-  store = new MemoryStore(new VirtualClock());
+  harness = new StoreHarness(new VirtualClock());
+  store = harness.store;
   queue = new Queue('receipts', { store, defaults: { maxAttempts: 8, priority: 3 } });
 });
 
 it('stores the payload as JSON, with the defaults of the queue under the options of the job', async () => {
   const answer = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
-  expect(answer).toEqual({ id: 'memory-1', state: 'scheduled', outcome: 'created' });
+  expect(answer).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
   const stored = { queue: 'receipts', name: 'send', payload: '{"orderId":"o-1"}' };
-  expect(store.jobs[0]?.job).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
+  expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
 });
 
 it('takes an undefined option for one that was not given', async () => {
   const options = JSON.parse('{}');
   options.maxAttempts = undefined;
   await queue.enqueue('send', { orderId: 'o-1' }, options);
-  expect(store.jobs[0]?.job.maxAttempts).toBe(8);
+  expect(harness.submitted[0]?.maxAttempts).toBe(8);
 });
 
 it('hands every option of a job to the store', async () => {
@@ -41,21 +44,20 @@ it('hands every option of a job to the store', async () => {
   const options = { priority: 3, delayMs: 50, expiresInMs: 60_000, maxAttempts: 7, backoff, ...beside };
   await queue.enqueue('send', { orderId: 'o-1' }, options);
   await queue.enqueue('send', { orderId: 'o-2' }, { runAtMs: 5 });
-  expect(store.jobs.map(({ job }) => job)).toMatchObject([options, { runAtMs: 5 }]);
+  expect(harness.submitted).toMatchObject([options, { runAtMs: 5 }]);
 });
 
 it('tells the store the request of a call, and the job nothing of it', async () => {
-  const asked: unknown[] = [];
-  const enqueue: MemoryStore['enqueue'] = (jobs, options?: unknown) => {
-    asked.push(options);
-    return store.enqueue(jobs);
-  };
-  const watched = new Queue('receipts', { store: Object.assign(Object.create(store), { enqueue }) });
+  const watched = new Queue('receipts', { store });
   await watched.enqueue('send', { orderId: 'o-1' }, { requestId: 'one', priority: 2 });
   await watched.enqueue('send', { orderId: 'o-2' }, JSON.parse('{ "priority": 1 }'));
   await watched.enqueueMany([{ name: 'send', payload: { orderId: 'o-3' } }], { requestId: 'two' });
-  expect(asked).toEqual([{ requestId: 'one' }, undefined, { requestId: 'two' }]);
-  expect(store.jobs.map(({ job }) => [job.priority, 'requestId' in job])).toEqual([
+  expect(harness.callsTo('enqueue').map(([, options]) => options)).toEqual([
+    { requestId: 'one' },
+    undefined,
+    { requestId: 'two' },
+  ]);
+  expect(harness.submitted.map((job) => [job.priority, 'requestId' in job])).toEqual([
     [2, false],
     [1, false],
     [undefined, false],
@@ -71,7 +73,7 @@ it('takes options from wherever an object has them: from its prototype, from a g
   await queue.enqueue('send', { orderId: 'o-1' }, Object.assign(new Urgent(), { requestId: 'one', delayMs: 5 }));
   const entry = Object.assign(Object.create({ delayMs: 5 }), { name: 'send', payload: { orderId: 'o-2' } });
   await queue.enqueueMany([entry]);
-  expect(store.jobs.map(({ job }) => [job.priority, job.delayMs])).toEqual([
+  expect(harness.submitted.map((job) => [job.priority, job.delayMs])).toEqual([
     [1, 5],
     [3, 5],
   ]);
@@ -92,7 +94,7 @@ it('refuses an option that it does not know, and stores nothing', async () => {
     { name: 'send' as const, payload: { orderId: 'o-2' }, attempts: 3 },
   ];
   await expect(queue.enqueueMany(many)).rejects.toThrow(/Job 1 .* option attempts is not known/);
-  expect(store.jobs).toEqual([]);
+  expect(await harness.jobs()).toEqual([]);
 });
 
 it('refuses defaults with which no job could be stored, when it is made', () => {
@@ -108,9 +110,9 @@ it('stores many at once, in one call and in order', async () => {
     { name: 'send', payload: { orderId: 'o-1' } },
     { name: 'void', payload: { orderId: 'o-2' }, priority: 0 },
   ]);
-  expect(answers.map(({ id }) => id)).toEqual(['memory-1', 'memory-2']);
-  expect(store.callsOf('enqueue')).toEqual([2]);
-  expect(store.jobs.map(({ job }) => [job.name, job.priority])).toEqual([
+  expect(answers.map(({ id }) => id)).toEqual([await harness.id(0), await harness.id(1)]);
+  expect(harness.batchSizes('enqueue')).toEqual([2]);
+  expect(harness.submitted.map((job) => [job.name, job.priority])).toEqual([
     ['send', 3],
     ['void', 0],
   ]);
@@ -125,7 +127,7 @@ it('names the job and the path of what is not JSON, and stores nothing', async (
   ]);
   await expect(call).rejects.toThrow(expect.objectContaining({ path: 'jobs[1].payload.at' }));
   await expect(loose.enqueue('send', Number.NaN)).rejects.toThrow(PayloadNotJsonError);
-  expect(store.jobs).toEqual([]);
+  expect(await harness.jobs()).toEqual([]);
 });
 
 it('counts its own jobs, also when there never was one', async () => {
@@ -139,13 +141,14 @@ it('finds its own jobs by id, with the payload as a value', async () => {
   const { id } = await queue.enqueue('send', { orderId: 'o-1' });
   expect(await queue.job(id)).toMatchObject({ id, state: 'ready', payload: { orderId: 'o-1' } });
   expect(await new Queue('other', { store }).job(id)).toBeUndefined();
-  expect(await queue.job('memory-99')).toBeUndefined();
+  expect(await queue.job('unknown-99')).toBeUndefined();
 });
 
 it('redrives dead jobs of its own, by id or all', async () => {
   await queue.enqueueMany(['o-1', 'o-2'].map((orderId) => ({ name: 'send', payload: { orderId } })));
-  for (const job of store.jobs) job.state = 'dead';
-  expect(await queue.redrive(['memory-1'], { actor: 'test' })).toMatchObject({ done: 1 });
+  await store.claim({ queues: ['receipts'], limit: 2, leaseMs: 1000, worker: 'w' });
+  await harness.endLeases('dead');
+  expect(await queue.redrive([await harness.id(0)], { actor: 'test' })).toMatchObject({ done: 1 });
   expect(await queue.redrive('allDead', { actor: 'test' })).toMatchObject({ done: 1 });
   expect(await queue.counts()).toMatchObject({ ready: 2, dead: 0 });
 });

@@ -1,7 +1,8 @@
+import type { JobStore } from '@holdfast/contract';
 import { StoreClosedError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import type { Handler } from './handler.js';
 import { Worker } from './worker.js';
@@ -9,12 +10,14 @@ import { Worker } from './worker.js';
 const LEASE_MS = 3000;
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let errors: unknown[];
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
   errors = [];
 });
 
@@ -47,23 +50,23 @@ async function runUntilAborted(leaseMs: number): Promise<string[]> {
 
 describe('a lease', () => {
   it('is kept while the end of its attempt waits to be written', async () => {
-    store.disturb = (call) =>
-      call === 'ack' ? new Promise<void>((resolve) => clock.setTimer(2 * LEASE_MS, resolve)) : undefined;
+    harness.delay('ack', 2 * LEASE_MS, clock);
     await run(() => undefined);
     await clock.advance(3 * LEASE_MS);
-    expect(store.jobs).toMatchObject([{ state: 'completed', attempts: 1 }]);
+    expect(await harness.jobs()).toMatchObject([{ state: 'completed', attempts: 1 }]);
   });
 
   it('that a handler has made long is still known to be lost within a third of the usual one', async () => {
     const reasons = await runUntilAborted(3_600_000);
-    store.jobs[0]!.token = 'of somebody else';
+    await harness.endLeases('ready');
+    await harness.inner.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, worker: 'another' });
     await clock.advance(LEASE_MS / 3);
     expect(reasons).toEqual(['leaseLost']);
   });
 
   it('is lost with a store that is closed, which is said once', async () => {
     const reasons = await runUntilAborted(LEASE_MS);
-    store.disturb = (call) => (call === 'extend' ? Promise.reject(new StoreClosedError()) : undefined);
+    harness.fail('extend', new StoreClosedError());
     await clock.advance((2 * LEASE_MS) / 3);
     expect(reasons).toEqual(['leaseLost']);
     expect(errors).toEqual([expect.any(StoreClosedError)]);

@@ -1,19 +1,22 @@
+import type { JobStore } from '@holdfast/contract';
 import { JobAbortedError, StoreFailedError, WorkerClosedError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, expect, it } from 'vitest';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import type { Handler } from './handler.js';
 import { Worker } from './worker.js';
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let queue: Queue;
 let released: string[];
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
   queue = new Queue('mail', { store });
   released = [];
 });
@@ -47,7 +50,7 @@ it('ends at once when idle, and leaves no timer', async () => {
   const end = endOf(worker.close());
   await settled();
   expect(end.atMs).toBe(0);
-  expect(clock.timers).toBe(0);
+  expect(harness.timers).toBe(0);
 });
 
 it('ends at once before it started, in the same turn as it started, and again', async () => {
@@ -59,7 +62,7 @@ it('ends at once before it started, in the same turn as it started, and again', 
   const end = endOf(startWorker(() => undefined).close());
   await settled();
   expect(end.atMs).toBe(0);
-  expect(clock.timers).toBe(0);
+  expect(harness.timers).toBe(0);
 });
 
 it('claims no more but lets the running job end, longer than its lease, and keeps its result', async () => {
@@ -74,8 +77,8 @@ it('claims no more but lets the running job end, longer than its lease, and keep
   finish('sent');
   await settled();
   expect(end.atMs).toBe(4500);
-  expect([store.stateOf(0), store.stateOf(1)]).toEqual(['completed', 'ready']);
-  expect(clock.timers).toBe(0);
+  expect(await harness.states()).toEqual(['completed', 'ready']);
+  expect(harness.timers).toBe(0);
 });
 
 it('ends though every slot is taken by a handler that never ends', async () => {
@@ -96,8 +99,8 @@ it('ends though every slot is taken by a handler that never ends', async () => {
   const end = endOf(worker.close({ graceMs: 1000 }));
   await clock.advance(1500);
   expect(end.atMs).toBe(1500);
-  expect([store.stateOf(0), store.stateOf(1)]).toEqual(['ready', 'ready']);
-  expect(clock.timers).toBe(0);
+  expect(await harness.states()).toEqual(['ready', 'ready']);
+  expect(harness.timers).toBe(0);
 });
 
 it('fails a job that throws while the worker drains', async () => {
@@ -108,7 +111,7 @@ it('fails a job that throws while the worker drains', async () => {
   const closed = worker.close();
   fail(new Error('no route'));
   await closed;
-  expect(store.jobs[0]).toMatchObject({ state: 'scheduled', attempts: 1 });
+  expect(await harness.job(0)).toMatchObject({ state: 'scheduled', attempts: 1 });
 });
 
 it('aborts the signal at grace and hands back a job that stops for it, uncounted', async () => {
@@ -127,8 +130,8 @@ it('aborts the signal at grace and hands back a job that stops for it, uncounted
   expect(reasons).toEqual([expect.any(JobAbortedError)]);
   expect(reasons).toEqual([expect.objectContaining({ reason: 'shutdown' })]);
   expect(end.atMs).toBe(5000);
-  expect(store.jobs[0]).toMatchObject({ state: 'ready', attempts: 0 });
-  expect(released).toEqual(['memory-1']);
+  expect(await harness.job(0)).toMatchObject({ state: 'ready', attempts: 0 });
+  expect(released).toEqual([await harness.id(0)]);
 });
 
 it('tells a handler one reason: a lease that is lost after the abort does not change it', async () => {
@@ -141,7 +144,7 @@ it('tells a handler one reason: a lease that is lost after the abort does not ch
   await settled();
   const closed = worker.close({ graceMs: 1900 });
   await clock.advance(1950);
-  store.endLeases();
+  await harness.endLeases('ready');
   await clock.advance(550);
   await closed;
   expect(signal?.reason).toMatchObject({ reason: 'shutdown' });
@@ -158,7 +161,7 @@ it('keeps what a handler still finishes after the abort', async () => {
   const end = endOf(worker.close());
   await clock.advance(5000);
   expect(end.atMs).toBe(5000);
-  expect(store.jobs[0]).toMatchObject({ state: 'completed', result: '"half"' });
+  expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"half"' });
 });
 
 it('hands back the job of a deaf handler, and ignores what that answers later', async () => {
@@ -169,41 +172,38 @@ it('hands back the job of a deaf handler, and ignores what that answers later', 
   const end = endOf(worker.close());
   await clock.advance(5500);
   expect(end.atMs).toBe(5500);
-  expect(store.jobs[0]).toMatchObject({ state: 'ready', attempts: 0 });
+  expect(await harness.job(0)).toMatchObject({ state: 'ready', attempts: 0 });
   finish('too late');
   await settled();
-  expect(store.callsOf('ack')).toEqual([]);
-  expect(clock.timers).toBe(0);
+  expect(harness.batchSizes('ack')).toEqual([]);
+  expect(harness.timers).toBe(0);
 });
 
 it('hands back jobs that a claim brings after the close', async () => {
-  let answerClaim = () => {};
-  store.disturb = (call) => (call === 'claim' ? new Promise((resolve) => (answerClaim = resolve)) : undefined);
-  const claimDespiteAbort = store.claim.bind(store);
-  store.claim = ({ signal: _, ...request }) => claimDespiteAbort(request);
+  const claims = harness.hold('claim');
+  harness.override('claim', (proceed, { signal: _, ...request }) => proceed(request));
   const worker = startWorker(() => 'must not run');
   await queue.enqueue('send', null);
   const end = endOf(worker.close());
-  answerClaim();
+  claims.release();
   await settled();
   expect(end.atMs).toBe(0);
-  expect(store.jobs[0]).toMatchObject({ state: 'ready', attempts: 0 });
-  expect(released).toEqual(['memory-1']);
+  expect(await harness.job(0)).toMatchObject({ state: 'ready', attempts: 0 });
+  expect(released).toEqual([await harness.id(0)]);
 });
 
 it.each(['claim', 'ack', 'release'] as const)('ends in bounded time though %s never answers', async (hung) => {
   const worker = startWorker(() => (hung === 'release' ? new Promise(() => {}) : 'done'));
   worker.on('error', () => {});
   await queue.enqueue('send', null);
-  store.disturb = (call) => (call === hung ? new Promise(() => {}) : undefined);
-  if (hung === 'claim') store.claim = () => new Promise(() => {});
+  harness.hold(hung);
   await settled();
   const end = endOf(worker.close());
   await clock.advance(60_000);
   expect(end.atMs).toBeLessThanOrEqual(7500);
-  expect(clock.timers).toBe(0);
+  expect(harness.timers).toBe(0);
   // What is on its way to be completed is not handed back as well.
-  expect(store.callsOf('release')).toEqual(hung === 'release' ? [1] : []);
+  expect(harness.batchSizes('release')).toEqual(hung === 'release' ? [1] : []);
 });
 
 it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and again', async (failing) => {
@@ -211,18 +211,16 @@ it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and
   const worker = startWorker(() => 'done');
   worker.on('error', ({ error }) => errors.push(error));
   await queue.enqueue('send', null);
-  store.disturb = (call) => {
-    if (call === failing) throw new StoreFailedError('unknown', 'The disk is gone.');
-  };
+  harness.fail(failing, new StoreFailedError('unknown', 'The disk is gone.'));
   await clock.advance(950);
   const end = endOf(worker.close({ graceMs: 0 }));
   await clock.advance(2500);
   expect(end.atMs).toBeLessThanOrEqual(failing === 'ack' ? 3450 : 1450);
-  const calls = store.calls.length;
-  expect(calls - store.callsOf('extend').length).toBeLessThan(12);
+  const calls = harness.calls.length;
+  expect(calls - harness.batchSizes('extend').length).toBeLessThan(12);
   await clock.advance(60_000);
-  expect(store.calls).toHaveLength(calls);
-  expect(clock.timers).toBe(0);
+  expect(harness.calls).toHaveLength(calls);
+  expect(harness.timers).toBe(0);
   const last = failing === 'ack' ? WorkerClosedError : StoreFailedError;
   expect(errors.at(-1)).toBeInstanceOf(last);
 });
@@ -234,7 +232,7 @@ it('takes a shorter grace for once', async () => {
   const end = endOf(worker.close({ graceMs: 0 }));
   await clock.advance(500);
   expect(end.atMs).toBe(500);
-  expect(store.jobs[0]).toMatchObject({ state: 'ready', attempts: 0 });
+  expect(await harness.job(0)).toMatchObject({ state: 'ready', attempts: 0 });
 });
 
 it('leaves no time limit of a handler that hears nothing, and lets its late end be', async () => {
@@ -245,7 +243,7 @@ it('leaves no time limit of a handler that hears nothing, and lets its late end 
   const end = endOf(worker.close({ graceMs: 0 }));
   await clock.advance(5000);
   expect(end.atMs).toBeLessThan(5000);
-  expect(clock.timers).toBe(0);
+  expect(harness.timers).toBe(0);
   expect(released).toHaveLength(1);
   finish();
   await settled();
@@ -262,10 +260,10 @@ it.each([
   });
   for (const workMs of [100, 200, 300]) await queue.enqueue('send', workMs);
   await settled();
-  store.disturb = (call) => (call === slow ? new Promise((resolve) => clock.setTimer(600, resolve)) : undefined);
+  harness.delay(slow, 600, clock);
   const end = endOf(worker.close({ graceMs: 0 }));
   await clock.advance(2000);
-  expect(store.jobs).toMatchObject([job, job, job]);
+  expect(await harness.jobs()).toMatchObject([job, job, job]);
   expect(end.atMs).toBe(1300);
-  expect(clock.timers).toBe(0);
+  expect(harness.timers).toBe(0);
 });

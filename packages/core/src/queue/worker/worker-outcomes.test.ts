@@ -1,7 +1,8 @@
+import type { JobStore } from '@holdfast/contract';
 import { CancelJob, InvalidArgumentError, JobTimeoutError, RetryAfter, Snooze } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import type { Handler, JobContext } from './handler.js';
 import { Worker } from './worker.js';
@@ -11,13 +12,15 @@ import type { WorkerOptions } from './worker-options.js';
 const EVENTS = ['completed', 'failed', 'dead', 'cancelled', 'released', 'leaseLost', 'stale', 'runaway'] as const;
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let queue: Queue;
 let told: [keyof WorkerEvents, unknown][];
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
   queue = new Queue('mail', { store });
   told = [];
 });
@@ -65,10 +68,13 @@ describe('a handler', () => {
     startWorker(() => Promise.reject(new RetryAfter(7000, 'the bank is closed')));
     await queue.enqueue('send', null, { maxAttempts: 2 });
     await clock.advance(6999);
-    expect(store.jobs[0]).toMatchObject({ state: 'scheduled', attempts: 1 });
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: 'RetryAfter', message: 'the bank is closed' });
+    expect(await harness.job(0)).toMatchObject({ state: 'scheduled', attempts: 1 });
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({
+      class: 'RetryAfter',
+      message: 'the bank is closed',
+    });
     await clock.advance(1);
-    expect(store.jobs[0]).toMatchObject({ state: 'dead', attempts: 2 });
+    expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 2 });
     expect(told.map(([name]) => name)).toEqual(['failed', 'dead']);
   });
 
@@ -81,7 +87,7 @@ describe('a handler', () => {
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await clock.advance(1000);
     expect(attempts).toEqual([1, 1, 1]);
-    expect(store.jobs[0]?.state).toBe('completed');
+    expect((await harness.job(0)).state).toBe('completed');
     expect(told.slice(0, 2)).toEqual([
       ['released', { delayMs: 500 }],
       ['released', { delayMs: 500 }],
@@ -94,8 +100,11 @@ describe('a handler', () => {
     });
     await queue.enqueue('send', null);
     await settled();
-    expect(store.jobs[0]?.state).toBe('cancelled');
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: 'CancelJob', message: 'the order was withdrawn' });
+    expect((await harness.job(0)).state).toBe('cancelled');
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({
+      class: 'CancelJob',
+      message: 'the order was withdrawn',
+    });
     expect(told).toEqual([['cancelled', { by: 'handler' }]]);
   });
 
@@ -108,7 +117,7 @@ describe('a handler', () => {
       });
       await queue.enqueue('send', null);
       await settled();
-      expect(store.jobs[0]?.errors[0]?.class).toBe(InvalidArgumentError.name);
+      expect((await harness.job(0)).attemptLog[0]?.error?.class).toBe(InvalidArgumentError.name);
       expect(() => new Snooze(delayMs)).toThrow(InvalidArgumentError);
     },
   );
@@ -121,7 +130,7 @@ describe('a time limit', () => {
     startWorker(() => new Promise((resolve) => clock.setTimer(1999, () => resolve('done'))), LIMIT);
     await queue.enqueue('send', null);
     await clock.advance(5000);
-    expect(store.jobs[0]).toMatchObject({ state: 'completed', result: '"done"' });
+    expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"done"' });
     expect(told.map(([name]) => name)).toEqual(['completed']);
   });
 
@@ -132,8 +141,8 @@ describe('a time limit', () => {
     startWorker(listening(how), LIMIT);
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await clock.advance(2000);
-    expect(store.jobs[0]).toMatchObject({ state: 'dead', attempts: 1 });
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: JobTimeoutError.name });
+    expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
     expect(told).toEqual([['dead', { durationMs: 2000, error: expect.any(JobTimeoutError) }]]);
   });
 
@@ -144,7 +153,7 @@ describe('a time limit', () => {
     );
     await queue.enqueue('send', null);
     await clock.advance(2000);
-    expect(store.jobs[0]).toMatchObject({ state: 'completed', result: '"timeout"' });
+    expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"timeout"' });
   });
 
   it('gives the slot of a deaf handler to the next job, lists it, and keeps nothing that it answers', async () => {
@@ -157,20 +166,20 @@ describe('a time limit', () => {
     expect(first?.signal.reason).toMatchObject({ reason: 'timeout' });
     expect(worker.runaways()).toEqual([]);
     await clock.advance(500);
-    expect(store.jobs[0]).toMatchObject({ state: 'dead' });
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: JobTimeoutError.name });
+    expect(await harness.job(0)).toMatchObject({ state: 'dead' });
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
     expect(told.map(([name]) => name)).toEqual(['runaway', 'dead']);
     expect(deaf.starts).toBe(2);
     expect(worker.running).toBe(1);
     await clock.advance(100);
-    expect(worker.runaways()).toMatchObject([{ job: { id: 'memory-1' }, timeoutMs: 2000, runningMs: 2600 }]);
+    expect(worker.runaways()).toMatchObject([{ job: { id: await harness.id(0) }, timeoutMs: 2000, runningMs: 2600 }]);
     await expect(first?.extend()).rejects.toMatchObject({ reason: 'timeout' });
     endFirst('too late');
     await settled();
-    expect(store.jobs[0]).toMatchObject({ state: 'dead' });
+    expect(await harness.job(0)).toMatchObject({ state: 'dead' });
     expect(told.at(-1)).toEqual(['runawayEnded', { durationMs: 2600 }]);
     expect(worker.runaways()).toEqual([]);
-    expect(store.callsOf('ack')).toEqual([]);
+    expect(harness.batchSizes('ack')).toEqual([]);
   });
 
   it('of a job stands before that of its worker', async () => {
@@ -180,9 +189,9 @@ describe('a time limit', () => {
     );
     await queue.enqueue('send', null, { timeoutMs: 700, maxAttempts: 1 });
     await clock.advance(699);
-    expect(store.stateOf(0)).toBe('leased');
+    expect((await harness.job(0)).state).toBe('leased');
     await clock.advance(1);
-    expect(store.stateOf(0)).toBe('dead');
+    expect((await harness.job(0)).state).toBe('dead');
   });
 
   it('extends no lease of a runaway, and close does not wait for it', async () => {
@@ -190,17 +199,17 @@ describe('a time limit', () => {
     const worker = startWorker(deaf.handler, { ...LIMIT, leaseMs: 900 });
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await clock.advance(2500);
-    const extensions = store.callsOf('extend').length;
+    const extensions = harness.batchSizes('extend').length;
     expect(extensions).toBeGreaterThan(3);
     await clock.advance(5000);
-    expect(store.callsOf('extend')).toHaveLength(extensions);
+    expect(harness.batchSizes('extend')).toHaveLength(extensions);
     let closed = false;
     void worker.close().then(() => {
       closed = true;
     });
     await settled();
     expect(closed).toBe(true);
-    expect(clock.timers).toBe(0);
+    expect(harness.timers).toBe(0);
     expect(worker.runaways()).toHaveLength(1);
   });
 
@@ -210,19 +219,24 @@ describe('a time limit', () => {
 });
 
 describe('a job that is cancelled while it runs', () => {
+  beforeEach(() => {
+    // Drops the store's notification, so that the worker finds out from its next call.
+    harness.override('onLeasesCancelled', () => () => {});
+  });
+
   it('has its signal aborted with that reason at the next extension, and nothing of it is kept', async () => {
     const deaf = deafHandler();
     startWorker(deaf.handler, { leaseMs: 900 });
     await queue.enqueue('send', null);
     await settled();
-    store.cancelAt(0);
+    await queue.cancel([await harness.id(0)]);
     await clock.advance(300);
     expect(deaf.context?.signal.reason).toMatchObject({ reason: 'cancelled' });
     expect(told).toEqual([['cancelled', { by: 'operator' }]]);
     await expect(deaf.context?.extend()).rejects.toMatchObject({ reason: 'cancelled' });
     deaf.end('late');
     await settled();
-    expect(store.callsOf('ack')).toEqual([]);
+    expect(harness.batchSizes('ack')).toEqual([]);
     expect(told).toHaveLength(1);
   });
 
@@ -231,10 +245,10 @@ describe('a job that is cancelled while it runs', () => {
     startWorker(deaf.handler);
     await queue.enqueue('send', null);
     await settled();
-    store.cancelAt(0);
+    await queue.cancel([await harness.id(0)]);
     deaf.end('late');
     await settled();
-    expect(store.jobs[0]?.state).toBe('cancelled');
+    expect((await harness.job(0)).state).toBe('cancelled');
     expect(told).toEqual([['cancelled', { by: 'operator' }]]);
   });
 });
@@ -244,5 +258,5 @@ it.each([Number.NaN, -1, 'soon', 1n])('refuses to close with a grace of %s, and 
   await expect(worker.close({ graceMs: graceMs as number })).rejects.toThrow(InvalidArgumentError);
   await queue.enqueue('send', null);
   await settled();
-  expect(store.jobs[0]?.state).toBe('completed');
+  expect((await harness.job(0)).state).toBe('completed');
 });

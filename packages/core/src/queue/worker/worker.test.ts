@@ -1,7 +1,8 @@
+import type { JobStore } from '@holdfast/contract';
 import { InvalidArgumentError, StoreClosedError, StoreFailedError, UnrecoverableError } from '@holdfast/contract';
 import { settled, VirtualClock } from '@holdfast/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MemoryStore } from '../../../test/queue/memory-store.js';
+import { StoreHarness } from '../../../test/queue/store-harness.js';
 import { Queue } from '../producer/queue.js';
 import type { Handler } from './handler.js';
 import { Worker } from './worker.js';
@@ -9,13 +10,15 @@ import type { WorkerEvents } from './worker-events.js';
 import type { WorkerOptions } from './worker-options.js';
 
 let clock: VirtualClock;
-let store: MemoryStore;
+let harness: StoreHarness;
+let store: JobStore;
 let queue: Queue;
 let told: [keyof WorkerEvents, string | undefined][];
 
 beforeEach(() => {
   clock = new VirtualClock();
-  store = new MemoryStore(clock);
+  harness = new StoreHarness(clock);
+  store = harness.store;
   queue = new Queue('mail', { store });
   told = [];
 });
@@ -57,8 +60,17 @@ describe('a job', () => {
     });
     const { id } = await queue.enqueue('send', { to: 'ada' }, { priority: 2 });
     await settled();
-    const facts = { id, queue: 'mail', name: 'send', priority: 2, attempt: 1, maxAttempts: 5, enqueuedAtMs: 0 };
-    expect(seen).toEqual([{ ...facts, payload: { to: 'ada' } }, '1.1', 1, 'tester', false]);
+    const facts = {
+      id,
+      queue: 'mail',
+      name: 'send',
+      priority: 2,
+      attempt: 1,
+      maxAttempts: 5,
+      enqueuedAtMs: clock.now(),
+    };
+    const { token } = harness.callsTo('ack')[0]![0][0]!;
+    expect(seen).toEqual([{ ...facts, payload: { to: 'ada' } }, token, 1, 'tester', false]);
     expect(await queue.job(id)).toMatchObject({ state: 'completed', result: { sent: true } });
     expect(told).toEqual([['completed', id]]);
   });
@@ -73,8 +85,8 @@ describe('a job', () => {
       ['failed', id],
       ['dead', id],
     ]);
-    expect(store.jobs[0]).toMatchObject({ state: 'dead', attempts: 3 });
-    expect(store.jobs[0]?.errors[0]).toMatchObject({ class: 'TypeError', message: 'no route' });
+    expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 3 });
+    expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: 'TypeError', message: 'no route' });
   });
 
   it.each([
@@ -84,8 +96,8 @@ describe('a job', () => {
     startWorker({ send: handler });
     await store.enqueue([{ queue: 'mail', name: 'send', payload }]);
     await settled();
-    expect(store.jobs[0]).toMatchObject({ state: 'dead', attempts: 1 });
-    expect(told).toEqual([['dead', 'memory-1']]);
+    expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
+    expect(told).toEqual([['dead', await harness.id(0)]]);
   });
 
   it.each([
@@ -95,8 +107,8 @@ describe('a job', () => {
     startWorker({ send: () => result });
     await queue.enqueue('send', null);
     await settled();
-    expect(store.jobs[0]).toMatchObject({ state: 'completed' });
-    expect(store.jobs[0]?.result).toBeUndefined();
+    expect(await harness.job(0)).toMatchObject({ state: 'completed' });
+    expect((await harness.job(0)).result).toBeUndefined();
     expect(told.map(([name]) => name)).toEqual(['error', 'completed']);
   });
 });
@@ -115,7 +127,7 @@ describe('claiming', () => {
     gate.open();
     await settled();
     expect(gate.entered).toHaveLength(5);
-    expect(store.callsOf('claim').slice(0, 3)).toEqual([3, 1, 3]);
+    expect(harness.batchSizes('claim').slice(0, 3)).toEqual([3, 1, 3]);
   });
 
   it('settles in one call what ends together', async () => {
@@ -125,15 +137,11 @@ describe('claiming', () => {
     await settled();
     gate.open();
     await settled();
-    expect(store.callsOf('ack')).toEqual([50]);
+    expect(harness.batchSizes('ack')).toEqual([50]);
   });
 
   it('settles meanwhile in the next call, one call at a time', async () => {
-    let answerFirst = () => {};
-    store.disturb = (call) =>
-      call === 'ack' && store.callsOf('ack').length === 1
-        ? new Promise((resolve) => (answerFirst = resolve))
-        : undefined;
+    const firstAck = harness.hold('ack', { times: 1 });
     const gate = new Gate();
     startWorker({ send: gate.handler }, { concurrency: 6 });
     await enqueueMany(6);
@@ -144,14 +152,14 @@ describe('claiming', () => {
       gate.open(1);
       await settled();
     }
-    expect(store.callsOf('ack')).toEqual([1]);
-    answerFirst();
+    expect(harness.batchSizes('ack')).toEqual([1]);
+    firstAck.release();
     await settled();
-    expect(store.callsOf('ack')).toEqual([1, 5]);
+    expect(harness.batchSizes('ack')).toEqual([1, 5]);
   });
 
   it('stops while the store does not say whether it took the ends of as many jobs as there are slots', async () => {
-    store.disturb = (call) => (call === 'ack' ? new Promise(() => {}) : undefined);
+    harness.hold('ack');
     let handled = 0;
     startWorker({ send: () => void handled++ }, { concurrency: 3 });
     await enqueueMany(20);
@@ -164,7 +172,7 @@ describe('claiming', () => {
     await queue.enqueue('fax', null);
     await queue.enqueue('send', null);
     await settled();
-    expect([store.stateOf(0), store.stateOf(1)]).toEqual(['ready', 'completed']);
+    expect(await harness.states()).toEqual(['ready', 'completed']);
   });
 
   it('takes every name with a handler for all, but prefers the handler of the name', async () => {
@@ -179,26 +187,22 @@ describe('claiming', () => {
   it('waits in the store when idle: one call in five minutes', async () => {
     startWorker({ send: () => undefined });
     await clock.advance(3_600_000);
-    expect(store.callsOf('claim')).toHaveLength(13);
+    expect(harness.batchSizes('claim')).toHaveLength(13);
   });
 
   it('does not spin on a store that neither gives nor waits', async () => {
-    store.claim = async ({ limit }) => {
-      store.calls.push(['claim', limit]);
-      return [];
-    };
+    harness.override('claim', async () => []);
     startWorker({ send: () => undefined });
     await clock.advance(60_000);
-    expect(store.callsOf('claim').length).toBeLessThan(25);
-    expect(store.callsOf('claim').length).toBeGreaterThan(10);
+    expect(harness.batchSizes('claim').length).toBeLessThan(25);
+    expect(harness.batchSizes('claim').length).toBeGreaterThan(10);
   });
 });
 
 describe('a failing store', () => {
   it('is asked again, ever more slowly, until it is back', async () => {
-    store.disturb = (call) => {
-      if (call === 'claim' && clock.monotonicMs() < 60_000) throw new StoreFailedError('rejected', 'The disk is gone.');
-    };
+    const outage = harness.fail('claim', new StoreFailedError('rejected', 'The disk is gone.'));
+    clock.setTimer(60_000, outage.remove);
     startWorker({ send: () => undefined });
     await queue.enqueue('send', null);
     await clock.advance(59_000);
@@ -206,63 +210,55 @@ describe('a failing store', () => {
     expect(failed).toBeGreaterThan(10);
     expect(failed).toBeLessThan(20);
     await clock.advance(6_000);
-    expect(store.stateOf(0)).toBe('completed');
+    expect((await harness.job(0)).state).toBe('completed');
   });
 
   it('ends the worker when it is closed, saying so once', async () => {
-    store.disturb = (call) => {
-      if (call === 'claim') throw new StoreClosedError();
-    };
+    harness.fail('claim', new StoreClosedError());
     startWorker({ send: () => undefined });
     await clock.advance(60_000);
     expect(told).toEqual([['error', undefined]]);
-    expect(store.callsOf('claim')).toHaveLength(1);
+    expect(harness.batchSizes('claim')).toHaveLength(1);
   });
 
   it('is told again how a job ended once it is back', async () => {
-    let failures = 2;
-    store.disturb = (call) => {
-      if (call === 'ack' && failures-- > 0) throw new StoreFailedError('unknown', 'The engine ended.');
-    };
+    harness.fail('ack', new StoreFailedError('unknown', 'The engine ended.'), { times: 2 });
     startWorker({ send: () => 'done' });
     await enqueueMany(3);
     await clock.advance(400);
-    expect(store.callsOf('ack')).toEqual([3, 3, 3]);
-    expect(store.jobs.map(({ state }) => state)).toEqual(['completed', 'completed', 'completed']);
+    expect(harness.batchSizes('ack')).toEqual([3, 3, 3]);
+    expect(await harness.states()).toEqual(['completed', 'completed', 'completed']);
     expect(told.map(([name]) => name)).toEqual(['error', 'error', 'completed', 'completed', 'completed']);
   });
 
   it('that refuses an end is not asked again: the worker says so and goes on', async () => {
-    store.disturb = (call) => {
-      if (call === 'ack' && store.callsOf('ack').length === 1) throw new InvalidArgumentError('token', 'x', 'a token');
-    };
+    harness.fail('ack', new InvalidArgumentError('token', 'x', 'a token'), { times: 1 });
     startWorker({ send: () => undefined }, { concurrency: 1 });
     await queue.enqueue('send', null);
     await clock.advance(1000);
     await queue.enqueue('send', null);
     await clock.advance(1000);
-    expect(store.callsOf('ack')).toEqual([1, 1]);
+    expect(harness.batchSizes('ack')).toEqual([1, 1]);
     expect(told).toEqual([
-      ['error', 'memory-1'],
-      ['completed', 'memory-2'],
+      ['error', await harness.id(0)],
+      ['completed', await harness.id(1)],
     ]);
   });
 
   it('that lost the leases answers stale, which is told and not repeated', async () => {
-    let failures = 1;
-    store.disturb = (call) => {
-      if (call !== 'ack' || failures-- <= 0) return;
-      store.endLeases();
+    const loseLeases = async () => {
+      await harness.endLeases('ready');
       throw new StoreFailedError('unknown', 'The engine ended.');
     };
+    harness.override('ack', loseLeases, { times: 1 });
     const gate = new Gate();
     startWorker({ send: gate.handler }, { concurrency: 1 });
     await queue.enqueue('send', null);
     await settled();
     gate.open();
     await clock.advance(150);
-    expect(told).toContainEqual(['stale', 'memory-1']);
-    expect(gate.entered).toEqual(['memory-1', 'memory-1']);
+    expect(told).toContainEqual(['stale', await harness.id(0)]);
+    expect(gate.entered).toEqual([await harness.id(0), await harness.id(0)]);
   });
 });
 
@@ -272,32 +268,29 @@ describe('leases', () => {
     startWorker({ send: gate.handler }, { leaseMs: 3000 });
     await enqueueMany(4);
     await clock.advance(30_000);
-    expect(store.callsOf('extend')).toEqual(Array(30).fill(4));
+    expect(harness.batchSizes('extend')).toEqual(Array(30).fill(4));
     gate.open();
     await settled();
     expect(told.map(([name]) => name)).toEqual(Array(4).fill('completed'));
   });
 
   it('are not extended once the job is settled, and an idle worker has no timer of its own', async () => {
-    store.claim = (
-      (claim) => (request) =>
-        claim({ ...request, waitMs: 0 })
-    )(store.claim.bind(store));
+    harness.override('claim', (proceed, request) => proceed({ ...request, waitMs: 0 }));
     const worker = startWorker({ send: () => undefined }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
     await clock.advance(30_000);
-    expect(store.stateOf(0)).toBe('completed');
-    expect(store.callsOf('extend')).toEqual([]);
+    expect((await harness.job(0)).state).toBe('completed');
+    expect(harness.batchSizes('extend')).toEqual([]);
     await worker.close();
-    expect(clock.timers).toBe(0);
+    expect(harness.timers).toBe(0);
   });
 
   it('are extended by one call at a time, though it hangs', async () => {
-    store.disturb = (call) => (call === 'extend' ? new Promise(() => {}) : undefined);
+    harness.hold('extend');
     startWorker({ send: new Gate().handler }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
     await clock.advance(30_000);
-    expect(store.callsOf('extend')).toEqual([1]);
+    expect(harness.batchSizes('extend')).toEqual([1]);
   });
 
   it.each([
@@ -306,8 +299,7 @@ describe('leases', () => {
   ])(
     'are as long as a handler asked, though a call for all that began $order its own is written last',
     async ({ order, endsAtMs }) => {
-      const answers: (() => void)[] = [];
-      store.disturb = (call) => (call === 'extend' ? new Promise<void>((resolve) => answers.push(resolve)) : undefined);
+      const extensions = harness.hold('extend');
       let ask = () => {};
       const asking = new Promise<void>((resolve) => (ask = resolve));
       const send: Handler = async (_, { extend }) => {
@@ -321,17 +313,16 @@ describe('leases', () => {
       await clock.advance(10_000);
       ask();
       await settled();
-      while (answers.length > 0) {
-        (order === 'after' ? answers.shift() : answers.pop())?.();
+      while (extensions.held.length > 0) {
+        extensions.held.at(order === 'after' ? 0 : -1)?.release();
         await settled();
       }
-      expect(store.jobs[0]?.leaseEndsAtMs).toBe(endsAtMs);
+      expect(await harness.leaseEndsAtMs()).toBe(endsAtMs);
     },
   );
 
   it('are as long as a handler asked, though the store is so slow that one extension of all follows the other', async () => {
-    store.disturb = (call) =>
-      call === 'extend' ? new Promise<void>((resolve) => clock.setTimer(1500, resolve)) : undefined;
+    harness.delay('extend', 1500, clock);
     let ask = () => {};
     const asking = new Promise<void>((resolve) => (ask = resolve));
     let hasIt = false;
@@ -348,7 +339,7 @@ describe('leases', () => {
     await clock.advance(3000);
     expect(hasIt).toBe(true);
     await clock.advance(5000);
-    expect(store.jobs[0]?.leaseEndsAtMs).toBeGreaterThanOrEqual(62_000);
+    expect(await harness.leaseEndsAtMs()).toBeGreaterThanOrEqual(62_000);
   });
 
   it.each([
@@ -362,36 +353,37 @@ describe('leases', () => {
     startWorker({ send }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
     await settled();
-    expect(store.callsOf('extend')).toHaveLength(asks.length);
-    expect(store.jobs[0]?.leaseEndsAtMs).toBe(endsAtMs);
+    expect(harness.batchSizes('extend')).toHaveLength(asks.length);
+    expect(await harness.leaseEndsAtMs()).toBe(endsAtMs);
   });
 
   it('are extended again at once where the time for it came during an extension', async () => {
-    let answer = () => {};
-    store.disturb = (call) => (call === 'extend' ? new Promise<void>((resolve) => (answer = resolve)) : undefined);
+    const extensions = harness.hold('extend');
     startWorker({ send: new Gate().handler }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
     await clock.advance(2500);
-    expect(store.callsOf('extend')).toEqual([1]);
-    answer();
+    expect(harness.batchSizes('extend')).toEqual([1]);
+    extensions.held[0]?.release();
     await settled();
-    expect(store.callsOf('extend')).toEqual([1, 1]);
-    answer();
+    expect(harness.batchSizes('extend')).toEqual([1, 1]);
+    extensions.held[0]?.release();
     await settled();
-    expect(store.callsOf('extend')).toEqual([1, 1]);
+    expect(harness.batchSizes('extend')).toEqual([1, 1]);
   });
 
   it('survive a call that fails', async () => {
     const gate = new Gate();
-    store.disturb = (call) => {
-      if (call === 'extend' && store.callsOf('extend').length % 2 === 1) throw new StoreFailedError('unknown', 'Gone.');
-    };
+    harness.override('extend', (proceed, items) =>
+      harness.callsTo('extend').length % 2 === 1
+        ? Promise.reject(new StoreFailedError('unknown', 'Gone.'))
+        : proceed(items),
+    );
     startWorker({ send: gate.handler }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
     await clock.advance(30_000);
     gate.open();
     await settled();
-    expect(store.stateOf(0)).toBe('completed');
+    expect((await harness.job(0)).state).toBe('completed');
     expect(told.filter(([name]) => name === 'error')).toHaveLength(15);
   });
 
@@ -399,7 +391,8 @@ describe('leases', () => {
     const aborted: unknown[] = [];
     const send: Handler = async (_, { extend, signal }) => {
       await extend(leaseMs);
-      store.disturb = () => Promise.reject(new StoreFailedError('rejected', 'No route.'));
+      harness.fail(['claim', 'extend'], new StoreFailedError('rejected', 'No route.'));
+      harness.override('health', () => ({ status: 'failed', reopened: 0 }));
       await new Promise((resolve) => signal.addEventListener('abort', resolve));
       aborted.push(signal.reason.reason, clock.monotonicMs());
     };
@@ -407,7 +400,7 @@ describe('leases', () => {
     await queue.enqueue('send', null);
     await clock.advance(30_000);
     expect(aborted).toEqual(['leaseLost', leaseMs]);
-    expect(told).toContainEqual(['leaseLost', 'memory-1']);
+    expect(told).toContainEqual(['leaseLost', await harness.id(0)]);
   });
 
   it.each([
@@ -416,9 +409,8 @@ describe('leases', () => {
   ] as const)(
     'are not given up for calls that end $outcome in a store that is $status',
     async ({ outcome, status }) => {
-      Object.assign(store, { health: () => ({ status, reopened: 0 }) });
-      store.disturb = (call) =>
-        call === 'extend' ? Promise.reject(new StoreFailedError(outcome, 'Locked.')) : undefined;
+      harness.override('health', () => ({ status, reopened: 0 }));
+      harness.fail('extend', new StoreFailedError(outcome, 'Locked.'));
       startWorker({ send: new Gate().handler }, { leaseMs: 3000, concurrency: 1 });
       await queue.enqueue('send', null);
       await clock.advance(6000);
@@ -442,11 +434,11 @@ describe('leases', () => {
     );
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await settled();
-    store.jobs[0]!.state = 'dead';
+    await harness.endLeases('dead');
     await clock.advance(1000);
     expect(reasons).toEqual(['JOB_ABORTED', 'leaseLost']);
-    expect(told).toEqual([['leaseLost', 'memory-1']]);
-    expect(store.callsOf('ack')).toEqual([]);
+    expect(told).toEqual([['leaseLost', await harness.id(0)]]);
+    expect(harness.batchSizes('ack')).toEqual([]);
   });
 
   it('may be made longer by the handler, and the worker does not shorten them', async () => {
@@ -462,24 +454,24 @@ describe('leases', () => {
     );
     await queue.enqueue('send', null);
     await clock.advance(30_000);
-    expect(store.jobs[0]?.leaseEndsAtMs).toBe(60_000);
+    expect(await harness.leaseEndsAtMs()).toBe(60_000);
     gate.open();
     await settled();
-    expect(store.stateOf(0)).toBe('completed');
+    expect((await harness.job(0)).state).toBe('completed');
   });
 
   it('that are lost make extend throw, and a signal asked for late is aborted already', async () => {
     const caught: unknown[] = [];
     startWorker({
       send: async (_, context) => {
-        store.jobs[0]!.state = 'dead';
+        await harness.endLeases('dead');
         await context.extend().catch((error: Error) => caught.push(error.message, context.signal.reason === error));
       },
     });
     await queue.enqueue('send', null);
     await settled();
     expect(caught).toEqual([expect.stringContaining('lease was lost'), true]);
-    expect(told).toEqual([['leaseLost', 'memory-1']]);
+    expect(told).toEqual([['leaseLost', await harness.id(0)]]);
   });
 });
 
@@ -497,7 +489,7 @@ describe('events', () => {
     await settled();
     await settled();
     process.off('warning', onWarning);
-    expect(store.jobs.map(({ state }) => state)).toEqual(['completed', 'completed']);
+    expect(await harness.states()).toEqual(['completed', 'completed']);
     expect(warnings.map(({ message }) => message).sort()).toEqual([
       'a listener',
       'a listener',
@@ -515,7 +507,7 @@ describe('events', () => {
     stopListening();
     await queue.enqueue('send', null);
     await settled();
-    expect(completed).toEqual(['memory-1']);
+    expect(completed).toEqual([await harness.id(0)]);
   });
 });
 
