@@ -1,2 +1,2 @@
-/** How the numbers of jobs and leases are called outside: as by every store that can be moved. */
+/** Job ids and lease tokens have the same text format in every store, so that jobs can be moved between stores. */
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from '@holdfast/contract/rules';

@@ -1,13 +1,14 @@
-/** A broken promise between two parts of Holdfast: a bug here, never a fault of the caller. Stays on in production. */
+/** A bug in Holdfast, never a mistake of the caller. Invariants are checked in production too. */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
 export function invariant(condition: unknown, broken: string): asserts condition {
-  if (!condition) throw new InvariantError(`Holdfast broke a rule of its own: ${broken}. Please report this.`);
+  if (!condition)
+    throw new InvariantError(`Internal invariant violated: ${broken}. This is a bug in Holdfast; please report it.`);
 }
 
-/** For the branch that the types say cannot be reached. */
+/** Marks a branch that the types rule out. */
 export function unreachable(value: never): never {
-  throw new InvariantError(`Holdfast met a case that cannot exist: ${String(value)}. Please report this.`);
+  throw new InvariantError(`Unexpected value: ${String(value)}. This is a bug in Holdfast; please report it.`);
 }

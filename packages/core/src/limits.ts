@@ -1,10 +1,10 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { invariant } from './invariant.js';
 
-/** Every bound of the log store, with its unit. Options may lower some of them; nothing raises them. */
+/** The limits of the log store. Options can lower some of them, but never raise them. */
 export const LIMITS = {
   ...STORE_LIMITS,
-  /** Records of one frame, padding and header included. */
+  /** Includes the header and padding. */
   frameBytesMax: 64 * 1024 * 1024,
   segmentBytesMin: 64 * 1024,
   segmentBytesDefault: 64 * 1024 * 1024,
@@ -12,15 +12,15 @@ export const LIMITS = {
   diskReserveBytesDefault: 8 * 1024 * 1024,
   diskReserveBytesMin: 64 * 1024,
   diskReserveBytesMax: 1024 * 1024 * 1024,
-  /** An ack is on disk at the latest this long after its answer. */
+  /** An ack is synced to disk at most this long after it was confirmed. */
   lazySyncMs: 50,
-  /** An idle log proves its last commit after this long. */
+  /** After this long without writes, the log appends a frame that proves its last commit was synced. */
   idleFrameMs: 100,
   payloadCacheBytes: 16 * 1024 * 1024,
-  /** While so many jobs, or jobs of so many bytes, wait for the answer to their enqueue, further enqueues are refused. */
+  /** Enqueues are rejected while this many jobs or bytes are waiting to be synced. */
   backlogJobsMax: 1_000_000,
   backlogBytesMax: 256 * 1024 * 1024,
-  /** Epochs: 21 bits; tokens of one epoch: 32 bits. Together they stay exact in a double. */
+  /** 21 bits of epoch and 32 bits of counter, so that a token is an exact integer in a double. */
   epochMax: 2 ** 21 - 1,
   tokensPerEpochMax: 2 ** 32 - 1,
 } as const;

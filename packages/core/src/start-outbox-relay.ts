@@ -4,8 +4,9 @@ import { systemClock } from './system-clock.js';
 export type StartOutboxRelayOptions = Omit<OutboxRelayOptions, 'clock'> & Partial<Pick<OutboxRelayOptions, 'clock'>>;
 
 /**
- * Carries jobs from a table into a queue until it is closed: at once, when it is woken, and every `lookEveryMs`.
- * @throws InvalidArgumentError naming the option.
+ * Starts moving jobs from an outbox table into a queue. The relay polls immediately, on `wake`, and every
+ * `lookEveryMs`, until it is closed.
+ * @throws InvalidArgumentError if an option is invalid
  */
 export function startOutboxRelay(options: StartOutboxRelayOptions): OutboxRelay {
   return OutboxRelay.start({ clock: systemClock, ...options });

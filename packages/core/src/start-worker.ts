@@ -12,13 +12,15 @@ import { systemClock } from './system-clock.js';
 export type StartWorkerOptions<Jobs extends object = JobMap> = Omit<WorkerOptions<Jobs>, 'clock' | 'name' | 'onClose'> &
   Partial<Pick<WorkerOptions<Jobs>, 'clock' | 'name'>> &
   IsolationOptions & {
-    /** Is given what hands a job to the thread or process of `file`, once, and answers the handler that is called in its place. */
+    /**
+     * Wraps the handler that forwards jobs to the thread or process of `file`, for example to add tracing. Called once.
+     */
     readonly wrapIsolated?: (handler: Handler) => Handler;
   };
 
 /**
- * A worker on real time, named after its host, process and queue unless it is given a name.
- * @throws InvalidArgumentError naming the option.
+ * Creates a worker without starting it. By default it uses the system clock and is named `host:pid/queue`.
+ * @throws InvalidArgumentError if an option is invalid
  */
 export function createWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
   const { isolation, file, names, wrapIsolated, clock = systemClock, name, ...rest } = options;
@@ -31,8 +33,8 @@ export function createWorker<Jobs extends object = JobMap>(options: StartWorkerO
   if (names === undefined && whole.handler !== undefined) {
     throw new InvalidArgumentError(
       'handler',
-      'given beside a file for all names',
-      'absent, or give names for the file',
+      'set together with file',
+      'omitted, unless names lists the jobs that the file handles',
     );
   }
   const ofFile = Object.fromEntries((names ?? []).map((name) => [name, handler]));
@@ -40,12 +42,18 @@ export function createWorker<Jobs extends object = JobMap>(options: StartWorkerO
   return new Worker<Jobs>({ ...whole, onClose, handlers, ...(names === undefined ? { handler } : {}) });
 }
 
-/** `createWorker`, at work. Add listeners at once: the first job comes a turn later. */
+/**
+ * Creates a worker and starts it. Listeners that you add synchronously afterwards miss no events.
+ * @throws InvalidArgumentError if an option is invalid
+ */
 export function startWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
   return createWorker(options).start();
 }
 
-/** What stands around it may take its time: nothing is started for an attempt that is over, or for a worker that has closed. */
+/**
+ * A wrapper may delay the call. This check prevents starting an isolate after the attempt has ended or the worker has
+ * closed.
+ */
 function unlessAborted(handler: Handler): Handler {
   return async (job, context) => {
     context.signal.throwIfAborted();

@@ -11,7 +11,7 @@ class SystemTimer implements TimerHandle {
   start(ms: number, call: () => void, unref: boolean): void {
     const rest = ms - TIMEOUT_MS_MAX;
     const next = rest > 0 ? () => this.start(rest, call, unref) : call;
-    // `setTimeout` cuts fractions off, which would call up to a millisecond early.
+    // `setTimeout` truncates fractions, so it could fire up to a millisecond early.
     this.#timeout = setTimeout(next, Math.ceil(Math.min(Math.max(ms, 0), TIMEOUT_MS_MAX)));
     if (unref) this.#timeout.unref();
   }

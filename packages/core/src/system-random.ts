@@ -6,7 +6,10 @@ export const systemRandom: Random = {
   bytes: (count) => new Uint8Array(randomBytes(count)),
 };
 
-/** For the hashes of dedupe keys, wherever a real log is read. Apart from `Random`: nothing that is stored or answered depends on it. */
+/**
+ * Seeds the in-memory hashes of dedupe keys. It is separate from `Random` because no stored data or result depends on
+ * it.
+ */
 export function newKeySeed(): number {
   return randomBytes(4).readInt32LE();
 }

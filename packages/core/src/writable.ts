@@ -1,2 +1,2 @@
-/** While it is made: an object whose optional properties are put in by name where they are known. */
+/** Removes `readonly`, for building an object one property at a time. */
 export type Writable<Value> = { -readonly [Name in keyof Value]: Value[Name] };

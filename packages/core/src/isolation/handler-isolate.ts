@@ -8,7 +8,10 @@ import { IsolateEndedError } from './isolate-ended-error.js';
 import type { FromIsolate, Notes, ToIsolate } from './isolate-messages.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
-/** Between the abort of a signal and the kill. Shorter than a worker waits, so that the end of the handler is known by then. */
+/**
+ * Delay between aborting a handler and killing its isolate. Shorter than the worker's ABORT_MS, so that the attempt has
+ * ended before the worker gives up on it.
+ */
 export const KILL_AFTER_MS = 400;
 
 export interface HandlerIsolateOptions {
@@ -26,9 +29,9 @@ interface Run {
   readonly reject: (error: unknown) => void;
 }
 
-/** One isolate with at most one attempt in it. */
+/** Manages one thread or process, which runs at most one attempt at a time. */
 export class HandlerIsolate {
-  /** Never rejects. */
+  /** Resolves when the isolate has exited. Never rejects. */
   readonly gone: Promise<IsolateEnd>;
   readonly #options: HandlerIsolateOptions;
   readonly #isolate: Isolate;
@@ -44,12 +47,12 @@ export class HandlerIsolate {
     void this.gone.then((end) => this.#ended(end));
   }
 
-  /** Another attempt may be run. */
+  /** Whether the isolate can run another attempt. */
   get isUsable(): boolean {
     return this.#isUsable;
   }
 
-  /** Resolves and rejects as the handler does, or as its end says. One attempt at a time. */
+  /** Runs one attempt and settles as the handler does. Rejects with IsolateEndedError if the isolate exits first. */
   async run(job: Job, context: JobContext): Promise<unknown> {
     const { clock, hasDefaultCodec = false } = this.#options;
     const { signal, token, attempt, worker } = context;
@@ -76,7 +79,10 @@ export class HandlerIsolate {
     }
   }
 
-  /** Tells it to end, once: a second time would call `close` of its module again. */
+  /**
+   * Asks the isolate to exit. The message is sent only once, because a second one would call the module's `close`
+   * again.
+   */
   end(): void {
     if (!this.#isUsable) return;
     this.#isUsable = false;
@@ -100,7 +106,7 @@ export class HandlerIsolate {
 
   #hear(message: FromIsolate): void {
     const run = this.#run;
-    // All else that handlers tell is short text: it can only be what this one returned.
+    // All other messages are short text, so an unreadable one must have been the handler's result.
     if (message.kind === 'unreadable') run?.resolve(new LostResult(message.why));
     if (run === undefined || message.run !== run.number) return;
     switch (message.kind) {
@@ -133,7 +139,10 @@ export class HandlerIsolate {
     }
   }
 
-  /** A handler may return without its answers. Each attempt counts its calls anew, so the next one would take them for its own. */
+  /**
+   * Drops replies to an attempt that has ended. Call numbers restart with each attempt, so the next one would mistake
+   * them for its own.
+   */
   #answer(run: Run, answer: Extract<ToIsolate, { kind: 'extended' }>): void {
     if (this.#run === run) this.#isolate.post(answer);
   }

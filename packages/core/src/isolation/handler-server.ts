@@ -7,33 +7,34 @@ import type { FromIsolate, IsolatedRun, ToIsolate } from './isolate-messages.js'
 import { IsolateNotes } from './isolate-notes.js';
 import { fromThrown, toThrown } from './thrown-errors.js';
 
-/** What a module of handlers exports. */
+/** The exports of a handler file. */
 export interface HandlerModule {
-  /** One handler for all names, or handlers by name. */
+  /** One handler for all job names, or an object of handlers by name. */
   readonly default?: unknown;
-  /** Called before the isolate ends in order. */
+  /** Called before the isolate exits gracefully. */
   readonly close?: unknown;
 }
 
 export interface HandlerServer {
   hear(message: Exclude<ToIsolate, { kind: 'end' }>): void;
-  /** Tells what the attempt has gathered of progress and lines. */
+  /** Sends the buffered progress and log lines of the current attempt. */
   flush(): void;
-  /** Never rejects. */
+  /** Calls the module's `close`. Never rejects. */
   end(): Promise<void>;
 }
 
-/** Runs the handlers of a module for whoever is at the other end, one attempt at a time. */
+/** Runs inside an isolate: loads the handler file and runs the attempts that the worker sends, one at a time. */
 export function serveHandlers(url: string, clock: Clock, tell: (message: FromIsolate) => void): HandlerServer {
   let current: Attempt | undefined;
   const loading = load(url);
-  // Whoever runs a job is told.
+  // A load error is reported with the first attempt.
   loading.catch(() => {});
   return {
     hear(message) {
       if (message.kind === 'run') {
         current = new Attempt(message, clock, tell);
-        // An abort or an answer may be on its way still. What they made the handler throw would end the next attempt.
+        // An abort or a reply may still be in transit. Ignore it from here on: an error that it caused would fail the
+        // next attempt.
         void current.run(loading).then(() => {
           current = undefined;
         });
@@ -42,7 +43,7 @@ export function serveHandlers(url: string, clock: Clock, tell: (message: FromIso
     },
     flush: () => current?.notes.flush(),
     async end() {
-      // One that did not load has told so.
+      // A load error has already been reported.
       const module = await loading.catch(() => undefined);
       try {
         if (typeof module?.close === 'function') await module.close();
@@ -56,14 +57,14 @@ export function serveHandlers(url: string, clock: Clock, tell: (message: FromIso
 async function load(url: string): Promise<HandlerModule> {
   const module: HandlerModule = await import(url);
   const exported = module.default;
-  // What a CommonJS module exports is its default; one that was compiled to that keeps its own default in there.
+  // The default import of a CommonJS module is `module.exports`. If the module was compiled from ESM, its own default
+  // export is inside that.
   const isCompiled = typeof exported === 'object' && exported !== null && '__esModule' in exported;
   return isCompiled ? (exported as HandlerModule) : module;
 }
 
 type Waiting = (thrown: unknown) => void;
 
-/** One attempt in an isolate. */
 class Attempt {
   readonly notes: IsolateNotes;
   readonly #given: IsolatedRun;
@@ -85,7 +86,7 @@ class Attempt {
     try {
       handler = handlerOf(await loading, job.name);
     } catch (error) {
-      // What failed to load is not loaded again in this thread; the next one may have more luck.
+      // Node caches a failed import, so ask the worker for a new isolate.
       this.#tell({ kind: 'threw', run, thrown: toThrown(error), broken: true });
       return;
     }
@@ -110,13 +111,16 @@ class Attempt {
     try {
       return await handler(this.#given.job, this.#context());
     } finally {
-      // A rejection that it left unhandled ends the isolate in this turn: that must cost this attempt, and not the next one.
+      // An unhandled rejection ends the isolate in this event loop turn. Wait for it, so that it fails this attempt and
+      // not the next one.
       await setImmediate();
       this.notes.flush();
     }
   }
 
-  /** The work is done: a value that cannot cross is for the worker to complain of, and no failure. */
+  /**
+   * The handler succeeded, so a result that cannot be transferred is reported as lost and does not fail the attempt.
+   */
   #return(value: unknown): void {
     const { run, hasDefaultCodec } = this.#given;
     try {
@@ -152,5 +156,5 @@ function handlerOf({ default: exported }: HandlerModule, name: string): Handler 
   const named = exported as Readonly<Record<string, unknown>> | null | undefined;
   const handler = named !== null && named !== undefined && Object.hasOwn(named, name) ? named[name] : undefined;
   if (typeof handler === 'function') return handler as Handler;
-  throw new InvalidArgumentError('job name', name, 'one that the default export of the file of handlers has');
+  throw new InvalidArgumentError('job name', name, 'a key of the default export of the handler file');
 }

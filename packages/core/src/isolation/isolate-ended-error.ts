@@ -1,10 +1,13 @@
 import { HoldfastError } from '@holdfast/contract';
 
-/** The thread or process of a handler ended before the handler did. The attempt has failed; other jobs are not touched. */
+/**
+ * The thread or process that ran a handler exited before the handler finished. The attempt fails; other jobs are not
+ * affected.
+ */
 export class IsolateEndedError extends HoldfastError {
   readonly isolation: 'thread' | 'process';
   readonly exitCode: number | undefined;
-  /** Present where a signal ended the process. */
+  /** The signal that killed the process, if any. */
   readonly signal: string | undefined;
 
   constructor(
@@ -12,12 +15,12 @@ export class IsolateEndedError extends HoldfastError {
     how: { readonly exitCode?: number | undefined; readonly signal?: string | undefined; readonly cause?: unknown },
   ) {
     const { exitCode, signal, cause } = how;
-    const end = signal === undefined ? `with exit code ${exitCode}` : `by the signal ${signal}`;
+    const end = signal === undefined ? `exited with code ${exitCode}` : `was killed by ${signal}`;
     super(
       'HANDLER_ENDED',
       'rejected',
-      `The ${isolation} of the handler ended ${end} before the handler did. The job is tried again as after any other ` +
-        'failure; look for process.exit, an error that nobody caught, or too little memory.',
+      `The handler's ${isolation} ${end} before the handler finished. This counts as a failed attempt. ` +
+        'Check for process.exit(), uncaught errors and lack of memory.',
       cause === undefined ? undefined : { cause },
     );
     this.isolation = isolation;

@@ -5,7 +5,7 @@ import { serveHandlers } from './handler-server.js';
 import type { FromIsolate, IsolateStart, ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
-/** The entry of a thread or a process that runs handlers for another one. */
+/** Entry point of a thread or child process that runs handlers for a worker. */
 if (isMainThread) startInProcess();
 else startInThread();
 
@@ -21,11 +21,13 @@ function startInThread(): void {
     if (message.kind === 'end') void server.end().then(() => process.exit());
     else server.hear(message);
   };
-  // Whoever sent what cannot be read waits for an answer: the end of this thread is one.
+  // The worker is waiting for a reply to the unreadable message. Crashing the thread makes the attempt fail instead of
+  // hang.
   const refuse = (error: Error) => {
     throw error;
   };
-  // Anew with all that is told, because a handler may have taken off every listener there is. A port has the same one once only.
+  // Called before every outgoing message, because a handler may have removed all listeners. A port ignores a listener
+  // that it already has.
   const listen = () => {
     port.on('message', hear);
     port.on('messageerror', refuse);
@@ -35,27 +37,29 @@ function startInThread(): void {
 
 function startInProcess(): void {
   const [, , module = '', parent] = process.argv;
-  // A terminal and systemd send these to all processes of a service. How long a job may go on then is for its worker to say.
+  // Terminals and systemd send these signals to all processes of a service. The worker decides how long a job may
+  // continue.
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, systemClock, (message) => {
     listen();
     tell(message);
   });
   process.on('exit', server.flush);
-  // Nothing may block this thread before the other one runs.
+  // Handlers must not start, and possibly block this thread, before the watchdog thread runs.
   const watched = watchParent(Number(parent));
   const hear = (message: unknown) => {
-    const heard = message as ToIsolate; // what the other end of this channel sends
+    const heard = message as ToIsolate; // Only the worker writes to this channel.
     void watched.then(() => {
       if (heard.kind === 'end') void server.end().then(() => process.exit());
       else server.hear(heard);
     });
   };
-  // As above. Node's own listeners, which keep a process that listens alive, may be off too.
+  // Called before every outgoing message, because a handler may have removed all listeners, including Node's own that
+  // keep the process alive.
   const listen = () => {
     if (process.listeners('message').includes(hear)) return;
     process.on('message', hear);
-    // Nobody may work on for a worker that is gone: its jobs run elsewhere already.
+    // Exit with the worker's process: its jobs may already be running elsewhere.
     process.on('disconnect', end);
     process.on('uncaughtExceptionMonitor', tellUncaught);
     process.channel?.ref();
@@ -71,12 +75,18 @@ function tellUncaught(error: unknown): void {
   tell({ kind: 'uncaught', run: 0, thrown: toThrown(error) });
 }
 
-/** A result goes as bytes: what the channel itself cannot read is thrown in the parent, where nobody can catch it. */
+/**
+ * Serializes results itself: if the IPC channel failed to deserialize one, it would throw in the parent where nothing
+ * can catch it.
+ */
 function tell(message: FromIsolate): void {
   process.send?.(message.kind === 'returned' ? { ...message, value: serialize(message.value) } : message);
 }
 
-/** A handler that blocks this thread hears no `disconnect`: then another thread notices that the parent is gone. Resolves once that runs. */
+/**
+ * Starts a watchdog thread that notices the parent's exit even while a handler blocks this thread. Resolves once it
+ * runs.
+ */
 function watchParent(workerData: number): Promise<void> {
   const watcher = new Worker(new URL('./parent-watch.js', import.meta.url), { workerData, execArgv: [] });
   watcher.unref();

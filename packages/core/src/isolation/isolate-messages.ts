@@ -1,15 +1,15 @@
 import type { AbortReason, JobError } from '@holdfast/contract';
 import type { Job, JobContext } from '../queue/worker/handler.js';
 
-/** What an isolate is told when it is started. */
+/** The startup data of an isolate. */
 export interface IsolateStart {
-  /** URL of the module with the handlers. */
+  /** URL of the handler file. */
   readonly module: string;
 }
 
-/** An attempt as it is handed over: what of its context is plain data. */
+/** The cloneable part of an attempt. */
 export interface IsolatedRun {
-  /** Counts up within an isolate: what comes later from an attempt that is over is told from the present one by it. */
+  /** Sequence number within the isolate. Identifies late messages from an earlier attempt. */
   readonly run: number;
   readonly job: Job;
   /** The worker uses the default codec, so the result is reduced to what that codec stores before it is cloned. */
@@ -20,44 +20,46 @@ export interface IsolatedRun {
 export type ToIsolate =
   | ({ readonly kind: 'run' } & IsolatedRun)
   | { readonly kind: 'abort'; readonly reason: AbortReason }
-  /** Answers an extension; with what was thrown where that failed. */
+  /** The reply to `extend`. `thrown` is present if the extension failed. */
   | { readonly kind: 'extended'; readonly call: number; readonly thrown?: Thrown }
-  /** Nothing will be run any more: tidy up and end. */
+  /** Clean up and exit. */
   | { readonly kind: 'end' };
 
-/** What a handler has told since the last message of this kind. */
+/** The progress and log lines that a handler reported since the previous message. */
 export interface Notes {
-  /** The last one, as the JSON that was checked: a clone may differ, and would be refused where no handler catches it. */
+  /**
+   * The latest progress as validated JSON. A structured clone could differ from it and fail validation in the worker.
+   */
   readonly progress: string | undefined;
   /** Why a progress value could not be encoded. */
   readonly progressError?: Thrown;
   readonly lines: readonly string[];
-  /** So many came before these lines, and would not be kept beside them. */
+  /** How many earlier lines were dropped because of the log limit. */
   readonly droppedLines: number;
 }
 
 export type FromIsolate = { readonly run: number } & (
   | { readonly kind: 'returned'; readonly value: unknown }
-  /** It returned, but what it returned cannot be brought here; `why` is what the system says of it. */
+  /** The handler returned, but its result cannot be transferred. `why` is the serialization error. */
   | { readonly kind: 'lostResult'; readonly why: string }
-  /** `broken`: the isolate is good for nothing, because its module could not be loaded. */
+  /** `broken` means that the isolate must be replaced, because it could not load the handler. */
   | { readonly kind: 'threw'; readonly thrown: Thrown; readonly broken?: boolean }
   | ({ readonly kind: 'notes' } & Notes)
   | { readonly kind: 'extend'; readonly call: number; readonly leaseMs: number | undefined }
-  /** Nobody caught it: the isolate ends now. */
+  /** An uncaught error. The isolate is about to exit. */
   | { readonly kind: 'uncaught'; readonly thrown: Thrown }
-  /** In place of a message that came, but could not be read on this side; `why` is what the system says of it. */
+  /** Stands in for a message that arrived but could not be deserialized. `why` is the error message. */
   | { readonly kind: 'unreadable'; readonly why: string }
 );
 
-/** A handler can post on the same way, whatever it likes. */
+/** Filters out messages that a handler posts on the same channel. */
 export function isFromIsolate(message: unknown): message is FromIsolate {
   return typeof message === 'object' && message !== null && 'run' in message && 'kind' in message;
 }
 
-/** What was thrown, as plain data: what a worker makes of an error is all that crosses. */
+/** A thrown value as plain data, reduced to what the worker needs. */
 export type Thrown =
   | { readonly kind: 'error' | 'unrecoverable' | 'cancelJob'; readonly error: JobError }
   | { readonly kind: 'retryAfter' | 'snooze'; readonly error: JobError; readonly delayMs: number }
-  /** The reason of the signal, or its echo. */
+  /** The abort reason of the signal, or an error that it caused. */
   | { readonly kind: 'aborted' };

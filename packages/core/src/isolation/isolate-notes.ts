@@ -4,16 +4,19 @@ import { logLineText, progressJson } from '../queue/worker/note-text.js';
 import type { Notes, Thrown } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
-/** So many calls in a row are told one by one, so that a crash takes none of them with it. */
+/** A burst of this many calls is sent without buffering, so that a crash loses none of them. */
 export const AT_ONCE_MAX = 50;
-/** Beyond those, one message goes in this time. */
+/** After the burst, at most one message is sent in this interval. */
 export const GATHER_MS = 100;
 
-/** Brings what a handler tells to its worker, in so few messages that a call for each row of a loop holds up nobody. */
+/** Sends a handler's progress and log lines to its worker, rate-limited so that a call in a tight loop is cheap. */
 export class IsolateNotes {
   readonly #clock: Clock;
   readonly #tell: (notes: Notes) => void;
-  /** On the monotonic clock: from when a call is told at once. Each has its own, so that much progress holds back no line. */
+  /**
+   * Monotonic time from which the next call is sent immediately. Separate for each kind, so that frequent progress does
+   * not delay log lines.
+   */
   readonly #freeAtMs = { progress: Number.NEGATIVE_INFINITY, log: Number.NEGATIVE_INFINITY };
   #progress: string | undefined;
   #progressError: Thrown | undefined;
@@ -44,7 +47,7 @@ export class IsolateNotes {
     this.#tellInTime('log');
   }
 
-  /** Tells what is gathered, if anything is. */
+  /** Sends whatever is buffered. */
   flush(): void {
     if (this.#timer !== undefined) this.#clock.clearTimer(this.#timer);
     this.#timer = undefined;
@@ -58,14 +61,14 @@ export class IsolateNotes {
     this.#tell({ ...notes, ...rejected });
   }
 
-  /** Each call looks at the clock, because no timer runs while a handler computes. */
+  /** Checks the clock on every call, because timers do not fire during synchronous work. */
   #tellInTime(call: 'progress' | 'log'): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs < this.#freeAtMs[call]) {
       this.#timer ??= this.#clock.setTimer(GATHER_MS, () => this.flush(), true);
       return;
     }
-    // Time without a call is saved up, for AT_ONCE_MAX calls at most.
+    // A token bucket: idle time earns up to BURST_MAX immediate calls.
     this.#freeAtMs[call] = Math.max(this.#freeAtMs[call], nowMs - (AT_ONCE_MAX - 1) * GATHER_MS) + GATHER_MS;
     this.flush();
   }

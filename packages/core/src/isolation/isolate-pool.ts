@@ -2,14 +2,14 @@ import { endsWithin } from '../queue/delays.js';
 import type { Handler, Job, JobContext } from '../queue/worker/handler.js';
 import { HandlerIsolate, type HandlerIsolateOptions } from './handler-isolate.js';
 
-/** One that had nothing to do for so long is ended. */
+/** An isolate is stopped after being idle for this long. */
 const IDLE_MS = 60_000;
-/** What is told to end has this long for it. */
+/** Time for a graceful exit before the isolate is killed. */
 const END_MS = 400;
 
 /**
- * Runs handlers in isolates, one attempt at a time in each. As many are started as attempts come at once, which is for the caller to
- * bound; they are used again, the one that was used last first.
+ * Runs each attempt in an isolate of its own, reusing the most recently used idle one. The pool has no size limit: the
+ * worker's concurrency bounds it.
  */
 export class IsolatePool {
   readonly #options: HandlerIsolateOptions;
@@ -22,12 +22,12 @@ export class IsolatePool {
 
   readonly handler: Handler = (job, context) => this.#run(job, context);
 
-  /** Isolates there are, at work or idle. */
+  /** The number of isolates, busy or idle. */
   get size(): number {
     return this.#all.size;
   }
 
-  /** Ends all isolates: in order, and those that do not end at once. Never rejects. */
+  /** Stops all isolates, and kills those that do not exit in time. Never rejects. */
   async close(): Promise<void> {
     const all = [...this.#all];
     this.#idle.length = 0;

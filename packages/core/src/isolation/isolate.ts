@@ -1,20 +1,19 @@
 import type { FromIsolate, Thrown, ToIsolate } from './isolate-messages.js';
 
-/** How an isolate ended. */
 export interface IsolateEnd {
   readonly exitCode?: number;
   readonly signal?: string;
-  /** What nobody caught, where that is known. */
+  /** The uncaught error that ended the isolate, if known. */
   readonly uncaught?: Thrown;
 }
 
-/** A thread or process with a module of handlers in it. It keeps nobody's process alive. */
+/** A thread or child process that runs handlers. It does not keep the parent process alive. */
 export interface Isolate {
-  /** Resolves, never rejects, when it is gone and its last message was heard. */
+  /** Resolves after the isolate has exited and its last message was delivered. Never rejects. */
   readonly gone: Promise<IsolateEnd>;
-  /** @throws what the system says of a value that cannot cross */
+  /** @throws if the message cannot be cloned */
   post(message: ToIsolate): void;
-  /** Ends it at once, whatever it is doing. */
+  /** Ends the isolate immediately, even if it is blocked. */
   kill(): void;
 }
 

@@ -9,16 +9,20 @@ import { IsolatePool } from './isolate-pool.js';
 import { processIsolates } from './process-isolate.js';
 import { threadIsolates } from './thread-isolate.js';
 
-/** Handlers that run outside of this thread: see docs/guides/isolation.md. */
+/** Options for running handlers outside the worker's thread. See docs/guides/isolation.md. */
 export interface IsolationOptions {
   /**
-   * `thread`: they cannot block this thread, and one that does not end is killed. `process`: nor can they end this process, or take its
-   * memory with them. As many as `concurrency` at most.
+   * Where the handlers of `file` run. With `thread` they cannot block the event loop and are killed if they ignore an
+   * abort. With `process` a crash or memory exhaustion cannot take down the application either. At most `concurrency`
+   * threads or processes run at a time. Default: no isolation.
    */
   readonly isolation?: 'thread' | 'process' | undefined;
-  /** The module with the handlers, as a `file:` URL or an absolute path. Its default export is a handler for all names, or handlers by name. */
+  /**
+   * The handler file, as a `file:` URL or an absolute path. Its default export is one handler for all job names, or an
+   * object of handlers by name.
+   */
   readonly file?: string | URL | undefined;
-  /** The names that the file handles. Default: all that have no handler here. */
+  /** The job names that `file` handles. Default: all names that are not in `handlers`. */
   readonly names?: readonly string[] | undefined;
 }
 
@@ -28,7 +32,7 @@ export interface IsolatedHandlers {
 }
 
 /**
- * `undefined` where nothing is to be isolated. Nothing is started before the first job comes.
+ * Returns a handler that runs jobs in isolates, or `undefined` if isolation is off. Isolates start on demand.
  * @throws InvalidArgumentError
  */
 export function isolatedHandlers(
@@ -39,12 +43,13 @@ export function isolatedHandlers(
   const { isolation, file, names } = options;
   if (isolation === undefined) {
     if (file !== undefined)
-      throw new InvalidArgumentError('isolation', isolation, 'thread or process, for a file of handlers');
-    if (names !== undefined) throw new InvalidArgumentError('names', names, 'absent without a file of handlers');
+      throw new InvalidArgumentError('isolation', isolation, '"thread" or "process" when file is set');
+    if (names !== undefined)
+      throw new InvalidArgumentError('names', names, 'omitted unless isolation and file are set');
     return undefined;
   }
   if (isolation !== 'thread' && isolation !== 'process') {
-    throw new InvalidArgumentError('isolation', isolation, 'thread or process');
+    throw new InvalidArgumentError('isolation', isolation, '"thread" or "process"');
   }
   const module = moduleUrl(file);
   const entry = threadEntry('../isolation/isolate-entry.js', import.meta.url);
@@ -60,6 +65,6 @@ function moduleUrl(file: string | URL | undefined): string {
   throw new InvalidArgumentError(
     'file',
     file,
-    "a file: URL or an absolute path: new URL('./handlers.js', import.meta.url)",
+    "a file: URL or an absolute path, such as new URL('./handlers.js', import.meta.url)",
   );
 }

@@ -1,8 +1,8 @@
 import { workerData } from 'node:worker_threads';
 
-/** The entry of a thread that ends its process when the process that started it is gone. */
+/** Entry point of a watchdog thread that kills its process once the parent process has exited. */
 const EVERY_MS = 1000;
-/** Told, not asked for: it may be gone before this thread runs. */
+/** Passed in rather than read from `process.ppid`, because the parent may have exited before this thread started. */
 const parent: number = workerData;
 
 setInterval(() => {

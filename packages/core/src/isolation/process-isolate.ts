@@ -5,7 +5,7 @@ import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type FromIsolate, isFromIsolate, type Thrown, type ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
-/** Isolates that are processes of their own. What they print goes where this process prints. */
+/** Starts isolates as child processes that share this process's stdout and stderr. */
 export function processIsolates(entry: string, module: string): StartIsolate {
   return (hear) => {
     const child = fork(entry, [module, String(process.pid)], {
@@ -23,7 +23,7 @@ export function processIsolates(entry: string, module: string): StartIsolate {
     });
     const isolate: Isolate = {
       gone: goneOf(child).then((end) => (uncaught === undefined ? end : { ...end, uncaught })),
-      // One that is gone hears nothing, which its end says.
+      // Send errors are ignored: `gone` reports that the child has exited.
       post: (message: ToIsolate) => {
         if (child.connected) child.send(message, () => {});
       },
@@ -33,7 +33,7 @@ export function processIsolates(entry: string, module: string): StartIsolate {
   };
 }
 
-/** Reading takes more stack than writing, so a result may come that is too deep. */
+/** Deserializing needs more stack than serializing, so a deeply nested result can fail here. */
 function readResult({ run, value }: Extract<FromIsolate, { kind: 'returned' }>): FromIsolate {
   try {
     return { kind: 'returned', run, value: deserialize(value as Uint8Array) };
@@ -42,7 +42,7 @@ function readResult({ run, value }: Extract<FromIsolate, { kind: 'returned' }>):
   }
 }
 
-/** Those of Node that a child may have too. */
+/** Returns the Node options that are safe to pass to a child. */
 export function inheritedArguments(execArgv: readonly string[]): string[] {
   return execArgv.filter((argument, index) => {
     if (NOT_INHERITED.test(argument)) return false;
@@ -50,16 +50,19 @@ export function inheritedArguments(execArgv: readonly string[]): string[] {
   });
 }
 
-/** What a debugger listens on is taken by this process; and what kind of code would be evaluated. */
+/** Debugger options, whose port this process already uses, and options that evaluate code. */
 const NOT_INHERITED = /^--(inspect|input-type=|eval=|print=)/;
-/** The word behind these goes with them: a child would run it instead of its own entry. */
+/**
+ * The same kinds of option with a separate value. The value must be dropped too, or the child would run it as its
+ * script.
+ */
 const WITH_VALUE = /^(-e|--eval|-p|--print|-pe|--input-type|--inspect-port|--inspect-publish-uid)$/;
 
-/** Its exit and the end of its messages come in no order. */
+/** Waits for both `exit` and `disconnect`, which arrive in either order. */
 async function goneOf(child: ChildProcess): Promise<IsolateEnd> {
   const silent = new Promise<void>((resolve) => child.once('disconnect', resolve));
   const end = await new Promise<IsolateEnd>((resolve) => {
-    // Mostly one that the system did not start: then there is no exit, and this says why.
+    // Usually a failed spawn, after which there is no `exit` event.
     child.once('error', (error) => resolve({ exitCode: -1, uncaught: toThrown(error) }));
     child.once('exit', (exitCode, signal) => {
       resolve(signal === null ? { exitCode: exitCode ?? -1 } : { signal });

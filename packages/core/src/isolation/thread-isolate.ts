@@ -3,7 +3,7 @@ import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { type IsolateStart, isFromIsolate, type ToIsolate } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
-/** Isolates that are threads of this process. */
+/** Starts isolates as worker threads. */
 export function threadIsolates(entry: string, module: string): StartIsolate {
   return (hear) => {
     const workerData: IsolateStart = { module };
@@ -12,7 +12,7 @@ export function threadIsolates(entry: string, module: string): StartIsolate {
       if (isFromIsolate(message)) hear(message);
     });
     worker.on('messageerror', (error) => hear({ kind: 'unreadable', run: 0, why: error.message }));
-    // After the listeners: the first one for messages holds the process again.
+    // Must come after the listeners, because adding a `message` listener references the thread again.
     worker.unref();
     const isolate: Isolate = {
       gone: goneOf(worker),

@@ -11,7 +11,7 @@ import { toJobError } from '../queue/errors/job-error.js';
 import { isCausedByAbort, isUnrecoverable } from '../queue/worker/outcome.js';
 import type { Thrown } from './isolate-messages.js';
 
-/** Plain data of what a handler threw. Never throws, whatever it is. */
+/** Converts any thrown value to plain data. Never throws. */
 export function toThrown(thrown: unknown, aborted?: JobAbortedError): Thrown {
   if (isCausedByAbort(thrown, aborted)) return { kind: 'aborted' };
   const error = toJobError(thrown);
@@ -26,7 +26,7 @@ function ofClass(thrown: unknown, error: JobError): Thrown {
   return { kind: 'error', error };
 }
 
-/** The same to the worker as what was thrown. */
+/** Rebuilds an error that the worker treats like the original. */
 export function fromThrown(thrown: Thrown, aborted: unknown): unknown {
   switch (thrown.kind) {
     case 'aborted':
@@ -44,7 +44,7 @@ export function fromThrown(thrown: Thrown, aborted: unknown): unknown {
   }
 }
 
-/** With the class, message and stack that it had on the other side; the stack has its causes too. */
+/** Restores the original class name, message and stack. The stack already includes the causes. */
 function named<Kind extends Error>(error: Kind, { class: name, message, stack }: JobError): Kind {
   return Object.assign(error, { name, message, stack: stack ?? `${name}: ${message}` });
 }

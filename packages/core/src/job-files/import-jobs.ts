@@ -20,7 +20,7 @@ export interface ImportOptions {
   readonly preview: boolean;
   /** Accepts a new queue whose name is a near miss of an existing one. */
   readonly allowSimilarQueues?: boolean;
-  /** A further check, such as the queue's schema. A `HoldfastError` from it becomes an error of the line. */
+  /** An additional check, such as the queue's schema. A `HoldfastError` that it throws is reported for that line. */
   readonly validate?: (job: NewJob) => Promise<void>;
 }
 
@@ -76,7 +76,7 @@ async function checkFile(
 async function jobProblem(job: NewJob, queues: readonly string[], options: ImportOptions): Promise<string | undefined> {
   const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
   if (similar !== undefined)
-    return `There is no queue ${JSON.stringify(job.queue)}. Did you mean ${JSON.stringify(similar)}?`;
+    return `Unknown queue ${JSON.stringify(job.queue)}. Did you mean ${JSON.stringify(similar)}?`;
   try {
     await options.validate?.(job);
     return undefined;

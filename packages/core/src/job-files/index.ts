@@ -1,4 +1,4 @@
-/** Export and import of jobs over any `JobStore`, shared by the admin API and the command. Unstable. */
+/** Export and import of jobs over any `JobStore`, shared by the admin API and the CLI. Unstable. */
 export { type ExportFormat, type ExportOptions, exportJobs } from './export-jobs.js';
 export { type ImportOptions, importJobs } from './import-jobs.js';
 export type { ImportSource } from './import-lines.js';

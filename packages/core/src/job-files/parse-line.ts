@@ -67,7 +67,7 @@ function parseObject(text: string): Fields {
   }
 }
 
-/** `JSON.parse` rounds a 64-bit id without notice. */
+/** `JSON.parse` would silently round a 64-bit id. */
 function rejectInexactNumbers(json: string): void {
   for (const [token] of json.matchAll(STRING_OR_NUMBER)) {
     if (token.startsWith('"')) continue;

@@ -1,4 +1,4 @@
-/** Characters that a terminal acts on, that reorder text, or that editors take for line ends. Line feeds stay. */
+/** Terminal control characters, bidirectional overrides and Unicode line separators. Line feeds are allowed. */
 const UNPRINTABLE = /[^\P{Cc}\n]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
 
 /** Writes unprintable characters as `\u` escapes. Applied to JSON, it leaves the value unchanged. */

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 
-/** The largest payload with every character escaped twice fits. */
+/** Large enough for the largest payload with every character escaped twice. */
 const LINE_LENGTH_MAX = 8 * 1024 * 1024;
 
 /** A line of a file, numbered from 1, or why it cannot be read. */
@@ -71,7 +71,7 @@ class LineSplitter {
     return { line: this.line, problem: 'The file ends in the middle of a UTF-16 character. Save it again.' };
   }
 
-  /** One character for each code unit: for UTF-8, each byte. */
+  /** Returns one character for each code unit, which in UTF-8 is a byte. */
   #codeUnits(chunk: Uint8Array): string {
     const bytes = Buffer.concat([this.#oddByte, chunk]);
     if (this.#encoding === 'utf-8') return bytes.toString('latin1');
@@ -83,7 +83,7 @@ class LineSplitter {
   #takeLine(): TextLine {
     const [line, text] = [this.line++, this.#decode(this.#pending)];
     this.#pending = '';
-    // A byte order mark can start any line: files are concatenated.
+    // In concatenated files a byte order mark can start any line.
     if (text !== undefined) return { line, text: text.replace(/^\ufeff/, '') };
     const encoding = this.#encoding === 'utf-8' ? 'UTF-8' : 'UTF-16';
     return { line, problem: `The line is not valid ${encoding}. Save the file as UTF-8.` };

@@ -2,26 +2,26 @@ import type { JobMap } from '../queue/producer/job-options.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
 
-/** `mysql2/promise`: a connection after `beginTransaction`. */
+/** A `mysql2/promise` connection on which `beginTransaction` was called. */
 export interface MysqlOutboxConnection {
   query(text: string, values: ColumnValue[]): Promise<readonly [unknown, ...unknown[]]>;
 }
 
-/** `mysql2/promise`: a connection that is lent by a pool. */
+/** A connection borrowed from a `mysql2/promise` pool. */
 interface MysqlPoolConnection extends MysqlOutboxConnection {
   release(): void;
   destroy(): void;
 }
 
-/** `mysql2/promise`: the application's `Pool`. */
+/** A `mysql2/promise` `Pool`. */
 export interface MysqlOutboxPool {
   getConnection(): Promise<MysqlPoolConnection>;
 }
 
 /**
- * An outbox in MySQL 8.0.13, MariaDB 10.6, or newer.
- * @param pool The application's own; it stays the application's to end.
- * @throws InvalidArgumentError when the table could not be named in a statement.
+ * Creates an outbox on a table in MySQL 8.0.13+ or MariaDB 10.6+. See docs/recipes/outbox.md.
+ * @param pool The application's pool. The outbox never closes it.
+ * @throws InvalidArgumentError if the table name is invalid
  */
 export function mysqlOutbox<Jobs extends object = JobMap>(
   pool: MysqlOutboxPool,
@@ -31,17 +31,17 @@ export function mysqlOutbox<Jobs extends object = JobMap>(
   return new TableOutbox<MysqlOutboxConnection, Jobs>(
     {
       table,
-      // Of a small table these servers would rather read every row, and stand before those that another relay is carrying.
+      // The optimizer prefers a full scan of a small table, which would block on rows that another relay has locked.
       byId: `${table} FORCE INDEX (PRIMARY)`,
-      // For many ids a DELETE with a list of them reads the whole table even so. A table under another name would have to be in the database that
-      // the connection has chosen.
+      // With many ids, `DELETE ... WHERE id IN` scans the table despite the hint. The table has no alias, because an
+      // alias would be resolved in the connection's default database.
       removal: (ids) => ({
         text:
           `DELETE ${table} FROM JSON_TABLE(?, '$[*]' COLUMNS (id bigint PATH '$')) AS carried ` +
           `STRAIGHT_JOIN ${table} FORCE INDEX (PRIMARY) ON ${table}.id = carried.id`,
         values: [`[${ids.join(',')}]`],
       }),
-      // In the usual level the lock of the rows is one of the gap behind them, too: nobody could write into the outbox meanwhile.
+      // REPEATABLE READ would also lock the gap after the selected rows, which blocks inserts into the outbox.
       begin: ['SET TRANSACTION ISOLATION LEVEL READ COMMITTED', 'START TRANSACTION'],
       place: () => '?',
       connect: async () => sessionOf(await pool.getConnection()),
@@ -52,7 +52,7 @@ export function mysqlOutbox<Jobs extends object = JobMap>(
   );
 }
 
-/** What makes the table of an outbox where there is none. */
+/** Returns the `CREATE TABLE IF NOT EXISTS` statement for an outbox table. */
 export function mysqlOutboxTable(table: string): string {
   return `CREATE TABLE IF NOT EXISTS ${quotedTable(table, '`')} (
   id bigint AUTO_INCREMENT PRIMARY KEY,

@@ -13,21 +13,22 @@ import {
 import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
 import { checkJobOptions, type JobOptions, jobWith } from '../queue/producer/job-options.js';
 
-/** What is written into the three columns of a row. */
+/** The column values of a new outbox row. */
 export type NewRow = readonly [name: string, payload: string, options: string | null];
 
 const NOTHING_BESIDE: ReadonlySet<string> = new Set();
 
 /**
- * Looks at a job as a store would, so that a mistake is told to who makes it, and not to the relay when the transaction is long committed.
+ * Validates a job as a store would, so that the caller sees a mistake before the commit, not the relay after it.
  * @throws InvalidJobError, PayloadNotJsonError, InvalidArgumentError
  */
 export function newRow(codec: PayloadCodec, name: string, payload: unknown, options: JobOptions = {}): NewRow {
   checkJobOptions(options, 0, NOTHING_BESIDE);
   const text = codec.encode(payload, 'payload');
-  if (typeof text !== 'string') throw new InvalidArgumentError('codec', 'one that makes bytes', 'one that makes texts');
+  if (typeof text !== 'string')
+    throw new InvalidArgumentError('codec', 'a binary codec', 'a codec that returns strings');
   checkPayload(text, 0);
-  // The queue is not known here, and has checked its own name. By name, since options may come from wherever an object has them.
+  // The queue is unknown here and validates its own name. `jobWith` also picks up inherited options.
   const { queue, name: _name, payload: _payload, ...rest } = jobWith({ queue: 'any', name, payload: text }, options);
   const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, backoff = DEFAULT_BACKOFF } = rest;
   checkedShape({ queue, name, priority, maxAttempts, backoff }, 0);

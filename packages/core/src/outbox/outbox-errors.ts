@@ -1,6 +1,9 @@
 import { HoldfastError } from '@holdfast/contract';
 
-/** The database or the store failed. No row is lost: all that were not carried over for certain are tried again, under the same request ids. */
+/**
+ * The outbox's database or the job store failed. No row is lost: every row that was not confirmed is retried with the
+ * same request id.
+ */
 export class OutboxFailedError extends HoldfastError {
   readonly queue: string;
 
@@ -8,20 +11,24 @@ export class OutboxFailedError extends HoldfastError {
     super(
       'OUTBOX_FAILED',
       'unknown',
-      `The outbox of the queue ${JSON.stringify(queue)} was not carried over: ${reasonOf(cause)} Its rows are kept and tried again, at least every 5 ` +
-        'seconds; this is not told again before it has succeeded. See that the database and the store can be reached.',
+      `Failed to relay the outbox of queue ${JSON.stringify(queue)}: ${reasonOf(cause)} The rows are kept and retried ` +
+        'at least every 5 seconds, and further failures are not reported until a retry succeeds. ' +
+        'Check that the database and the store are reachable.',
       { cause },
     );
     this.queue = queue;
   }
 }
 
-/** The queue does not take a row as it is. It stays in the table, marked, and those behind it go on. */
+/**
+ * The queue rejected an outbox row. The row stays in the table with the reason in its `refused` column, and later rows
+ * are still relayed.
+ */
 export class OutboxRowRefusedError extends HoldfastError {
   readonly queue: string;
   readonly requestId: string;
   readonly jobName: string;
-  /** What the queue has against it: what is kept beside the row. */
+  /** Why the queue rejected the row. This is the text in the `refused` column. */
   readonly because: string;
 
   constructor(queue: string, row: { readonly requestId: string; readonly name: string }, cause: unknown) {
@@ -29,8 +36,8 @@ export class OutboxRowRefusedError extends HoldfastError {
     super(
       'OUTBOX_ROW_REFUSED',
       'rejected',
-      `The queue ${JSON.stringify(queue)} does not take the ${JSON.stringify(row.name)} job of the outbox with the request id ${row.requestId}: ${because} The ` +
-        `row is kept, with this in its column "refused". ${nextStepOf(cause)}`,
+      `Queue ${JSON.stringify(queue)} rejected the outbox job ${JSON.stringify(row.name)} with request id ` +
+        `${row.requestId}: ${because} The row is kept with this reason in its "refused" column. ${nextStepOf(cause)}`,
       { cause },
     );
     this.queue = queue;
@@ -40,18 +47,22 @@ export class OutboxRowRefusedError extends HoldfastError {
   }
 }
 
-/** A row whose request is known was carried before; what the queue adds by itself was another then. Nothing that is tried again mends that. */
+/**
+ * A request mismatch usually means that the row was already enqueued with other queue defaults. Retrying cannot fix
+ * that.
+ */
 function nextStepOf(cause: unknown): string {
   if (cause instanceof HoldfastError && cause.code === 'REQUEST_MISMATCH') {
     return (
-      'Its request was stored before: mostly this row, which could not be deleted then, under other defaults of the queue. In that case the job is in the queue: delete the row. ' +
-      'Where you give out request ids yourself, and this one belongs to another job, give the row a new one and set "refused" to null.'
+      'This request id was already used, probably when this row was enqueued with other queue defaults but could ' +
+      'not be deleted. In that case the job is in the queue: delete the row. If you assign request ids yourself ' +
+      'and this one belongs to another job, give the row a new id and set "refused" to null.'
     );
   }
-  return 'Mend or delete it; set "refused" to null to have it tried at once.';
+  return 'Fix the row and set "refused" to null to retry it now, or delete it.';
 }
 
-/** A sentence. An error of many, as for an address that stands for two, may have no message of its own. */
+/** Describes an error as a sentence. An AggregateError, as from a host with two addresses, may have no message. */
 function reasonOf(error: unknown): string {
   const text = error instanceof Error ? error.message || ownCode(error) : String(error);
   return /[.!?]$/.test(text) ? text : `${text}.`;

@@ -6,7 +6,7 @@ import type { JobOptions } from '../queue/producer/job-options.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
 import { OutboxFailedError, OutboxRowRefusedError } from './outbox-errors.js';
 
-/** What a relay asks of a queue: any `Queue` will do. */
+/** The part of `Queue` that a relay uses. */
 export interface OutboxQueue {
   readonly name: string;
   enqueue(name: string, payload: unknown, options: JobOptions & { readonly requestId: string }): Promise<unknown>;
@@ -15,13 +15,19 @@ export interface OutboxQueue {
 export interface OutboxRelayOptions {
   readonly queue: OutboxQueue;
   readonly outbox: Outbox;
-  /** How often to look without being woken: for what a crash left, and for what other processes wrote. Default: 5 seconds. */
+  /**
+   * Polling interval in milliseconds. Polling finds rows that were left by a crash or written by other processes.
+   * Default: 5,000.
+   */
   readonly lookEveryMs?: number;
-  /** Most rows in one transaction. Default: 100. */
+  /** Maximum number of rows in one transaction, from 1 to 1,000. Default: 100. */
   readonly rowsMax?: number;
-  /** How often rows that were refused are tried again; they are at the start, too. Default: an hour. */
+  /**
+   * Interval in milliseconds at which rejected rows are retried. They are also retried at startup. Default: 3,600,000
+   * (one hour).
+   */
   readonly retryRefusedEveryMs?: number;
-  /** Told of each row that is refused, and once of each time that the database or the store fails until it succeeds again. */
+  /** Called for each rejected row, and once for each outage of the database or the store. */
   readonly onError: (error: OutboxFailedError | OutboxRowRefusedError) => void;
   readonly clock: Clock;
 }
@@ -31,12 +37,15 @@ const ROWS = 100;
 const ROWS_MAX = 1000;
 const RETRY_REFUSED_EVERY_MS = 3_600_000;
 const EVERY_MS_MAX = 86_400_000;
-/** Of payloads that are enqueued at once. A log refuses all calls while too much waits for its disk, and would do so at each try of the same rows. */
+/**
+ * Limits the payloads that are enqueued concurrently. The log store rejects enqueues while its backlog is too large,
+ * and would do so on every retry of the same rows.
+ */
 const CHARACTERS_AT_ONCE = 8 * 1024 * 1024;
 
 /**
- * Carries jobs from an outbox into a queue, one batch after the other. Any number of relays, in any number of processes, may stand beside each other over
- * one table.
+ * Moves jobs from an outbox into a queue, one batch at a time. Any number of relays, in any number of processes, can
+ * share one table.
  */
 export class OutboxRelay {
   readonly #queue: OutboxQueue;
@@ -47,14 +56,14 @@ export class OutboxRelay {
   readonly #onError: OutboxRelayOptions['onError'];
   readonly #clock: Clock;
   #retryRefusedAtMs = 0;
-  /** In a row. */
+  /** Consecutive failures. */
   #failures = 0;
   #woken = false;
   #closed = false;
   #rest = new AbortController();
   #work: Promise<void> = Promise.resolve();
 
-  /** @throws InvalidArgumentError naming the option. */
+  /** @throws InvalidArgumentError if an option is invalid */
   static start(options: OutboxRelayOptions): OutboxRelay {
     const relay = new OutboxRelay(options);
     relay.#work = relay.#run();
@@ -64,7 +73,7 @@ export class OutboxRelay {
   private constructor(options: OutboxRelayOptions) {
     const { lookEveryMs = LOOK_EVERY_MS, rowsMax = ROWS, retryRefusedEveryMs = RETRY_REFUSED_EVERY_MS } = options;
     if (typeof options.onError !== 'function') {
-      throw new InvalidArgumentError('onError', options.onError, 'a function: nobody else hears of failures');
+      throw new InvalidArgumentError('onError', options.onError, 'a function, or failures would go unreported');
     }
     checkInteger('rowsMax', rowsMax, 1, ROWS_MAX);
     this.#lookEveryMs = checkedMs('lookEveryMs', lookEveryMs, 1, EVERY_MS_MAX);
@@ -77,13 +86,19 @@ export class OutboxRelay {
     this.#retryRefusedAtMs = this.#clock.monotonicMs();
   }
 
-  /** There are new rows, which are committed. Looks soon, once, however often it is called meanwhile; never fails. While something is broken it waits as long as before. */
+  /**
+   * Makes the relay poll now. Call it after committing new rows. Repeated calls are merged into one poll, and the
+   * backoff after a failure is not shortened. Never throws.
+   */
   wake(): void {
     this.#woken = true;
     if (this.#failures === 0) this.#rest.abort();
   }
 
-  /** Resolves when the rows that are being carried are over; the others are left for the next start. The pool is yours to end, after this. */
+  /**
+   * Stops the relay after the current batch. Remaining rows wait for the next start. Close your pool after this
+   * resolves.
+   */
   close(): Promise<void> {
     this.#closed = true;
     this.#rest.abort();
@@ -115,12 +130,12 @@ export class OutboxRelay {
       refusals = await this.#store(handed);
       return refusals;
     });
-    // Only now are they marked, so that each is told once.
+    // Report only after the marks are committed, so that each rejection is reported once.
     for (const refusal of refusals.values()) this.#tell(refusal);
     return rows;
   }
 
-  /** @throws what the store failed with */
+  /** @throws if the store fails */
   async #store(rows: readonly OutboxRow[]): Promise<Refusals> {
     const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
     for (const piece of piecesOf(rows)) {
@@ -129,10 +144,10 @@ export class OutboxRelay {
     return refusals;
   }
 
-  /** So that they share a sync of the log. */
+  /** Enqueues rows concurrently, so that they share one sync of the log. */
   async #storeAtOnce(rows: readonly OutboxRow[]): Promise<Refusals> {
     const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
-    // Every one is over before the transaction is, also when another one has failed.
+    // Every enqueue must finish before the transaction ends, even if one fails.
     const answers = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
     for (const [index, answer] of answers.entries()) {
       if (answer.status === 'fulfilled') continue;
@@ -169,12 +184,12 @@ export class OutboxRelay {
   }
 }
 
-/** In order; one piece unless the payloads are large. */
+/** Splits rows into chunks of limited payload size, in order. */
 function* piecesOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> {
   let from = 0;
   let characters = 0;
   for (const [index, { payload }] of rows.entries()) {
-    // A table of somebody's own making may hold no text there: that row is refused like any other.
+    // A custom table may hold something other than text. That row is rejected later, like any invalid one.
     characters += typeof payload === 'string' ? payload.length : 0;
     if (characters < CHARACTERS_AT_ONCE && index < rows.length - 1) continue;
     yield rows.slice(from, index + 1);
@@ -188,10 +203,10 @@ function readOptions(text: string | undefined): object {
   if (text === undefined) return {};
   const options: unknown = JSON.parse(text);
   if (typeof options === 'object' && options !== null && !Array.isArray(options)) return options;
-  throw new InvalidArgumentError('options of the row', options, 'an object of job options');
+  throw new InvalidArgumentError('the options column', options, 'a JSON object of job options');
 }
 
-/** Then the next row would fare no better. Everything else is about this one job: its names, sizes, options, codec, schema. */
+/** Distinguishes errors that would affect every row from those caused by one job's name, size, options or payload. */
 function isFailureOfStore(error: unknown): boolean {
   return error instanceof HoldfastError && (error.outcome === 'unknown' || /^(STORE|LOG)_/.test(error.code));
 }

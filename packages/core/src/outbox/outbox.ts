@@ -1,32 +1,33 @@
 import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
 import type { OutboxRowRefusedError } from './outbox-errors.js';
 
-/** A job that the application's database keeps until it is in the queue. */
+/** A job that waits in the application's database until it is enqueued. */
 export interface OutboxRow {
-  /** Under which it is enqueued, however often: at most 200 bytes. */
+  /** Makes enqueueing this row idempotent. At most 200 bytes. */
   readonly requestId: string;
   readonly name: string;
-  /** What the outbox's codec made of the payload. */
+  /** The payload, encoded with the outbox's codec. */
   readonly payload: string;
-  /** JSON of JobOptions; `undefined` where nothing was said. */
+  /** `JobOptions` as JSON, or `undefined` if there are none. */
   readonly options: string | undefined;
 }
 
-/** The rows that the queue does not take as they are; all others are stored, durably. */
+/** The rows that the queue rejected. All other rows of the batch are durably stored. */
 export type Refusals = ReadonlyMap<OutboxRow, OutboxRowRefusedError>;
 
-/** Where jobs wait, as a relay sees it. */
+/** The interface through which a relay reads pending jobs. */
 export interface Outbox {
-  /** Reads the payloads of its rows. */
+  /** Decodes the payloads of the rows. */
   readonly codec: PayloadCodec;
 
   /**
-   * Hands at most `rowsMax` rows to `store`, in the order in which they were written, but for those that somebody else is carrying or that were refused. Those
-   * that `store` has answered are removed, or marked as refused, all in one transaction. Where `store` is rejected, all are left as they are.
-   * @returns how many rows it has handed over
+   * Passes up to `rowsMax` rows to `store`, oldest first, skipping rows that are locked by another relay or marked as
+   * rejected. In the same transaction it then deletes the stored rows and marks the rejected ones. If `store` throws,
+   * no row changes.
+   * @returns the number of rows passed to `store`
    */
   carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<Refusals>): Promise<number>;
 
-  /** Rows that were refused are handed over again, once. */
+  /** Clears the mark of all rejected rows, so that they are tried once more. */
   retryRefused(): Promise<void>;
 }

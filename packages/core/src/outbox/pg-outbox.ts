@@ -2,27 +2,27 @@ import type { JobMap } from '../queue/producer/job-options.js';
 import { quotedTable } from './table-name.js';
 import { type ColumnValue, type OutboxSession, TableOutbox, type TableOutboxOptions } from './table-outbox.js';
 
-/** `pg`: a client after `BEGIN`. */
+/** A `pg` client on which `BEGIN` was run. */
 export interface PgOutboxClient {
   query(text: string, values: ColumnValue[]): Promise<{ readonly rows: readonly unknown[] }>;
 }
 
-/** `pg`: a client that is lent by a pool. */
+/** A client borrowed from a `pg` pool. */
 interface PgPoolClient extends PgOutboxClient {
   on(event: 'error', listener: (error: Error) => void): unknown;
   removeListener(event: 'error', listener: (error: Error) => void): unknown;
   release(destroy?: boolean): void;
 }
 
-/** `pg`: the application's `Pool`. */
+/** A `pg` `Pool`. */
 export interface PgOutboxPool {
   connect(): Promise<PgPoolClient>;
 }
 
 /**
- * An outbox in PostgreSQL 13 or newer.
- * @param pool The application's own; it stays the application's to end.
- * @throws InvalidArgumentError when the table could not be named in a statement.
+ * Creates an outbox on a table in PostgreSQL 13+. See docs/recipes/outbox.md.
+ * @param pool The application's pool. The outbox never closes it.
+ * @throws InvalidArgumentError if the table name is invalid
  */
 export function pgOutbox<Jobs extends object = JobMap>(
   pool: PgOutboxPool,
@@ -37,7 +37,8 @@ export function pgOutbox<Jobs extends object = JobMap>(
         const places = ids.map((_, index) => `$${index + 1}`).join(', ');
         return { text: `DELETE FROM ${table} WHERE id IN (${places})`, values: [...ids] };
       },
-      // Where a database has another level for all, two relays would undo each other: both read the same rows, and each removes some of them.
+      // Explicit, because under a stricter default level concurrent relays would cause each other's transactions to
+      // fail.
       begin: ['BEGIN ISOLATION LEVEL READ COMMITTED'],
       place: (number) => `$${number}`,
       connect: async () => sessionOf(await pool.connect()),
@@ -48,7 +49,7 @@ export function pgOutbox<Jobs extends object = JobMap>(
   );
 }
 
-/** What makes the table of an outbox where there is none. */
+/** Returns the `CREATE TABLE IF NOT EXISTS` statement for an outbox table. */
 export function pgOutboxTable(table: string): string {
   return `CREATE TABLE IF NOT EXISTS ${quotedTable(table, '"')} (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -62,7 +63,7 @@ export function pgOutboxTable(table: string): string {
 
 function sessionOf(client: PgPoolClient): OutboxSession {
   let lost = false;
-  // The pool listens to clients that it keeps, not to those that it has lent: without a listener a lost connection would end the process.
+  // The pool listens for errors only on idle clients. Without this listener, a lost connection would crash the process.
   const onLost = () => {
     lost = true;
   };

@@ -7,44 +7,45 @@ import { newRow } from './new-row.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
 
 export interface TableOutboxOptions {
-  /** With its schema or without: `outbox`, `sales.outbox`. */
+  /** The table name, with an optional schema: `outbox` or `sales.outbox`. */
   readonly table: string;
   /**
-   * How payloads are kept in the table; the queue keeps them by its own. One that makes texts. Default: `defaultCodec`.
+   * Encodes payloads in the table and must return strings. It is independent of the queue's codec. Default:
+   * `defaultCodec`.
    */
   readonly codec?: PayloadCodec;
 }
 
 export type ColumnValue = string | number | null;
 
-/** A text with a place for each value. */
+/** An SQL statement with placeholders, and their values. */
 export interface OutboxStatement {
   readonly text: string;
   readonly values: ColumnValue[];
 }
 
-/** How two kinds of server differ. */
+/** What differs between PostgreSQL and MySQL. */
 export interface OutboxDatabase<Client> {
-  /** Quoted. */
+  /** The quoted table name. */
   readonly table: string;
-  /** The table as one whose rows are to be found by their ids alone: what looks at others may wait for their locks, or lock them. */
+  /** The table with a hint to use the primary key. A table scan could lock other rows or wait for their locks. */
   readonly byId: string;
-  /** Deletes the rows with these ids, of which there is one at least, and looks at no others. */
+  /** Deletes rows by id without scanning any others. `ids` is never empty. */
   removal(ids: readonly string[]): OutboxStatement;
-  /** What begins a transaction. */
+  /** The statements that start a transaction. */
   readonly begin: readonly string[];
-  /** Where the value with this number stands in a text, counted from 1. */
+  /** Returns the placeholder for a parameter. The first one is number 1. */
   place(number: number): string;
   connect(): Promise<OutboxSession>;
   run(client: Client, statement: OutboxStatement): Promise<unknown>;
-  /** Outside of every transaction. */
+  /** Whether the caller passed the pool, which would run the statement outside the transaction. */
   isPool(client: Client): boolean;
 }
 
-/** A connection of the pool. */
+/** A connection borrowed from the pool. */
 export interface OutboxSession {
   rows(text: string, values: ColumnValue[]): Promise<readonly unknown[]>;
-  /** @param broken It is not to be used again. */
+  /** @param broken Destroys the connection instead of returning it to the pool. */
   release(broken: boolean): void;
 }
 
@@ -56,13 +57,13 @@ interface TableRow {
   readonly options: string | null;
 }
 
-/** As its digits: a number would make one id of neighbours beyond 2^53, and another row would be deleted than was carried. */
+/** Selects the id as text. A JavaScript number would round ids above 2^53, and the wrong row would be deleted. */
 const ID = 'concat(id) AS id_text';
 const REFUSED_BYTES_MAX = 2000;
-/** In one transaction. */
+/** Maximum number of rows that are unmarked in one transaction. */
 const UNMARKED_MAX = 1000;
 
-/** An outbox that is a table of the application's database. Holds no connection and no state. */
+/** An outbox in a table of the application's database. It holds no connection and no state. */
 export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox {
   readonly codec: PayloadCodec;
   readonly #database: OutboxDatabase<Client>;
@@ -73,9 +74,9 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   }
 
   /**
-   * Writes a job into the table, in the transaction that is open on `client`: it is there if and only if the transaction is committed. `wake` the relay then.
-   * A `delayMs` counts from when the row is carried over.
-   * @throws InvalidJobError, PayloadNotJsonError (rejected) before anything is asked of the database.
+   * Inserts a job within the transaction that is open on `client`, so the job exists only if that transaction commits.
+   * Call the relay's `wake` after the commit. `delayMs` counts from when the relay enqueues the job.
+   * @throws InvalidJobError, PayloadNotJsonError before any statement is run
    */
   async add<Name extends JobName<Jobs>>(
     client: Client,
@@ -84,12 +85,14 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     options?: JobOptions,
   ): Promise<void> {
     if (this.#database.isPool(client)) {
-      throw new InvalidArgumentError('client', 'the pool', 'the client of the transaction that the job belongs to');
+      throw new InvalidArgumentError('client', 'the pool', 'the client that runs your transaction');
     }
     await this.#database.run(client, this.insert(name, payload, options));
   }
 
-  /** What `add` runs, for a library that runs statements in its own transactions. @throws as `add` */
+  /**
+   * Returns the statement that `add` runs, for use with an ORM or query builder. It throws the same errors as `add`.
+   */
   insert<Name extends JobName<Jobs>>(name: Name, payload: Jobs[Name], options?: JobOptions): OutboxStatement {
     const { table } = this.#database;
     const text = `INSERT INTO ${table} (name, payload, options) VALUES (${this.#places(3)})`;
@@ -102,7 +105,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
       if (found.length === 0) return 0;
       const ids = new Map(found.map((row) => [toOutboxRow(row), row.id_text]));
       const refusals = await store([...ids.keys()]);
-      // Killed here, the rows are found again, and their request ids are known.
+      // After a crash at this point the rows are relayed again, and their request ids prevent duplicates.
       const stored = [...ids].filter(([row]) => !refusals.has(row)).map(([, id]) => id);
       if (stored.length > 0) {
         const { text, values } = this.#database.removal(stored);
@@ -113,7 +116,10 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     });
   }
 
-  /** Each piece begins behind the last: another relay may have refused those rows again already. */
+  /**
+   * Each batch continues after the previous one's last id, because another relay may already have rejected those rows
+   * again.
+   */
   async retryRefused(): Promise<void> {
     let ids: readonly string[] = [];
     do {
@@ -130,12 +136,15 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
 
   async #mark(session: OutboxSession, id: string, because: string): Promise<void> {
     const { table, place } = this.#database;
-    // What a database cannot keep in a text would leave the row unmarked, and all rows with it where they are.
+    // A NUL or a lone surrogate would fail the UPDATE, and with it the whole batch.
     const kept = cutText(because.replaceAll('\0', '\uFFFD').toWellFormed(), REFUSED_BYTES_MAX);
     await session.rows(`UPDATE ${table} SET refused = ${place(1)} WHERE id = ${place(2)}`, [kept, id]);
   }
 
-  /** By their ids: an update that looks for them would wait for all rows that somebody is carrying. @returns which they were */
+  /**
+   * Unmarks one batch and returns its ids. It updates by id, because a searching UPDATE would wait for the rows that
+   * other relays have locked.
+   */
   async #unmark(session: OutboxSession, afterId: string): Promise<string[]> {
     const { table, byId, place } = this.#database;
     const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${place(1)} ORDER BY id LIMIT ${place(2)}`;
@@ -155,7 +164,7 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
       await session.rows('COMMIT', []);
       return answer;
     } catch (error) {
-      // If this fails too, the first error is the one that tells why.
+      // If the rollback fails too, report the original error.
       await session.rows('ROLLBACK', []).catch(() => {
         broken = true;
       });

@@ -1,4 +1,4 @@
-/** In place of what a handler outside of this thread returned, where that could not be brought here. */
+/** Stands in for the result of an isolated handler that could not be transferred to the worker's thread. */
 export class LostResult {
   readonly why: string;
 

@@ -1,18 +1,18 @@
-/** Deeper nesting than anyone means; also where a value that contains itself is stopped. */
+/** The maximum nesting depth. It also stops the traversal of circular values. */
 export const LEVELS_MAX = 500;
 const PATH_LENGTH_MAX = 120;
 
-/** The first part of a value that JSON cannot carry unchanged. */
+/** The first part of a value that would not survive a JSON round trip. */
 export interface JsonProblem {
-  /** From the value inwards: `.items[2].price`; empty for the value itself. */
+  /** Relative to the value, such as `.items[2].price`. Empty for the value itself. */
   path: string;
   readonly problem: string;
 }
 
 /**
- * Walks once, before `JSON.stringify` walks again: the only way to see what stringify would drop, because a replacer is
- * called after `toJSON` and costs more than both walks (an order of 5 lines on Node 20: stringify 1.6 µs, this 0.24 µs
- * more, with a replacer 2.8 µs). The path is put together on the way out, so that a good payload pays nothing for it.
+ * Finds what `JSON.stringify` would change or drop. A replacer cannot do this, because it runs after `toJSON`, and it
+ * is slower (for an order with 5 items on Node 20: stringify 1.6 µs, this check 0.24 µs, with a replacer 2.8 µs). The
+ * path is built only after a problem is found.
  */
 export function findJsonProblem(value: unknown, level = 0): JsonProblem | undefined {
   switch (typeof value) {
@@ -23,12 +23,12 @@ export function findJsonProblem(value: unknown, level = 0): JsonProblem | undefi
       return Number.isFinite(value) ? undefined : { path: '', problem: `is ${value}, which JSON turns into null` };
     case 'object':
       if (value === null) return undefined;
-      if (level === LEVELS_MAX) return { path: '', problem: `is nested ${LEVELS_MAX} levels deep, or contains itself` };
+      if (level === LEVELS_MAX) return { path: '', problem: `is nested ${LEVELS_MAX} levels deep or is circular` };
       return Array.isArray(value) ? findInList(value, level + 1) : findInObject(value, level + 1);
     case 'undefined':
-      return { path: '', problem: 'is undefined, which JSON cannot hold (null can stand for nothing)' };
+      return { path: '', problem: 'is undefined, which JSON cannot hold (use null)' };
     case 'bigint':
-      return { path: '', problem: `is the BigInt ${value}n (a string can carry its digits)` };
+      return { path: '', problem: `is the BigInt ${value}n, which JSON cannot hold (use a string)` };
     default:
       return { path: '', problem: `is a ${typeof value}, which JSON drops` };
   }
@@ -55,7 +55,10 @@ function findInObject(value: object, level: number): JsonProblem | undefined {
   return undefined;
 }
 
-/** Plain means: made by a literal, by `JSON.parse` or with no prototype, in this or another realm. */
+/**
+ * Returns `undefined` for a plain object from any realm: a literal, a result of `JSON.parse`, or one without a
+ * prototype.
+ */
 function describeUnfitClass(value: object): string | undefined {
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) return undefined;
@@ -76,7 +79,7 @@ export function accessor(key: string): string {
   return /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
 }
 
-/** The first steps of a long path are enough to find the value. */
+/** Truncates a long path. Its beginning is enough to find the value. */
 export function shortPath(path: string): string {
   return path.length > PATH_LENGTH_MAX ? `${path.slice(0, PATH_LENGTH_MAX)}…` : path;
 }

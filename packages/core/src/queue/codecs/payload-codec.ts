@@ -1,18 +1,21 @@
 import { InvalidArgumentError, type Payload } from '@holdfast/contract';
 
-/** Turns values into what a store keeps, and back. Give a queue and its workers the same one. */
+/** Converts payloads and results to and from their stored form. A queue and its workers must use the same codec. */
 export interface PayloadCodec {
   /**
-   * @param path How errors name the value: `payload`, `jobs[3].payload`, `result`.
-   * @throws An error that names the path of the part that cannot be kept as it is.
+   * @param path The name of the value in error messages: `payload`, `jobs[3].payload` or `result`.
+   * @throws An error with the path of the part that cannot be encoded.
    */
   encode(value: unknown, path: string): Payload;
 
-  /** @throws If the payload is not one of this codec; the job is then dead, for no later attempt could read it. */
+  /** @throws If the payload was not written by this codec. The job is then dead, since no retry could decode it. */
   decode(payload: Payload): unknown;
 }
 
-/** Here, because otherwise each call would meet it, and a worker with each job that it has claimed. @throws InvalidArgumentError */
+/**
+ * Fails early, because an invalid codec would otherwise fail every job that the worker claims.
+ * @throws InvalidArgumentError
+ */
 export function checkCodec(codec: PayloadCodec): void {
   if (typeof codec?.encode === 'function' && typeof codec.decode === 'function') return;
   throw new InvalidArgumentError('codec', codec, 'an object with the methods encode and decode, such as richCodec');

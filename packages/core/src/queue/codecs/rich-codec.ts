@@ -3,9 +3,10 @@ import { parse, stringify } from 'devalue';
 import { type PayloadCodec, payloadText } from './payload-codec.js';
 
 /**
- * A codec for what JSON cannot hold: Date, BigInt, Map, Set, typed arrays, RegExp, URL, `undefined`, NaN, infinities, -0, values
- * that occur twice or contain themselves. Functions, symbols, promises and instances of other classes are refused with
- * `PayloadUnsupportedError` naming their path. A Buffer comes back as Uint8Array. Reads only what it wrote itself.
+ * A codec for values that JSON cannot hold: Date, BigInt, Map, Set, typed arrays, RegExp, URL, `undefined`, NaN,
+ * infinities, -0, and repeated or circular references. Functions, symbols, promises and other class instances are
+ * rejected with a `PayloadUnsupportedError` that names their path. A Buffer is decoded as a Uint8Array. It cannot read
+ * payloads that another codec wrote.
  */
 export const richCodec: PayloadCodec = {
   encode(value: unknown, path: string): string {
@@ -21,7 +22,7 @@ export const richCodec: PayloadCodec = {
   },
 };
 
-/** The library's errors say where in the value they stopped. */
+/** Errors from devalue carry the path of the offending value. */
 function pathIn(error: unknown): string {
   const path: unknown = error instanceof Error && 'path' in error ? error.path : undefined;
   return typeof path === 'string' ? path : '';

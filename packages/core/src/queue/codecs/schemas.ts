@@ -2,38 +2,41 @@ import { InvalidArgumentError, InvalidPayloadError, type PayloadIssue } from '@h
 import { checkKeys } from '@holdfast/contract/rules';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 
-/** Schemas by job name, of any library that speaks Standard Schema, for what `enqueue` takes. */
+/** Standard Schema validators by job name, typed by the payloads that `enqueue` accepts. */
 export type InputSchemas<Jobs extends object> = {
   readonly [Name in keyof Jobs]?: StandardSchemaV1<Jobs[Name], unknown>;
 };
 
-/** The same, for what handlers get. */
+/** Standard Schema validators by job name, typed by the payloads that handlers receive. */
 export type OutputSchemas<Jobs extends object> = {
   readonly [Name in keyof Jobs]?: StandardSchemaV1<unknown, Jobs[Name]>;
 };
 
-/** What `enqueue` takes, by job name, for a queue with these schemas: `Queue<InputsOf<typeof schemas>>`. */
+/** Infers the payload types that `enqueue` accepts: `Queue<InputsOf<typeof schemas>>`. */
 export type InputsOf<Schemas extends Readonly<Record<string, StandardSchemaV1>>> = {
   [Name in keyof Schemas]: StandardSchemaV1.InferInput<Schemas[Name]>;
 };
 
-/** What handlers get of a queue with these schemas: `Job<OutputsOf<typeof schemas>['send']>`. */
+/** Infers the payload types that handlers receive: `Job<OutputsOf<typeof schemas>['send']>`. */
 export type OutputsOf<Schemas extends Readonly<Record<string, StandardSchemaV1>>> = {
   [Name in keyof Schemas]: StandardSchemaV1.InferOutput<Schemas[Name]>;
 };
 
 export type AnySchema = StandardSchemaV1;
 
-/** Of which only the names are known. */
+/** Schemas by job name, without payload types. */
 export type AnySchemas = Readonly<Record<string, AnySchema | undefined>>;
 
-/** Here, because otherwise the first payload would meet it, in words that do not lead to the mistake. @throws InvalidArgumentError */
+/**
+ * Fails early, because an invalid schema would otherwise cause a confusing error with the first payload.
+ * @throws InvalidArgumentError
+ */
 export function checkSchemas(schemas: AnySchemas | undefined): void {
   if (schemas === undefined) return;
   checkKeys('schemas', schemas);
   for (const [name, schema] of Object.entries(schemas)) {
     if (schema === undefined || typeof schema?.['~standard']?.validate === 'function') continue;
-    const allowed = 'a schema of a library that speaks Standard Schema (zod, valibot, arktype and others)';
+    const allowed = 'a schema that implements Standard Schema (Zod, Valibot, ArkType and others)';
     throw new InvalidArgumentError(`schemas.${name}`, schema, allowed);
   }
 }
@@ -43,9 +46,9 @@ export function schemaOf(schemas: AnySchemas | undefined, name: string): AnySche
 }
 
 /**
- * What the schema makes of a payload; a promise only where the schema needs one.
- * @param path How errors name the value: `payload`, `jobs[3].payload`.
- * @throws InvalidPayloadError, or rejects with it; and whatever the schema throws.
+ * Validates a payload and returns the schema's output. Returns a promise only if the schema is async.
+ * @param path The name of the value in error messages: `payload` or `jobs[3].payload`.
+ * @throws InvalidPayloadError, or whatever the schema throws
  */
 export function checkPayload(schema: AnySchema, name: string, value: unknown, path: string): unknown {
   const result = schema['~standard'].validate(value);

@@ -1,15 +1,15 @@
 import { inspect } from 'node:util';
 import { cutText } from '@holdfast/contract/rules';
 
-/** Enough for what a system says; whoever needs more has the stack. */
+/** Enough for a system error message. The stack has the rest. */
 const CAUSE_BYTES_MAX = 500;
 const DEPTH_MAX = 10;
 const AGGREGATED_MAX = 5;
 export const UNREADABLE = '(cannot be read)';
 
 /**
- * What made an error happen, in one line: the innermost of its causes, unless its own message says it already. A client of a network
- * mostly says no more than `fetch failed`. Never throws, whatever was thrown.
+ * Describes the innermost cause of an error in one line, since network clients often say no more than `fetch failed`.
+ * Returns `undefined` if there is no cause or the message already contains it. Never throws.
  */
 export function innermostCause(thrown: unknown): string | undefined {
   return readOr(undefined, () => {
@@ -20,8 +20,8 @@ export function innermostCause(thrown: unknown): string | undefined {
 }
 
 /**
- * The message of an error. Where that is empty, as in the `AggregateError` of a refused connection, it is made from the
- * aggregated errors, or else from the error's own properties.
+ * Returns the message of an error, followed by its aggregated errors if it has any. An empty message falls back to the
+ * error's own properties.
  */
 export function messageOf(error: Error): string {
   const message = String(error.message ?? '');
@@ -33,7 +33,7 @@ export function messageOf(error: Error): string {
   return Object.keys(properties).length === 0 ? '' : oneLine(describeValue(properties));
 }
 
-/** The first few errors of an `AggregateError`, also of a library's own class of that name; otherwise none. */
+/** Returns the first few errors of an `AggregateError`, or of a library's own class of that name. */
 export function aggregatedErrors(error: unknown): readonly unknown[] {
   return readOr([], () => {
     const { name, errors } = error as AggregateError;
@@ -42,7 +42,7 @@ export function aggregatedErrors(error: unknown): readonly unknown[] {
   });
 }
 
-/** Any value as text: a plain object as JSON where possible, others as `console.log` shows them. Never throws. */
+/** Formats any value as JSON where possible, and otherwise like `console.log`. Never throws. */
 export function describeValue(value: unknown): string {
   return readOr(UNREADABLE, () => {
     if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
@@ -51,7 +51,7 @@ export function describeValue(value: unknown): string {
   });
 }
 
-/** From the outermost to the innermost, at most so many: they may go in a circle. */
+/** Returns the chain of causes, outermost first. The limit guards against cycles. */
 export function causesOf(thrown: unknown, countMax: number): readonly unknown[] {
   const causes: unknown[] = [];
   let next = causeOf(thrown);
@@ -62,12 +62,12 @@ export function causesOf(thrown: unknown, countMax: number): readonly unknown[] 
   return causes;
 }
 
-/** Also one of another realm: under Jest, all that Node itself throws. */
+/** Also recognises errors from another realm, such as Node's own errors under Jest. */
 export function isError(thrown: unknown): thrown is Error {
   return readOr(false, () => thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]');
 }
 
-/** Anything can be thrown, also what throws when it is looked at: a getter, a proxy. */
+/** Returns `otherwise` if `read` throws. A thrown value may be a proxy or have getters that throw. */
 export function readOr<Value>(otherwise: Value, read: () => Value): Value {
   try {
     return read();

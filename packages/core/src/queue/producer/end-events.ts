@@ -1,13 +1,12 @@
 import { type JobId, type JobStore, StoreClosedError, type StoreEvent } from '@holdfast/contract';
 
-/** What waiting for the end of a job asks of a store. */
 type EndStore = Pick<JobStore, 'events'>;
 
 const KINDS = ['completed', 'dead', 'cancelled', 'removed'] as const;
 
 /**
- * Wakes those who wait for jobs to end. All of them share one iteration over the events of the store, which lasts as long as
- * somebody waits. A wake-up says no more than: look again.
+ * Wakes callers that wait for jobs to end. They share one subscription to the store's events, which stays open while
+ * anyone waits. A wake-up only means that the job should be read again.
  */
 export class EndEvents {
   readonly #store: EndStore;
@@ -18,7 +17,10 @@ export class EndEvents {
     this.#store = store;
   }
 
-  /** Begins to listen for the end of a job. `stop` must follow. @throws what the store's `events` throws */
+  /**
+   * Starts listening for the end of a job. The caller must call `stop` on the result.
+   * @throws whatever the store's `events` throws
+   */
   listen(id: JobId): Waiter {
     this.#listening ??= this.#begin();
     const waiter = new Waiter(() => this.#stop(id, waiter));
@@ -65,7 +67,7 @@ export class EndEvents {
   }
 }
 
-/** One who waits. A wake-up that comes before `next` is not lost. */
+/** One waiting caller. A wake-up that arrives before `next` is called is not lost. */
 class Waiter {
   readonly stop: () => void;
   #woken = false;
@@ -86,7 +88,7 @@ class Waiter {
     this.#go?.();
   }
 
-  /** Resolves with the next wake-up. Rejects when there will be none, or with the reason of the signal. */
+  /** Resolves at the next wake-up. Rejects if the subscription ends or the signal is aborted. */
   async next(signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted();
     if (!this.#woken && this.#failure === undefined) await this.#wait(signal);
@@ -108,7 +110,7 @@ class Waiter {
   }
 }
 
-/** Ends as the work does, or with the reason of the signal before that. */
+/** Settles like `work`, but rejects with the signal's reason if that is aborted first. */
 export function orAborted<Value>(work: Promise<Value>, signal: AbortSignal | undefined): Promise<Value> {
   if (signal === undefined) return work;
   return new Promise((resolve, reject) => {

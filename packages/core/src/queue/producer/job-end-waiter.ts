@@ -4,10 +4,10 @@ import { EndEvents, orAborted } from './end-events.js';
 
 type EndStore = Pick<JobStore, 'waitForEnd' | 'events' | 'job'>;
 
-/** A store that fails recovers, so the call is repeated, but only this many times. */
+/** How often a call is repeated after a StoreFailedError. Stores recover automatically, so it is worth retrying. */
 const RETRIES_MAX = 3;
 
-/** Waits for jobs of one queue to end: with the store's `waitForEnd`, or else by its events. */
+/** Waits for jobs of one queue to end, using the store's `waitForEnd` if it has one and its events otherwise. */
 export class JobEndWaiter {
   readonly #store: EndStore;
   readonly #queue: string;
@@ -24,12 +24,16 @@ export class JobEndWaiter {
     const store = this.#store;
     if (store.waitForEnd !== undefined) return retried(() => store.waitForEnd!(this.#queue, id, signal));
     if (store.events !== undefined) return this.#waitByEvents(id, signal);
-    throw new InvalidArgumentError('store', 'one that tells no events', 'one with `waitForEnd` or `events`');
+    throw new InvalidArgumentError(
+      'store',
+      'a store without events',
+      'a store that implements `waitForEnd` or `events`',
+    );
   }
 
   /** Reads the job after each event, so it misses a job that retention deletes in between. */
   async #waitByEvents(id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
-    // Listening begins before the first read, so that no end falls in between.
+    // Subscribe before the first read, so that an end between the two is not missed.
     const waiter = this.#events.listen(id);
     try {
       for (;;) {

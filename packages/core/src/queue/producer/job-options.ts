@@ -9,18 +9,18 @@ import {
 } from '@holdfast/contract/rules';
 import type { Writable } from '../../writable.js';
 
-/** Job names and their payloads, when nobody says more. */
+/** The default map of job names to payload types: any name, any payload. */
 export type JobMap = Record<string, unknown>;
 
 export type JobName<Jobs extends object> = Extract<keyof Jobs, string>;
 
-/** When a job starts, and how it is retried and deduplicated. A negative `delayMs` means now. */
+/** Options for one job: when it starts, and how it is retried and deduplicated. A negative `delayMs` means now. */
 export type JobOptions = Omit<NewJob, 'queue' | 'name' | 'payload'> & {
-  /** Start no earlier than this time: a `Date` or epoch milliseconds. Excludes `delayMs` and `runAtMs`. */
+  /** The earliest start time, as a `Date` or epoch milliseconds. Cannot be combined with `delayMs` or `runAtMs`. */
   readonly runAt?: Date | number;
 };
 
-/** What a queue may preset for its jobs. When a job starts is each job's own affair. */
+/** The job options that a queue can preset. Start times can only be set for each job. */
 export type JobDefaults = Pick<NewJob, 'priority' | 'maxAttempts' | 'backoff' | 'timeoutMs'>;
 
 /** One entry of `enqueueMany`. */
@@ -28,10 +28,10 @@ export type JobToEnqueue<Jobs extends object> = {
   [Name in JobName<Jobs>]: { readonly name: Name; readonly payload: Jobs[Name] } & JobOptions;
 }[JobName<Jobs>];
 
-/** What all of them have in common. */
+/** An entry of `enqueueMany` with any name and payload. */
 export type AnyJobToEnqueue = { readonly name: string; readonly payload: unknown } & JobOptions;
 
-/** Complete because the compiler says so. */
+/** A record, so that the compiler checks that no option is missing. */
 const OPTIONS: Record<keyof JobOptions, true> = {
   priority: true,
   delayMs: true,
@@ -48,10 +48,10 @@ const OPTIONS: Record<keyof JobOptions, true> = {
 const PRESETS = ['priority', 'maxAttempts', 'backoff', 'timeoutMs'] as const;
 
 /**
- * A job with what was said of it, and the presets for what was not. An option that is there but `undefined` counts as not given, so that
+ * Adds the options to a job, falling back to the queue's defaults. An option that is `undefined` counts as absent, so
  * `{ maxAttempts: order.maxAttempts }` keeps the default.
  *
- * Each property by name: on Node 20 a spread of each job costs as much as all else that an enqueue does.
+ * Properties are copied one by one, because on Node 20 a spread costs as much as the rest of an enqueue.
  */
 export function jobWith(job: JobHead, options: JobOptions = NOTHING, defaults: JobDefaults = NOTHING): NewJob {
   const made: Writable<NewJob> = job;
@@ -81,7 +81,10 @@ type JobHead = Pick<NewJob, 'queue' | 'name' | 'payload'>;
 
 const NOTHING: JobOptions & JobDefaults = {};
 
-/** Of one enqueue, what concerns the call and not the job. Most say nothing about it. */
+/**
+ * Extracts the options that apply to the call rather than the job. Returns `undefined` in the common case that there
+ * are none.
+ */
 export function callOptionsOf<Transaction>(
   options: EnqueueOptions<Transaction> | undefined,
 ): EnqueueOptions<Transaction> | undefined {
@@ -92,7 +95,7 @@ export function callOptionsOf<Transaction>(
   return { ...request, ...(transaction === undefined ? {} : { transaction }) };
 }
 
-/** What may stand beside the options of a job: in those of an enqueue, and in an entry of a bulk. */
+/** The keys that are allowed besides job options: in the options of `enqueue`, and in an entry of `enqueueMany`. */
 export const BESIDE_OF_CALL: ReadonlySet<string> = new Set(['requestId', 'transaction']);
 export const BESIDE_OF_ENTRY: ReadonlySet<string> = new Set(['name', 'payload']);
 
@@ -107,7 +110,11 @@ export function checkJobOptions(options: JobOptions, index: number, beside: Read
   }
   for (const name in options) {
     if (beside.has(name) || Object.hasOwn(OPTIONS, name)) continue;
-    throw new InvalidJobError(index, `option ${name}`, `is not known; there are ${Object.keys(OPTIONS).join(', ')}`);
+    throw new InvalidJobError(
+      index,
+      `option ${name}`,
+      `is unknown; the valid options are ${Object.keys(OPTIONS).join(', ')}`,
+    );
   }
   if (options.runAt !== undefined) checkRunAt(options, index);
 }
@@ -121,14 +128,17 @@ function checkRunAt({ runAt, runAtMs, delayMs }: JobOptions, index: number): voi
   throw new InvalidJobError(index, 'runAt', `is ${inspect(runAt)}, but must be a valid Date or epoch milliseconds`);
 }
 
-/** @throws InvalidDefaultsError naming the queue and the field, before any job meets them. */
+/**
+ * Validates a queue's defaults before any job uses them.
+ * @throws InvalidDefaultsError
+ */
 export function checkDefaults(queue: string, defaults: JobDefaults): void {
   if (typeof defaults !== 'object' || defaults === null || Array.isArray(defaults)) {
-    throw new InvalidDefaultsError(queue, 'they', `must be an object with some of ${PRESETS.join(', ')}`);
+    throw new InvalidDefaultsError(queue, 'they', `must be an object with any of ${PRESETS.join(', ')}`);
   }
   const unknown = Object.keys(defaults).find((name) => !PRESETS.some((preset) => preset === name));
   if (unknown !== undefined) {
-    throw new InvalidDefaultsError(queue, unknown, `is not known; there are ${PRESETS.join(', ')}`);
+    throw new InvalidDefaultsError(queue, unknown, `is unknown; the valid options are ${PRESETS.join(', ')}`);
   }
   const { priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS, backoff = DEFAULT_BACKOFF } = defaults;
   try {

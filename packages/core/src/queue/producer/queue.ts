@@ -38,7 +38,7 @@ import {
 } from './job-options.js';
 import { type StoredJob, toStoredJob } from './stored-job.js';
 
-/** What a queue asks of a store. */
+/** The store methods that a queue uses. */
 export type QueueStore<Transaction = never> = Pick<
   JobStore<Transaction>,
   | 'enqueue'
@@ -58,17 +58,24 @@ export type QueueStore<Transaction = never> = Pick<
 
 export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
   readonly store: QueueStore<Transaction>;
-  /** For every job that does not say otherwise itself. */
+  /**
+   * Default `priority`, `maxAttempts`, `backoff` and `timeoutMs` for this queue's jobs. A job's own options take
+   * precedence.
+   */
   readonly defaults?: JobDefaults;
-  /** Default: `defaultCodec`. Workers of the queue need the same one. */
+  /** Encodes payloads and decodes results. The queue's workers must use the same codec. Default: `defaultCodec`. */
   readonly codec?: PayloadCodec;
-  /** Payloads are checked before they are stored. Job names without a schema are not checked. */
+  /**
+   * Standard Schema validators (Zod, Valibot, ArkType) by job name, applied before a job is stored. Names without a
+   * schema are not validated.
+   */
   readonly schemas?: InputSchemas<Jobs>;
 }
 
 /**
- * What `new Queue` checks, for those who make it later.
- * @throws InvalidArgumentError when the name is none, or the codec or a schema; InvalidDefaultsError when no job could be stored with the defaults.
+ * Runs the validation of `new Queue()` without a store, for callers that create the queue later.
+ * @throws InvalidArgumentError if the name, the codec or a schema is invalid
+ * @throws InvalidDefaultsError if the defaults are invalid
  */
 export function checkQueue(
   name: string,
@@ -81,10 +88,11 @@ export function checkQueue(
 }
 
 /**
- * Where jobs of one kind of work are put. Holds no state and no resources: make as many as you like, close none.
- *
- * `Jobs` names the payload of each job: `Queue<{ send: Receipt; void: { orderId: string } }>`.
- * `Queue<Record<string, Receipt>>` takes receipts under any name. `Transaction` is what its store takes as one of the caller's: see EnqueueOptions.
+ * Adds jobs to a named queue and manages them. A `Queue` holds no resources, so you can create any number of them and
+ * never need to close one.
+ * @typeParam Jobs Maps job names to payload types, such as `{ send: Receipt }`. `Record<string, Receipt>` allows any
+ *   name.
+ * @typeParam Transaction The type of the `transaction` option, for stores that support it.
  */
 export class Queue<Jobs extends object = JobMap, Transaction = never> {
   readonly name: string;
@@ -94,7 +102,11 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   readonly #schemas: InputSchemas<Jobs> | undefined;
   readonly #ends: JobEndWaiter;
 
-  /** @throws InvalidArgumentError when the name or the store is none; InvalidDefaultsError when no job could be stored with the defaults. */
+  /**
+   * @param name The queue name, of 1 to 100 bytes.
+   * @throws InvalidArgumentError if the name, the store, the codec or a schema is invalid
+   * @throws InvalidDefaultsError if the defaults are invalid
+   */
   constructor(name: string, options: QueueOptions<Jobs, Transaction>) {
     checkQueue(name, options as Omit<typeof options, 'schemas'> & { readonly schemas?: AnySchemas });
     this.name = name;
@@ -106,19 +118,22 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   }
 
   /**
-   * Stores one job. When it resolves the job is on stable storage and survives a crash or a power cut. With a `requestId` the call
-   * is safe to repeat: see EnqueueOptions.
-   * @throws RequestMismatchError (rejected) if the request id stands for another job.
-   * @throws InvalidPayloadError (rejected) if the payload does not fit its schema.
-   * @throws PayloadNotJsonError (rejected) naming the part of the payload that would lose data.
-   * @throws InvalidJobError (rejected), StoreClosedError (rejected), StoreFailedError (its `outcome` says which).
+   * Adds one job. Once the promise resolves, the job is durable and survives a crash or power loss. Pass a `requestId`
+   * to make the call safe to repeat.
+   * @throws InvalidJobError if the name, the payload size or an option is invalid
+   * @throws InvalidPayloadError if the payload does not match its schema
+   * @throws PayloadNotJsonError if encoding the payload would lose data
+   * @throws RequestMismatchError if the `requestId` was already used for a different job
+   * @throws StoreClosedError, StoreFullError
+   * @throws StoreFailedError If its `outcome` is `unknown`, the job may have been stored. After all other errors it was
+   *   not.
    */
   enqueue<Name extends JobName<Jobs>>(
     name: Name,
     payload: Jobs[Name],
     options?: JobOptions & EnqueueOptions<Transaction>,
   ): Promise<Enqueued> {
-    // No async function: its frame would be a fifth of all memory that an enqueue costs this thread.
+    // Not an async function, whose frame would be a fifth of the memory that an enqueue allocates on this thread.
     try {
       const checking = this.#checked(name, payload, 'payload');
       if (checking === undefined) return this.#enqueueOne(name, payload, options);
@@ -128,7 +143,10 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     }
   }
 
-  /** Stores all jobs or none, in one commit. Answers in input order; errors are those of `enqueue`. */
+  /**
+   * Adds several jobs atomically: either all are stored or none. The results are in input order. Throws the same errors
+   * as `enqueue`.
+   */
   async enqueueMany(jobs: readonly JobToEnqueue<Jobs>[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
     if (options !== undefined) checkKeys('the options of enqueueMany', options, [...BESIDE_OF_CALL]);
     if (jobs.length === 0) return [];
@@ -144,26 +162,30 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     );
   }
 
-  /** How many jobs are in each state; all zero for a queue that never held a job. */
+  /** Returns the number of jobs in each state. All counts are zero for a queue that has never held a job. */
   async counts(): Promise<Readonly<Record<JobState, number>>> {
     const [summary] = await this.store.queues([this.name]);
     if (summary !== undefined) return summary.counts;
     return Object.fromEntries(JOB_STATES.map((state) => [state, 0])) as Record<JobState, number>;
   }
 
-  /** A job of this queue with payload, result and history; `undefined` if the store does not know it (any more). */
+  /**
+   * Returns a job with its payload, result and history, or `undefined` if it is unknown, was deleted or belongs to
+   * another queue.
+   */
   async job(id: JobId): Promise<StoredJob<Jobs[JobName<Jobs>]> | undefined> {
     const detail = await this.store.job(id);
     return detail?.queue === this.name ? toStoredJob(detail, this.codec) : undefined;
   }
 
   /**
-   * Resolves with what the job's handler returned. It waits through retries and restarts of the store, until `signal`
-   * is aborted (`AbortSignal.timeout(5000)`). A job that completes during the wait gives its result whatever the
-   * retention; one that completed earlier does so while the store keeps it. A transferred job is not followed.
-   * @throws JobNotCompletedError if the job is dead, cancelled or unknown.
-   * @throws ResultLostError if the job completed but its result could not be stored.
-   * @throws StoreClosedError, StoreFailedError, the reason of the signal, or what the codec throws for the result.
+   * Waits for a job to complete and returns its result. The wait continues through retries and store restarts, so pass
+   * a `signal` such as `AbortSignal.timeout(5000)` to limit it. A job that completes during the wait returns its result
+   * regardless of retention; one that completed earlier must still be in the store. A job is not followed into another
+   * queue.
+   * @throws JobNotCompletedError if the job is dead, cancelled or unknown
+   * @throws ResultLostError if the job completed but its result could not be stored
+   * @throws StoreClosedError, StoreFailedError, the signal's reason, or the codec's error for the result
    */
   async waitFor(id: JobId, options: { readonly signal?: AbortSignal } = {}): Promise<unknown> {
     checkKeys('the options of waitFor', options, ['signal']);
@@ -176,31 +198,37 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   }
 
   /*
-   * Operator actions, durable when they resolve: see JobStore. Each is recorded with the actor and reason of `by`; the
-   * default actor is `application`. Ids may belong to any queue; `'allDead'` and the like mean jobs of this one.
+   * The actions below are durable once they resolve. Each is recorded with the actor and reason in `by`; the default
+   * actor is `application`. Ids may belong to any queue, while `'allDead'` and the like select jobs of this queue.
    */
 
-  /** Dead jobs become ready again with all their attempts: those with the ids, or all of this queue. */
+  /**
+   * Retries dead jobs: they become ready, and their attempts restart at 0. Takes job ids, or `'allDead'` for all dead
+   * jobs of this queue.
+   */
   redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.redrive(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
   }
 
-  /** Jobs that wait or run will not run any more: those with the ids, or all of this queue that wait for their time or are ready. */
+  /**
+   * Cancels scheduled, ready or running jobs, and aborts the signals of running handlers. Takes job ids, or all
+   * scheduled or ready jobs of this queue.
+   */
   cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.cancel(this.#waiting(jobs), actedBy(by));
   }
 
-  /** The store forgets jobs that are not leased. */
+  /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
   remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.remove(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
   }
 
-  /** Jobs that wait for their time are ready at once. */
+  /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
   runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
     return this.store.runNow(this.#waiting(jobs), actedBy(by));
   }
 
-  /** Jobs that wait take another priority number. */
+  /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
   reprioritise(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     priority: number,
@@ -209,23 +237,30 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return this.store.reprioritise(this.#waiting(jobs), priority, actedBy(by));
   }
 
-  /** Jobs that wait go to another queue, with their place in the order. Their dedupe keys are given up. */
+  /**
+   * Moves scheduled or ready jobs to another queue. They keep their position in the order but release their dedupe
+   * keys.
+   */
   async transfer(
     jobs: readonly JobId[] | 'allScheduled' | 'allReady',
     queue: string,
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
     const { store } = this;
-    if (store.transfer === undefined) throw new InvalidArgumentError('store', 'one without `transfer`', 'one that can');
+    if (store.transfer === undefined)
+      throw new InvalidArgumentError('store', 'a store without `transfer`', 'a store that supports transfers');
     return store.transfer(this.#waiting(jobs), queue, actedBy(by));
   }
 
-  /** No job of the queue starts from now on, until `resume` or for `forMs`; those that run go on. Holds across restarts. */
+  /**
+   * Stops jobs of this queue from starting, until `resume` is called or `forMs` milliseconds have passed. Running jobs
+   * continue. The pause survives restarts.
+   */
   pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
     return this.store.pause(this.name, actedBy(by), options ?? by);
   }
 
-  /** Jobs of the queue start again. Answers whether it was paused. */
+  /** Ends a pause. Returns whether the queue was paused. */
   resume(by?: Partial<ActionOrigin>): Promise<boolean> {
     return this.store.resume(this.name, actedBy(by));
   }
@@ -239,7 +274,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return { all: { state, queue: this.name } };
   }
 
-  /** Looks at the payloads from one place on; see `#checked`. */
+  /** Validates the payloads from index `from` on. Returns a promise only if a schema is async. */
   #checkedFrom(from: number, jobs: readonly AnyJobToEnqueue[]): Promise<void> | undefined {
     if (this.#schemas === undefined) return undefined;
     for (let index = from; index < jobs.length; index++) {
@@ -251,8 +286,8 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
   }
 
   /**
-   * A promise only where the schema needs one. Without it a payload is stored as it was when it was checked, and when the call was made,
-   * whatever its caller does with the object afterwards.
+   * Returns a promise only if the schema is async. Otherwise the payload is encoded synchronously, so the caller cannot
+   * change it between validation and storage.
    */
   #checked(name: string, payload: unknown, path: string): Promise<unknown> | undefined {
     const schema = schemaOf(this.#schemas, name);
@@ -270,7 +305,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     return this.store.enqueue([job], callOptionsOf(options)).then(first);
   }
 
-  /** @param path how errors name the payload */
+  /** @param path The name of the payload in error messages. */
   #newJob(name: string, payload: unknown, options: JobOptions | undefined, path: string): NewJob {
     return jobWith({ queue: this.name, name, payload: this.codec.encode(payload, path) }, options, this.#defaults);
   }
@@ -279,7 +314,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
 const PATHS_KEPT = 1000;
 const paths: string[] = [];
 
-/** Made once for the first places of a bulk, since only an error ever shows it. */
+/** Cached for the first indexes, because the string is passed for every job but only errors show it. */
 function pathOf(index: number): string {
   if (index >= PATHS_KEPT) return `jobs[${index}].payload`;
   paths[index] ??= `jobs[${index}].payload`;

@@ -2,16 +2,19 @@ import type { JobDetail } from '@holdfast/contract';
 import type { PayloadCodec } from '../codecs/payload-codec.js';
 import { parseWithTypes } from '../codecs/typed-strings.js';
 
-/** What the store tells of a job, with payload and result as values. */
+/** A job as returned by `Queue.job`, with its payload, result and progress decoded. */
 export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'result' | 'progress'> {
   readonly payload: T;
-  /** Absent until the job completes, when its handler returned nothing, and when it was not kept (see `resultLost`). */
+  /**
+   * The handler's return value. Absent if the job has not completed, returned nothing, or its result could not be
+   * stored (see `resultLost`).
+   */
   readonly result?: unknown;
-  /** What the handler of the latest attempt last told, if it told anything. */
+  /** The last progress that the latest attempt reported, if any. */
   readonly progress?: unknown;
 }
 
-/** @throws What the codec throws for a payload that it cannot read. */
+/** @throws the codec's error if it cannot decode the payload or result */
 export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec): StoredJob<T> {
   const { payload, result, progress, ...rest } = detail;
   const told = progress === undefined ? {} : { progress: parseWithTypes(progress) };

@@ -3,24 +3,27 @@ import { toJobError } from '../errors/job-error.js';
 import { isCausedByAbort, type Outcome } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 
-/** Of a store, the last that ended are remembered; those that still run always are. */
+/** How many finished handlers are remembered for each store. Running handlers are always tracked. */
 const ENDED_KEPT = 1000;
 
 type AttemptOfWorker = Pick<Attempt, 'worker' | 'startedAtMs' | 'endedAtMs'>;
 type EndedAfterCancel = HandlerAfterCancel & { readonly endedAtMs: number };
 
 /**
- * What the workers of this process know of handlers whose jobs were cancelled. It is in memory alone: a handler does not outlive its process
- * either, and what it does after the cancel changes nothing in the store.
+ * Tracks what this process's handlers do after their jobs are cancelled. Memory is enough: a handler does not outlive
+ * its process, and nothing it does after the cancellation changes the store.
  */
 export class CancelledRuns {
   readonly #workers = new Set<{ readonly name: string; readonly sinceMs: number }>();
   readonly #running = new Map<JobId, HandlerAfterCancel>();
   readonly #ended = new Map<JobId, EndedAfterCancel>();
-  /** When the handler ended that was forgotten last. */
+  /** The end time of the most recently evicted entry. */
   #forgottenToMs = Number.NEGATIVE_INFINITY;
 
-  /** A worker that tells what it knows, of attempts from now on. @returns the call that says that it is closed */
+  /**
+   * Registers a worker, which reports on all attempts that start from now on.
+   * @returns a function that unregisters it
+   */
   expect(name: string, clock: Clock): () => void {
     const worker = { name, sinceMs: clock.now() };
     this.#workers.add(worker);
@@ -28,8 +31,8 @@ export class CancelledRuns {
   }
 
   /**
-   * Whether what is not told of a cancelled attempt can still come. A name alone does not say so: after a restart another worker may have it, which
-   * never had this attempt.
+   * Whether this process can report on the given attempt. The worker's name is not enough, because a new worker may
+   * reuse it after a restart.
    */
   knows({ worker, startedAtMs, endedAtMs = startedAtMs }: AttemptOfWorker): boolean {
     if (endedAtMs <= this.#forgottenToMs) return false;
@@ -40,7 +43,7 @@ export class CancelledRuns {
     return this.#running.get(id) ?? this.#ended.get(id);
   }
 
-  /** The signal of the run was aborted now. */
+  /** Records that the handler's signal was just aborted. */
   heard(run: RunningJob, clock: Clock): void {
     const { id, attempt } = run.leased;
     const heard = { attempt, heardAtMs: clock.now() };
@@ -49,7 +52,7 @@ export class CancelledRuns {
   }
 
   async #untilEnded(run: RunningJob, heard: HandlerAfterCancel, clock: Clock): Promise<void> {
-    // A handler that cancels its own job before its first pause is heard while nobody has its work yet.
+    // `run.work` is not set yet if the handler cancelled its own job before its first `await`.
     await undefined;
     const outcome = await run.work;
     if (outcome === undefined) return;
@@ -58,9 +61,9 @@ export class CancelledRuns {
     this.#end(id, { ...heard, ...endOf(run, outcome, clock.now()) });
   }
 
-  /** The handler had ended before its worker knew of the cancel. */
+  /** Records a handler that finished before its worker learned of the cancellation. */
   endedUnheard(run: RunningJob, outcome: Outcome, clock: Clock): void {
-    // One that was only given up still runs: nobody knows what it comes to.
+    // A handler that timed out may still be running, so its outcome is unknown.
     if (outcome.kind === 'failed' && outcome.thrown instanceof JobTimeoutError) return;
     const { id, attempt } = run.leased;
     this.#end(id, { attempt, ...endOf(run, outcome, clock.now()) });
@@ -86,7 +89,10 @@ function endOf({ aborted }: RunningJob, outcome: Outcome, endedAtMs: number): Om
 
 const RUNS = new WeakMap<object, CancelledRuns>();
 
-/** By the store that workers claim from: whoever has it can ask what became of its jobs, without knowing the workers. */
+/**
+ * Returns the record of cancelled handlers for a store. It lets the admin API report on them without knowing the
+ * workers.
+ */
 export function cancelledRunsOf(store: object): CancelledRuns {
   let runs = RUNS.get(store);
   if (runs === undefined) {

@@ -3,24 +3,24 @@ import { pause, retryPauseMs } from '../delays.js';
 import type { Slots } from './slots.js';
 import type { WorkerPlan } from './worker-options.js';
 
-/** A claim waits this long for a first job: an idle worker makes one call in five minutes. */
+/** The long-poll timeout of a claim. An idle worker makes one call every five minutes. */
 const CLAIM_WAIT_MS = 300_000;
 
 export interface ClaimLoopParts {
   readonly plan: WorkerPlan;
   readonly slots: Slots;
   readonly begin: (job: LeasedJob) => void;
-  /** For jobs that arrive after the stop. */
+  /** Releases jobs that arrive after the loop was stopped. */
   readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
   readonly onError: (error: unknown) => void;
   readonly stopped: AbortSignal;
 }
 
 /**
- * Fills free slots until it is stopped: with one claim at a time, which waits inside the store; and with a second one beside it while more jobs
- * wait than the first one took, where the plan says so. Each asks for half of the slots then, so that handlers of one half run while the store
- * works on the other. A failing store is asked again after a growing pause, for as long as it takes; only a closed store, which never opens
- * again, ends the loop. Never rejects.
+ * Claims jobs for free slots until it is stopped. Normally one long-polling claim is pending. With `parallelClaims` and
+ * a backlog, a second claim runs alongside it, each for half of the slots, so that one half's handlers run while the
+ * store serves the other half. Store errors are retried with backoff indefinitely; only a closed store ends the loop.
+ * Never rejects.
  */
 export function claimUntilStopped(parts: ClaimLoopParts): Promise<void> {
   return new ClaimLoop(parts).run();
@@ -28,7 +28,7 @@ export function claimUntilStopped(parts: ClaimLoopParts): Promise<void> {
 
 class ClaimLoop {
   readonly #parts: ClaimLoopParts;
-  /** How many jobs the claims under way may bring. */
+  /** The sum of the limits of the pending claims. */
   #asked = 0;
   #claimingBeside: Promise<void> | undefined;
 
@@ -56,7 +56,8 @@ class ClaimLoop {
       try {
         const askedAtMs = plan.clock.monotonicMs();
         const count = await this.#claim(limit, CLAIM_WAIT_MS);
-        // Without a job and without a wait, asking again at once would keep the event loop busy for nothing.
+        // An empty result that came early counts as a failure, so that a store that does not long-poll cannot cause a
+        // busy loop.
         const isAnswer = count > 0 || plan.clock.monotonicMs() - askedAtMs > CLAIM_WAIT_MS / 2;
         failures = isAnswer ? 0 : failures + 1;
         if (count === limit && this.#half <= limit) this.#claimBeside();
@@ -74,7 +75,7 @@ class ClaimLoop {
     if (!plan.claimsInHalves || stopped.aborted) return;
     this.#claimingBeside ??= this.#claimWhileJobsWait().finally(() => {
       this.#claimingBeside = undefined;
-      // The slots that it asked for and did not fill are free again.
+      // The slots that the second claim reserved but did not fill are free again.
       slots.wake();
     });
   }
@@ -96,7 +97,6 @@ class ClaimLoop {
     return Math.ceil(this.#parts.plan.concurrency / 2);
   }
 
-  /** How many jobs the next claim may ask for. */
   #room(): number {
     const { plan, slots } = this.#parts;
     const free = slots.free - this.#asked;
@@ -104,7 +104,7 @@ class ClaimLoop {
     return Math.min(wanted, plan.store.capabilities.claimJobsMax);
   }
 
-  /** @returns how many jobs came */
+  /** @returns the number of jobs claimed */
   async #claim(limit: number, waitMs: number): Promise<number> {
     const { plan, begin, handBack, stopped } = this.#parts;
     const { store, queues, names, leaseMs, name, concurrency } = plan;

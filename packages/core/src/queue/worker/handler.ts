@@ -1,60 +1,65 @@
 import type { JobHeaders, JobId, LeaseToken, WorkerName } from '@holdfast/contract';
 import type { JobName } from '../producer/job-options.js';
 
-/** What a handler is given to work on. */
+/** A job as its handler receives it. */
 export interface Job<T = unknown> {
-  /** The same in every attempt: make side effects idempotent by it. */
+  /** Stays the same across attempts. Use it as the idempotency key for side effects. */
   readonly id: JobId;
   readonly queue: string;
   readonly name: string;
   readonly payload: T;
   readonly priority: number;
-  /** 1 for the first start. */
+  /** The number of this attempt, starting at 1. */
   readonly attempt: number;
   readonly maxAttempts: number | null;
   readonly enqueuedAtMs: number;
-  /** How long this attempt may take, if the job says so. */
+  /** The job's own time limit for each attempt, in milliseconds. */
   readonly timeoutMs?: number;
-  /** Texts that were enqueued beside the payload, such as a trace context. */
+  /** String metadata that was enqueued with the payload, such as a trace context. */
   readonly headers?: JobHeaders;
 }
 
-/** What a handler may use while it works. */
+/** The second argument of a handler: its abort signal, and methods for the current attempt. */
 export interface JobContext {
   /**
-   * Aborted with a `JobAbortedError` when the time of the attempt is over, its job was cancelled, its lease was lost, or the worker closes.
-   * Pass it on to `fetch` and the like.
+   * Aborted with a `JobAbortedError` when the attempt times out, the job is cancelled, the lease is lost, or the
+   * worker's grace period ends. Pass it to `fetch` and other cancellable calls.
    */
   readonly signal: AbortSignal;
-  /** Grows with every lease of the store: guard a write of your own by refusing smaller tokens than the last one. */
+  /**
+   * A fencing token that increases with every lease in the store. To guard your own writes, reject any token lower than
+   * the last one you saw.
+   */
   readonly token: LeaseToken;
   readonly attempt: number;
   readonly worker: WorkerName;
   /**
-   * Makes the lease last at least `leaseMs` from now (default: the worker's lease); it never gets shorter by that. The worker extends by
-   * itself; await this before work that blocks the event loop for longer than a lease.
-   * @throws JobAbortedError when the attempt is over already: its lease was lost, or the closing worker handed the job
-   * back.
+   * Extends the lease to at least `leaseMs` milliseconds from now (default: the worker's `leaseMs`), and never shortens
+   * it. The worker renews leases automatically, so you only need to await this before blocking the event loop for
+   * longer than a lease.
+   * @throws JobAbortedError if the attempt is over, for example because the lease was lost or the closing worker
+   *   released the job
    */
   extend(leaseMs?: number): Promise<void>;
 
   /**
-   * Reports how far the work is: a share from 0 to 1, or any value of at most 1 KiB as JSON. It replaces the previous
-   * value and is stored with the attempt a quarter of a second later. Never throws: NaN and `undefined` are ignored,
-   * and a value that cannot be stored is reported as an `error` event of the worker. Does nothing after the attempt.
+   * Reports progress: a fraction from 0 to 1, or any value of at most 1 KiB as JSON. It replaces the previous value and
+   * is stored with the attempt about 250 ms later. Never throws: NaN and `undefined` are ignored, and a value that
+   * cannot be stored is reported as an `error` event of the worker. Does nothing after the attempt has ended.
    */
   progress(value: unknown): void;
 
   /**
-   * Adds a line to the log of the attempt, which is seen with the job. Longer lines than 1 KiB are cut; of a job the last 100 lines are kept,
-   * of at most 16 KiB, and the others counted. Does nothing once the attempt is over.
+   * Adds a line to the attempt's log, which is shown with the job. Lines are truncated to 1 KiB. A job keeps its last
+   * 100 lines, up to 16 KiB in total, and counts the dropped ones. Does nothing after the attempt has ended.
    */
   log(line: string): void;
 }
 
 /**
- * Works on one job. Returning completes it, with what was returned as its result; throwing fails the attempt; throwing
- * `UnrecoverableError` makes the job dead at once. May run twice for one job: see `Job.id`.
+ * Processes one job. Returning completes the job and stores the return value as its result. Throwing fails the attempt,
+ * and throwing `UnrecoverableError` makes the job dead without further retries. A handler can run more than once for
+ * the same job, so make it idempotent.
  */
 export type Handler<T = unknown> = (job: Job<T>, context: JobContext) => unknown;
 

@@ -14,32 +14,32 @@ import { logLineText, progressJson } from './note-text.js';
 import type { RunningJob } from './running-job.js';
 import type { WorkerEvents } from './worker-events.js';
 
-/** What is told within this time goes to the store in one call. */
+/** Progress and log lines are buffered for this long and then sent in one call. */
 export const NOTE_EVERY_MS = 250;
 
 export interface JobNotesOptions {
   readonly store: Pick<JobStore, 'note'>;
   readonly clock: Clock;
   readonly events: Emitter<WorkerEvents>;
-  /** The lease is over: the answer says why. */
+  /** Called when the store reports that the lease has ended. */
   readonly onLost: (run: RunningJob, answer: SettleResult) => void;
   readonly onError: (error: unknown, job?: LeasedJob) => void;
 }
 
-/** What a handler has told that the store does not have yet. */
+/** Notes that have not been sent yet. */
 interface Pending {
   progress: { readonly value: unknown; readonly json: string } | undefined;
   lines: LogLine[];
   dropped: number;
 }
 
-/** Gathers what the handlers of a worker tell, and brings it to the store. */
+/** Buffers the progress and log lines of a worker's handlers, and writes them to the store in batches. */
 export class JobNotes {
   readonly #options: JobNotesOptions;
   readonly #pending = new Map<RunningJob, Pending>();
   readonly #rejected = new WeakSet<RunningJob>();
   #timer: TimerHandle | undefined;
-  /** All calls so far are answered. Never rejects. */
+  /** Resolves when all calls made so far have finished. Never rejects. */
   #sent: Promise<void> = Promise.resolve();
 
   constructor(options: JobNotesOptions) {
@@ -77,15 +77,15 @@ export class JobNotes {
     if (run.working) this.#pendingOf(run).dropped += count;
   }
 
-  /** The store has, or has refused, all that these runs have told. Never rejects. */
+  /** Resolves when the store has accepted or rejected all notes of these runs. Never rejects. */
   async flush(runs: readonly RunningJob[]): Promise<void> {
     if (!runs.some((run) => run.hasNotes)) return;
-    // What was sent before comes before.
+    // Keeps notes in order.
     await this.#sent;
     await this.#send(runs);
   }
 
-  /** What is still here is of attempts whose leases are over, and is not sent: the store may be closed next. */
+  /** Discards unsent notes. Their leases have ended, and the store may be about to close. */
   stop(): void {
     this.#pending.clear();
     this.#clearTimer();
@@ -111,7 +111,7 @@ export class JobNotes {
     this.#timer = undefined;
   }
 
-  /** A store that is slow is not piled upon: until it has answered, what comes is gathered. */
+  /** Waits for the previous call, so that a slow store gets larger batches rather than more calls. */
   async #sendDue(): Promise<void> {
     this.#timer = undefined;
     await this.#sent;
@@ -142,7 +142,7 @@ export class JobNotes {
         }
       }
     } catch (error) {
-      // They only tell of the work: nothing is repeated, and where the disk is full everybody knows that already.
+      // Notes are informational, so they are not retried. A full disk is already reported elsewhere.
       if (!(error instanceof StoreFullError)) onError(error);
     }
   }

@@ -14,25 +14,26 @@ export interface LeaseRenewerOptions {
   readonly store: Pick<JobStore, 'extend'> & Partial<Pick<JobStore, 'health'>>;
   readonly clock: Clock;
   readonly leaseMs: number;
-  /** Those that hold a lease are kept alive. */
+  /** The renewer extends those runs that still hold a lease. */
   readonly runs: RunList;
   readonly onLost: (run: RunningJob, why: 'leaseLost' | 'cancelled') => void;
   readonly onError: (error: unknown) => void;
-  /** The thread was not free for at least so long; these are at work still. */
+  /** Called when the event loop was blocked for at least `blockedMs`, with the runs that are still working. */
   readonly onBlocked: (blockedMs: number, runs: readonly RunningJob[]) => void;
 }
 
 /**
- * Keeps the leases of running jobs alive until the store knows how they ended: every third of a lease, one call extends all of them, so a
- * lease survives one call that fails. A running job keeps its process alive by this timer; an idle keeper has none.
+ * Renews the leases of running jobs until their outcomes are stored. One call extends all of them every third of
+ * `leaseMs`, so a lease survives one failed call. The timer keeps the process alive while jobs run, and is not set when
+ * the worker is idle.
  */
 export class LeaseRenewer {
   readonly #options: LeaseRenewerOptions;
   #timerSet = false;
   #stopped = false;
-  /** The extension of all. */
+  /** The pending periodic renewal. */
   #underWay: Promise<void> | undefined;
-  /** The time to extend came while an extension was under way. */
+  /** A renewal came due while the previous one was still pending. */
   #missed = false;
   #stop: (() => void) | undefined;
 
@@ -40,12 +41,14 @@ export class LeaseRenewer {
     this.#options = options;
   }
 
-  /** A run begins to work. */
+  /** Starts the timer if necessary. Called whenever a run begins. */
   watch(): void {
     if (!this.#timerSet && !this.#stopped) this.#setTimer();
   }
 
-  /** Extends one lease at once, never to less than it has. Throws what the store throws; a lost lease is told through `onLost`. */
+  /**
+   * Extends one lease now, and never shortens it. Store errors are thrown; a lost lease is reported through `onLost`.
+   */
   async extend(run: RunningJob, leaseMs = this.#options.leaseMs): Promise<void> {
     if (!(typeof leaseMs === 'number' && leaseMs >= LIMITS.leaseMsMin && leaseMs <= LIMITS.leaseMsMax)) {
       throw new InvalidArgumentError(
@@ -56,19 +59,22 @@ export class LeaseRenewer {
     }
     if (leaseMs > this.#options.leaseMs) {
       run.keepUntil(this.#options.clock.monotonicMs() + leaseMs);
-      // The store keeps what it writes last, and an extension of all that began before knows nothing of this one.
+      // The last write wins, so a periodic renewal that is already pending could overwrite the longer lease.
       await this.#underWay;
     }
     if (run.working) await this.#extendNow([run]);
   }
 
-  /** The lease is over. @param answer of the store, if it gave one */
+  /**
+   * Aborts a run whose lease has ended.
+   * @param result The store's response, if there was one.
+   */
   lost(run: RunningJob, answer: SettleResult | undefined): void {
     const why = answer === 'cancelled' ? 'cancelled' : 'leaseLost';
     if (run.loseLease(why)) this.#options.onLost(run, why);
   }
 
-  /** No lease is extended after this. */
+  /** Stops the periodic renewal. */
   stop(): void {
     this.#stopped = true;
     this.#stop?.();
@@ -85,7 +91,7 @@ export class LeaseRenewer {
   #extendDue(lateMs: number): void {
     this.#timerSet = false;
     const holders = this.#holders();
-    // Also where the one that blocked has ended with that.
+    // Reported even if the handler that blocked has finished since.
     if (!this.#stopped && lateMs >= this.#options.leaseMs / 3) {
       this.#options.onBlocked(
         lateMs,
@@ -94,13 +100,14 @@ export class LeaseRenewer {
     }
     if (holders.length === 0) return;
     this.#setTimer();
-    // A call that hangs is not piled upon. If it is only this process that was blocked meanwhile, its answer comes now and the leases
-    // need another extension at once, before the engine is told that this process is alive.
+    // Never overlap renewals. If the previous one is late only because this process was blocked, its response is about
+    // to arrive, and the leases must then be renewed at once, before the engine learns that the process is responsive
+    // again.
     if (this.#underWay !== undefined) this.#missed = true;
     else this.#extendAll();
   }
 
-  /** Also leases that a handler has made longer: the answer is how it learns that one is lost. */
+  /** Includes leases that a handler made longer, because the response is how the worker learns that one was lost. */
   #extendAll(): void {
     const holders = this.#holders();
     if (holders.length === 0) return;
@@ -133,21 +140,24 @@ export class LeaseRenewer {
   }
 
   /**
-   * Other failures leave open whether a lease lives: a call without an answer may have extended it, and one that a healthy database refused
-   * may have waited for the lock of the handler's own transaction.
+   * Whether the store is certainly unreachable. After other failures the lease may still be valid: a call with an
+   * unknown outcome may have extended it, and a healthy database may have timed out on a lock held by the handler's own
+   * transaction.
    */
   #isCutOff(error: unknown): boolean {
     const isRejected = error instanceof StoreFailedError && error.outcome === 'rejected';
     return isRejected && this.#options.store.health?.().status !== 'open';
   }
 
-  /** A store that this worker cannot reach may serve others, and give them the job. */
+  /** Gives up expired leases: other workers may still reach the store and claim those jobs. */
   #loseOverdue(runs: readonly RunningJob[]): void {
     const nowMs = this.#options.clock.monotonicMs();
     for (const run of runs) if (run.leaseEndsAtMs <= nowMs) this.lost(run, undefined);
   }
 
-  /** How long a lease is to last from now on: a store takes it as it is told, also where that is less than before. */
+  /**
+   * The duration to request. It covers what the handler asked for, because a store would also accept a shorter lease.
+   */
   #lastingMs({ keptUntilMs }: RunningJob, nowMs: number): number {
     return Math.min(Math.max(this.#options.leaseMs, keptUntilMs - nowMs), LIMITS.leaseMsMax);
   }
@@ -157,7 +167,10 @@ export class LeaseRenewer {
     else this.lost(run, answer);
   }
 
-  /** With those whose handlers are done: their ends may wait behind notes or other calls, for as long as this thread is blocked. */
+  /**
+   * Includes runs whose handlers have finished: their outcomes may be queued behind notes or other calls while the
+   * thread is blocked.
+   */
   #holders(): RunningJob[] {
     return this.#stopped ? [] : [...this.#options.runs].filter((run) => run.holdsLease);
   }

@@ -5,8 +5,8 @@ import { writeJson } from '../codecs/json-writer.js';
 import { describeValue } from '../errors/error-cause.js';
 
 /**
- * The JSON of a progress value, or `undefined` where there is nothing to show: `undefined` itself, or a share such as
- * 0 / 0.
+ * Returns the JSON of a progress value, or `undefined` if there is nothing to show: for `undefined` and for numbers
+ * such as 0 / 0.
  * @throws PayloadNotJsonError, InvalidArgumentError
  */
 export function progressJson(value: unknown): string | undefined {
@@ -17,7 +17,10 @@ export function progressJson(value: unknown): string | undefined {
   throw new InvalidArgumentError('progress', `${bytes} bytes of JSON`, `at most ${LIMITS.progressBytesMax} bytes`);
 }
 
-/** The stored text of a log line. Never throws, also where a JavaScript caller passes something else than a string. */
+/**
+ * Returns the stored text of a log line. Never throws, even if a JavaScript caller passes something other than a
+ * string.
+ */
 export function logLineText(line: unknown): string {
   return cutText(describeValue(line), LIMITS.logLineBytesMax);
 }

@@ -11,14 +11,14 @@ import {
 } from '@holdfast/contract';
 import { causesOf, isError, readOr } from '../errors/error-cause.js';
 
-/** How an attempt ends, before the store is told. */
+/** The outcome of an attempt, before it is sent to the store. */
 export type Outcome =
   | { readonly kind: 'completed'; readonly result?: Payload; readonly resultLost?: true }
   | { readonly kind: 'failed'; readonly thrown: unknown; readonly next: Exclude<FailItem['then'], 'cancel'> }
   | { readonly kind: 'cancelled'; readonly thrown: unknown }
   | { readonly kind: 'released'; readonly delayMs?: number };
 
-/** What a handler says by what it throws. One that gives up because its worker closes has not failed. */
+/** Maps what a handler threw to an outcome. A handler that stops because its worker is closing has not failed. */
 export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undefined, timeout: Timeout): Outcome {
   if (aborted !== undefined && isCausedByAbort(thrown, aborted)) {
     if (aborted.reason === 'shutdown') return { kind: 'released' };
@@ -29,7 +29,7 @@ export function outcomeOfThrow(thrown: unknown, aborted: JobAbortedError | undef
 
 export interface Timeout {
   readonly job: LeasedJob;
-  /** Infinity: none. */
+  /** Infinity means no limit. */
   readonly timeoutMs: number;
 }
 
@@ -44,7 +44,7 @@ function outcomeOfClass(thrown: unknown): Outcome {
   return { kind: 'failed', thrown, next: isUnrecoverable(thrown) ? 'dead' : 'backoff' };
 }
 
-/** Also by the name: that of another queue means the same, and so does ours where it was loaded twice. */
+/** Also matches by name, which covers BullMQ's class of that name and a second copy of this package. */
 export function isUnrecoverable(thrown: unknown): boolean {
   if (typeof thrown !== 'object' || thrown === null) return false;
   return readOr(
@@ -54,19 +54,19 @@ export function isUnrecoverable(thrown: unknown): boolean {
 }
 
 /**
- * `fetch` rejects with the signal's reason; timers and streams with an AbortError, mostly with the reason as its cause.
- * Axios has an error of its own, without a cause.
+ * `fetch` rejects with the signal's reason. Timers and streams reject with an AbortError, and Axios with its own error
+ * code.
  */
 function isEchoOf(thrown: unknown, aborted: JobAbortedError): boolean {
   if (thrown === aborted) return true;
   return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
 }
 
-/** Whether a handler gave up because its signal was aborted. */
+/** Whether a handler threw because its signal was aborted. */
 export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | undefined): boolean {
   if (aborted === undefined) return false;
   return readOr(false, () => {
-    // A handler that says that its job must not run again is obeyed, whatever made it say so.
+    // An explicit request not to run the job again wins, even if the abort caused it.
     if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
     return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isEchoOf(error, aborted));
   });

@@ -6,17 +6,17 @@ import type { RunningJob } from './running-job.js';
 import type { SettleListener } from './settle-batch.js';
 import type { WorkerEvents, WorkerStep } from './worker-events.js';
 
-/** What the end of a run needs of its worker. */
+/** The parts of the worker that RunEnd uses. */
 export interface EndParts {
   readonly clock: Clock;
   readonly cancelledRuns: CancelledRuns;
   readonly events: Emitter<WorkerEvents>;
   readonly tellError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
-  /** The store knows how it ended, or will not be told by us. */
+  /** Called when the outcome is stored, or when the worker has given up on storing it. */
   readonly onEnded: (run: RunningJob) => void;
 }
 
-/** An outcome that is on its way to the store. Tells everybody what the store has made of it. */
+/** Receives the store's response to an attempt's outcome, and emits the matching worker event. */
 export class RunEnd implements SettleListener {
   readonly #run: RunningJob;
   readonly #outcome: Outcome;
@@ -53,7 +53,7 @@ function report(
   events: Emitter<WorkerEvents>,
 ): void {
   if (answer !== 'ok') {
-    // A cancel that is repeated after a lost answer finds the job as it wants it.
+    // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
     if (answer === 'cancelled')
       events.emit('cancelled', { job, by: outcome.kind === 'cancelled' ? 'handler' : 'operator' });
     else events.emit('stale', { job, outcome: outcome.kind, answer });

@@ -21,7 +21,7 @@ import type { Runaways } from './runaways.js';
 import type { RunningJob } from './running-job.js';
 import type { Settlement } from './settlement.js';
 
-/** What a run needs of its worker. */
+/** The parts of the worker that an attempt uses. */
 export interface RunParts extends EndParts {
   readonly codec: PayloadCodec;
   readonly schemas: AnySchemas | undefined;
@@ -29,18 +29,15 @@ export interface RunParts extends EndParts {
   readonly notes: JobNotes;
   readonly settlement: Settlement;
   readonly handlerOf: (name: string) => Handler;
-  /** Of jobs that have none of their own; Infinity: none. */
+  /** Applies to jobs without their own `timeoutMs`. Infinity means no limit. */
   readonly timeoutMs: number;
   readonly runaways: Runaways;
   readonly backoffs: Backoffs;
-  /** The handler is done: its slot is free, though the store may not know yet. */
+  /** Called when the handler has finished. Its slot is free, although the outcome may not be stored yet. */
   readonly onHandled: () => void;
 }
 
-/**
- * One attempt: keep the lease while the handler works, then tell the store how it ended. RunEnd does the rest.
- * Never throws.
- */
+/** Runs one attempt and sends its outcome to the store. RunEnd handles the store's response. Never throws. */
 export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
   try {
     parts.leases.watch();
@@ -53,7 +50,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     const ours = run.beginEnding();
     parts.onHandled();
     if (!ours) return parts.onEnded(run);
-    // What comes after the end of the lease is not kept.
+    // Notes go first, because the store discards them once the lease has ended.
     if (run.hasNotes) await parts.notes.flush([run]);
     parts.settlement.settle(run.leased, outcome, new RunEnd(run, outcome, parts));
   } catch (error) {
@@ -62,7 +59,7 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
   }
 }
 
-/** A function that fails is told; then the store says how long to wait. */
+/** Applies the job's named backoff function. If that fails, the error is reported and the store computes the delay. */
 function withNamedWait(job: LeasedJob, outcome: Outcome, parts: RunParts): Outcome {
   if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
   try {
@@ -79,7 +76,7 @@ async function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise
   try {
     job = toJob(leased, parts.codec.decode(leased.payload));
   } catch (thrown) {
-    // The same bytes will not decode next time either.
+    // A retry would fail to decode the same bytes.
     return { kind: 'failed', thrown, next: 'dead' };
   }
   try {
@@ -87,11 +84,11 @@ async function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise
     if (schema !== undefined)
       job = { ...job, payload: await checkPayload(schema, leased.name, job.payload, 'payload') };
   } catch (thrown) {
-    // Nor will it fit next time, unless it was the schema that failed.
+    // An invalid payload stays invalid. An error in the schema itself may be temporary.
     return { kind: 'failed', thrown, next: thrown instanceof InvalidPayloadError ? 'dead' : 'backoff' };
   }
   try {
-    // While the payload was checked: another attempt may have begun elsewhere.
+    // The attempt may have been aborted during async validation, and the job may be running elsewhere.
     if (run.aborted !== undefined) throw run.aborted;
     const returned = await parts.handlerOf(leased.name)(job, run);
     return returned === undefined ? { kind: 'completed' } : complete(leased, returned, parts);
@@ -100,13 +97,13 @@ async function work(run: RunningJob, timeout: Timeout, parts: RunParts): Promise
   }
 }
 
-/** The work is done, so a result that cannot be kept is reported, not punished with another attempt. */
+/** The handler succeeded, so a result that cannot be stored is reported as an error but does not cause a retry. */
 function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcome {
   try {
     if (returned instanceof LostResult) throw new PayloadUnsupportedError('result', returned.why.replace(/\.$/, ''));
     const result = parts.codec.encode(returned, 'result');
     checkResult(result);
-    // A copy: the ack waits for others, and the codec may reuse or detach its buffer meanwhile.
+    // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
     parts.tellError(error, 'result', leased);
@@ -114,17 +111,17 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
   }
 }
 
-/** Here, because a store refuses a whole call for one result, and with it the ends of other jobs. */
+/** Checked here because one invalid result would make the store reject the acks of the whole batch. */
 function checkResult(result: Payload): void {
   if (typeof result !== 'string' && !(result instanceof Uint8Array)) {
-    throw new InvalidArgumentError('result', result, 'a string or a Uint8Array, as the codec makes it');
+    throw new InvalidArgumentError('result', result, 'a string or a Uint8Array after encoding');
   }
   if (typeof result !== 'string' && isDetached(result)) {
     throw new InvalidArgumentError('result', result, 'bytes whose buffer is not detached');
   }
   if (result.length * 3 > LIMITS.resultBytesMax) checkSize(Buffer.byteLength(result));
   if (typeof result === 'string' && !result.isWellFormed()) {
-    throw new InvalidArgumentError('result', result, 'without lone surrogates, which UTF-8 cannot hold');
+    throw new InvalidArgumentError('result', result, 'a string without lone surrogates, which UTF-8 cannot encode');
   }
 }
 
@@ -133,14 +130,14 @@ function checkSize(bytes: number): void {
   throw new InvalidArgumentError(
     'result',
     `${bytes} bytes`,
-    `at most ${LIMITS.resultBytesMax} bytes; keep it elsewhere and return where`,
+    `at most ${LIMITS.resultBytesMax} bytes; store it elsewhere and return a reference`,
   );
 }
 
 function toJob(leased: LeasedJob, payload: unknown): Job {
   const { id, queue, name, priority, attempt, maxAttempts, enqueuedAtMs, timeoutMs, headers } = leased;
   const job: Writable<Job> = { id, queue, name, payload, priority, attempt, maxAttempts, enqueuedAtMs };
-  // No spread: see `jobWith`.
+  // A spread would be slow: see `jobWith`.
   if (timeoutMs !== undefined) job.timeoutMs = timeoutMs;
   if (headers !== undefined) job.headers = headers;
   return job;

@@ -2,8 +2,8 @@ import { invariant } from '../../invariant.js';
 import type { RunningJob } from './running-job.js';
 
 /**
- * The runs of a worker, in no order. Not a Set: by its thousands of additions and removals a second, V8 keeps removed entries, and with
- * them jobs that are done, alive until the next large collection.
+ * An unordered list of a worker's runs. It is not a Set because, at thousands of changes a second, V8 keeps a Set's
+ * removed entries, and their jobs, alive until the next major garbage collection.
  */
 export class RunList implements Iterable<RunningJob> {
   readonly #runs: RunningJob[] = [];
@@ -16,7 +16,7 @@ export class RunList implements Iterable<RunningJob> {
     run.place = this.#runs.push(run) - 1;
   }
 
-  /** The last run takes its place. */
+  /** Moves the last run into the gap. */
   delete(run: RunningJob): void {
     invariant(this.#runs[run.place] === run, 'a run is removed once, from the list that it is in');
     const last = this.#runs.pop()!;

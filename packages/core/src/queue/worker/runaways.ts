@@ -4,22 +4,22 @@ import { type Outcome, type Timeout, timedOut } from './outcome.js';
 import type { RunningJob } from './running-job.js';
 import type { JobFacts, WorkerEvents } from './worker-events.js';
 
-/** Between the abort of a signal and the end of an attempt without its handler: for handlers that listen. */
+/** How long a handler has to react to an abort before its attempt ends without it. */
 export const ABORT_MS = 500;
 
-/** A handler that still runs though its attempt was given up. */
+/** A handler that is still running although its attempt has timed out. */
 export interface Runaway {
   readonly job: JobFacts;
   readonly timeoutMs: number;
   readonly runningMs: number;
 }
 
-/** Ends attempts in time, and remembers the handlers that do not. */
+/** Enforces time limits, and tracks the handlers that keep running past them. */
 export class Runaways {
   readonly #clock: Clock;
   readonly #events: Emitter<WorkerEvents>;
   readonly #startedAtMs = new Map<Timeout, number>();
-  /** Of the attempts that still have time. */
+  /** The timers of attempts that have not timed out yet. */
   readonly #limits = new Set<TimerHandle>();
 
   constructor(clock: Clock, events: Emitter<WorkerEvents>) {
@@ -34,7 +34,7 @@ export class Runaways {
     });
   }
 
-  /** What the work came to, or that its time is over. The work never rejects. */
+  /** Returns the outcome of `work`, or a timeout failure if it takes too long. `work` must never reject. */
   async endInTime(run: RunningJob, timeout: Timeout, work: Promise<Outcome>): Promise<Outcome> {
     const startedAtMs = this.#clock.monotonicMs();
     if (await this.#endsWithin(timeout.timeoutMs, work)) return work;
@@ -46,7 +46,7 @@ export class Runaways {
     return timedOut(timeout);
   }
 
-  /** The worker is closed and has let go of what still runs: no time limit ends anything any more, or holds the process. */
+  /** Clears all timers when the worker has closed, so that they do not keep the process alive. */
   stop(): void {
     for (const timer of this.#limits) this.#clock.clearTimer(timer);
     this.#limits.clear();

@@ -5,28 +5,28 @@ import type { LeaseRenewer } from './lease-renewer.js';
 import type { Outcome } from './outcome.js';
 
 /**
- * One leased job while its handler works: the context the handler sees, and the only place that knows whether the
- * attempt is still ours to end. `working` → `ending` when the handler is done; → `gone` when the lease was lost or the
- * job was handed back before.
+ * One attempt of a leased job. It is the context that the handler receives, and it decides whether this worker may
+ * still settle the attempt. The state goes from `working` to `ending` when the handler finishes, or to `gone` if the
+ * lease is lost or the job is released first.
  */
 export class RunningJob implements JobContext {
   readonly leased: LeasedJob;
   readonly worker: string;
-  /** On the monotonic clock. */
+  /** Monotonic time. */
   readonly startedAtMs: number;
-  /** On the monotonic clock; as far as we know. */
+  /** The last known end of the lease, in monotonic time. */
   leaseEndsAtMs: number;
-  /** On the monotonic clock: until when the handler wants it at least. */
+  /** The monotonic time until which the handler asked to keep the lease. */
   keptUntilMs = Number.NEGATIVE_INFINITY;
-  /** Kept by the RunList. */
+  /** The position in the RunList, which maintains it. */
   place = -1;
   #state: 'working' | 'ending' | 'gone' = 'working';
   #aborted: JobAbortedError | undefined;
-  /** Made when it is first asked for: most handlers never look. */
+  /** Created lazily, because most handlers never read `signal`. */
   #controller: AbortController | undefined;
-  /** The handler has told something. */
+  /** Whether the handler has reported progress or logged a line. */
   hasNotes = false;
-  /** What the handler comes to, whoever still waits for it. Never rejects. */
+  /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
   work: Promise<Outcome> | undefined;
   readonly #leases: LeaseRenewer;
   readonly #notes: JobNotes;
@@ -64,12 +64,12 @@ export class RunningJob implements JobContext {
     return this.#state === 'working';
   }
 
-  /** As far as we know. */
+  /** True until the worker learns otherwise. */
   get holdsLease(): boolean {
     return this.#state !== 'gone';
   }
 
-  // This one and the next two are made when they are asked for, so that handlers may take them out of their context.
+  // `extend`, `progress` and `log` are getters that return bound functions, so that handlers can destructure them.
   get extend(): JobContext['extend'] {
     return async (leaseMs) => {
       await this.#leases.extend(this, leaseMs);
@@ -85,7 +85,7 @@ export class RunningJob implements JobContext {
     return (line) => this.#notes.log(this, line);
   }
 
-  /** Of lines that the handler wrote in another thread or process, and that were not brought here because later ones replace them. */
+  /** Counts log lines that an isolated handler dropped before sending, because of the log limit. */
   countDroppedLines(count: number): void {
     this.#notes.countDroppedLines(this, count);
   }
@@ -95,33 +95,32 @@ export class RunningJob implements JobContext {
     this.#notes.rejectProgress(this, error);
   }
 
-  /** The handler needs its lease until then. */
   keepUntil(atMs: number): void {
     this.keptUntilMs = Math.max(this.keptUntilMs, atMs);
   }
 
-  /** Asks the handler to stop. The first reason stands. */
+  /** Asks the handler to stop. Only the first reason is kept. */
   abort(reason: AbortReason): void {
     if (this.#aborted !== undefined || !this.working) return;
     this.#aborted = new JobAbortedError(this.leased.id, reason);
     this.#controller?.abort(this.#aborted);
   }
 
-  /** The handler is done. False when the attempt is not ours to end any more. */
+  /** Marks the handler as finished. Returns false if this worker may no longer settle the attempt. */
   beginEnding(): boolean {
     if (!this.working) return false;
     this.#state = 'ending';
     return true;
   }
 
-  /** The attempt is over, whatever the handler still does. False when that is known already. */
+  /** Abandons the attempt while the handler is still running. Returns false if it had already ended. */
   letGo(): boolean {
     if (!this.working) return false;
     this.#state = 'gone';
     return true;
   }
 
-  /** The lease ended under the handler: the attempt is over and the handler is told. */
+  /** Aborts the handler and abandons the attempt. Returns false if it had already ended. */
   loseLease(why: 'leaseLost' | 'cancelled'): boolean {
     if (!this.working) return false;
     this.abort(why);

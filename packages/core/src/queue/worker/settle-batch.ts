@@ -5,32 +5,35 @@ import { pause, retryPauseMs } from '../delays.js';
 
 export interface SettleBatchOptions<Item> {
   readonly settle: (items: readonly Item[]) => Promise<SettleResult[]>;
-  /** Bytes of an item that count against what one call may carry, or more. Default: none. */
+  /** An upper bound of the bytes that an item adds to a call. Default: 0. */
   readonly bytesOf?: (item: Item) => number;
   readonly clock: Clock;
   readonly workerName: string;
-  /** How many calls may be under way at a time. */
+  /** Maximum number of concurrent calls. */
   readonly callsMax: number;
-  /** Aborting gives up retries. */
+  /** Stops the retries when aborted. */
   readonly stopped: AbortSignal;
   readonly onRetry: (error: unknown) => void;
 }
 
-/** Told once what came of an item; must not throw. Not a promise, which each job would pay for. */
+/** Receives the result for one item, exactly once, and must not throw. It avoids allocating a promise for each job. */
 export interface SettleListener {
   answered(answer: SettleResult): void;
-  /** What the store threw, but for a failed store: that is waited out until the worker stops (WorkerClosedError). */
+  /**
+   * Receives any store error except StoreFailedError, which is retried until the worker stops and then becomes
+   * WorkerClosedError.
+   */
   refused(error: unknown): void;
 }
 
 /**
- * Ends attempts in batches: as many calls are under way as there may be, and the next takes all that came meanwhile, so a lone item
- * goes at once and a crowd shares calls. A call that the store failed is repeated until the store answers: settling
- * twice under one token is harmless, and if the lease was lost with the store the answer is `stale`.
+ * Batches calls that settle attempts. An item is sent at once if fewer than `callsMax` calls are pending, and otherwise
+ * joins the next call. A failed call is retried until the store responds: settling twice with one token is harmless,
+ * and the result is `stale` if the lease was lost in the meantime.
  */
 export class SettleBatch<Item> {
   readonly #options: SettleBatchOptions<Item>;
-  /** Those that wait for a call, and at the same places who is told of them. */
+  /** The items waiting to be sent, and their listeners at the same indexes. */
   readonly #items: Item[] = [];
   readonly #listeners: SettleListener[] = [];
   #senders = 0;
@@ -55,7 +58,7 @@ export class SettleBatch<Item> {
     this.#senders--;
   }
 
-  /** How many of those that wait one call may carry: a store refuses all of one that is too large. */
+  /** How many waiting items fit into one call. A store rejects an oversized call as a whole. */
   #countOfCall(): number {
     const { bytesOf } = this.#options;
     const countMax = Math.min(this.#items.length, LIMITS.settleItemsMax);
@@ -72,7 +75,7 @@ export class SettleBatch<Item> {
     let answers: readonly SettleResult[];
     try {
       answers = await this.#untilAnswered(items);
-      invariant(answers.length === items.length, 'a store answers each item of a batch');
+      invariant(answers.length === items.length, 'the store returns one result for each item');
     } catch (error) {
       for (const listener of listeners) listener.refused(error);
       return;

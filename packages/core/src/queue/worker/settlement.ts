@@ -7,13 +7,13 @@ export interface SettlementOptions {
   readonly store: Pick<JobStore, 'ack' | 'fail' | 'release'>;
   readonly clock: Clock;
   readonly workerName: string;
-  /** How many calls of each kind may be under way at a time. */
+  /** Maximum number of concurrent calls of each kind. */
   readonly callsMax: number;
   readonly stopped: AbortSignal;
   readonly onRetry: (error: unknown) => void;
 }
 
-/** Tells the store how attempts ended. */
+/** Sends the outcomes of attempts to the store as batched `ack`, `fail` and `release` calls. */
 export class Settlement {
   readonly #acks: SettleBatch<AckItem>;
   readonly #fails: SettleBatch<FailItem>;
@@ -40,7 +40,7 @@ export class Settlement {
   }
 }
 
-/** Counted roughly, and at most: no UTF-16 unit has more bytes in UTF-8. */
+/** A cheap upper bound: a UTF-16 code unit takes at most 3 bytes in UTF-8. */
 function resultBytesMax({ result }: AckItem): number {
   return 3 * (result?.length ?? 0);
 }

@@ -1,9 +1,9 @@
 import { RunList } from './run-list.js';
 import type { RunningJob } from './running-job.js';
 
-/** What runs in a worker, and how much more may. */
+/** Tracks a worker's runs and its free capacity. */
 export class Slots {
-  /** From the claim until the handler is done and the store knows how it ended. */
+  /** Each run stays here from its claim until the handler has finished and the outcome is stored. */
   readonly runs = new RunList();
   readonly #concurrency: number;
   #handling = 0;
@@ -13,14 +13,14 @@ export class Slots {
     this.#concurrency = concurrency;
   }
 
-  /** Handlers at work, also those whose attempt is over: nobody can stop them, so they keep their slot. */
+  /** The number of running handlers. One that has lost its lease cannot be stopped, so it keeps its slot. */
   get handling(): number {
     return this.#handling;
   }
 
   /**
-   * A slot is free once its handler is done, so that settling costs no pause; but no more ends may be unknown to the
-   * store than slots.
+   * A slot is free as soon as its handler finishes, so that settling does not delay the next claim. For backpressure,
+   * running and unsettled jobs together are limited to twice the concurrency.
    */
   get free(): number {
     return Math.min(this.#concurrency - this.#handling, 2 * this.#concurrency - this.runs.size);
@@ -41,7 +41,7 @@ export class Slots {
     this.wake();
   }
 
-  /** Resolves when a handler or a run ends, or at `wake`. */
+  /** Resolves when a handler finishes, a run ends or `wake` is called. */
   changed(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
@@ -52,12 +52,12 @@ export class Slots {
     while (this.runs.size > 0) await this.changed();
   }
 
-  /** Resolves when the store knows how all runs ended whose handlers are done. */
+  /** Resolves when the outcomes of all finished handlers are stored. */
   async settled(): Promise<void> {
     while (this.runs.size > this.#handling) await this.changed();
   }
 
-  /** Those who wait for a change look again. */
+  /** Resolves all pending `changed` promises. */
   wake(): void {
     const waiting = this.#waiting;
     if (waiting.length === 0) return;

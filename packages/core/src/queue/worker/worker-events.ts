@@ -1,42 +1,52 @@
 import type { LeasedJob, SettleResult } from '@holdfast/contract';
 import type { Outcome } from './outcome.js';
 
-/** What a worker tells about a job: everything but its payload. */
+/** A job as worker events describe it: everything except the payload. */
 export type JobFacts = Omit<LeasedJob, 'payload'>;
 
-/** What a worker tells, each after the store has it. Listeners are called in order and never hold up the work. */
+/**
+ * The events of a worker. Events about a job's state are emitted after the store has recorded it. Listeners are called
+ * in order and are not awaited.
+ */
 export interface WorkerEvents {
   completed: { readonly job: JobFacts; readonly durationMs: number };
-  /** What a handler told of its progress, last of all in a quarter of a second. */
+  /** A handler reported progress. Emitted with the latest value, about every 250 ms at most. */
   progress: { readonly job: JobFacts; readonly progress: unknown };
-  /** An attempt failed and there will be another. `error` is what the handler threw. */
+  /** An attempt failed and the job will be retried. `error` is what the handler threw. */
   failed: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
-  /** The last attempt failed, or the handler said that no further one can help. */
+  /** The last attempt failed, or the error was unrecoverable. */
   dead: { readonly job: JobFacts; readonly durationMs: number; readonly error: unknown };
-  /** Handed back because the worker closes, or for `delayMs` because the handler snoozed; the attempt is not counted. */
+  /**
+   * The job was released without counting the attempt, because the worker is closing or the handler snoozed for
+   * `delayMs`.
+   */
   released: { readonly job: JobFacts; readonly delayMs?: number };
-  /** The job will not run any more. By an operator: its handler still runs and its signal is aborted now. */
+  /** The job was cancelled. If an operator cancelled it, the signal is aborted but the handler may still be running. */
   cancelled: { readonly job: JobFacts; readonly by: 'handler' | 'operator' };
-  /** The attempt was given up after its `timeoutMs` while its handler still runs; its slot is free. */
+  /** The attempt timed out but its handler is still running. Its slot has been freed. */
   runaway: { readonly job: JobFacts; readonly timeoutMs: number };
-  /** Such a handler has ended after all. */
+  /** A runaway handler has finished. */
   runawayEnded: { readonly job: JobFacts; readonly durationMs: number };
-  /** The lease ended while the handler ran: its signal is aborted, and what it answers will not be kept. */
+  /** The lease ended while the handler was running. The signal is aborted and the result will be discarded. */
   leaseLost: { readonly job: JobFacts };
   /**
-   * For at least so long this worker could do nothing: a handler, or something else in its thread, computes, or the process was stopped. The
-   * leases of a log store lasted meanwhile. Told once the thread is free, where it was for a third of `leaseMs` or more. `job` is
-   * present where one alone is at work still.
+   * The event loop was blocked, or the process was suspended, for at least `blockedMs`. Emitted afterwards, if that is
+   * a third of `leaseMs` or more. The log store does not expire leases during such a pause. `job` is present if exactly
+   * one job is still running.
    */
   blocked: { readonly blockedMs: number; readonly job?: JobFacts };
-  /** The store refused the end of an attempt: the lease had ended before. The job runs again, or has already. */
+  /**
+   * The store rejected an attempt's outcome because the lease had already ended. The job will run again, or already
+   * has.
+   */
   stale: { readonly job: JobFacts; readonly outcome: Outcome['kind']; readonly answer: SettleResult };
-  /** Something failed that is no job's fault. The worker goes on unless the store is closed. */
+  /** An error that is not a job failure, such as a store outage. The worker continues unless the store is closed. */
   error: { readonly error: unknown; readonly during: WorkerStep; readonly job?: JobFacts };
 }
 
 /**
- * `result`: what the handler returned could not be kept; the job is completed without it. `note`: some of what handlers told is not
- * kept. `backoff`: the function that the job names for its waits is not there, or failed; the job waits as long as an exponential one.
+ * What the worker was doing when an `error` event occurred. With `result`, the return value could not be stored and the
+ * job completed without it. With `note`, progress or log lines were lost. With `backoff`, the job's named backoff
+ * function is missing or failed, and exponential backoff is used.
  */
 export type WorkerStep = 'claim' | 'settle' | 'extend' | 'result' | 'note' | 'backoff';

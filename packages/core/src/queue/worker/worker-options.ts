@@ -9,7 +9,7 @@ import type { JobMap } from '../producer/job-options.js';
 import type { Handler, Handlers } from './handler.js';
 import type { Backoffs } from './named-backoff.js';
 
-/** What a worker asks of a store. */
+/** The store methods that a worker uses. */
 export type WorkerStore = Pick<
   JobStore,
   'capabilities' | 'claim' | 'ack' | 'fail' | 'release' | 'extend' | 'note' | 'onLeasesCancelled'
@@ -18,50 +18,58 @@ export type WorkerStore = Pick<
 
 export interface WorkerOptions<Jobs extends object = JobMap> {
   readonly store: WorkerStore;
-  /** The queue, or queues, to claim from. */
+  /** The name of the queue to process, or several names. */
   readonly queue: string | readonly string[];
-  /**
-   * Handlers by job name. Without `handler`, jobs of other names are left to other workers: they are not claimed here.
-   */
+  /** Handlers by job name. Unless `handler` is also set, jobs with other names are left for other workers. */
   readonly handlers?: Handlers<Jobs>;
-  /** For every name that has no handler of its own. */
+  /** The handler for all job names that are not in `handlers`. */
   readonly handler?: Handler<never>;
-  /** Most jobs that run here at the same time. Default 10. */
+  /** Maximum number of jobs that this worker runs at the same time. Default: 10. */
   readonly concurrency?: number;
-  /** How long a job stays ours after its process is gone. Extended by itself while the handler runs. Default 30 s. */
+  /**
+   * Lease duration in milliseconds, from 100 to 86,400,000. The worker renews leases automatically, so this is how long
+   * a job stays blocked after its worker dies. Default: 30,000.
+   */
   readonly leaseMs?: number;
   /**
-   * How long one attempt may take. After it the signal is aborted (`timeout`), and 500 ms later the attempt has failed with
-   * `JobTimeoutError` and its slot is free, whatever the handler does. Default: for ever.
+   * Time limit for each attempt in milliseconds, unless the job sets its own. When it passes, the signal is aborted
+   * with the reason `timeout`. If the handler is still running 500 ms later, the attempt fails with `JobTimeoutError`
+   * and its slot is freed. Default: no limit.
    */
   readonly timeoutMs?: number;
-  /** How long to wait after a failed attempt of a job whose backoff is `named`, by that name. */
+  /** Custom backoff functions, for jobs with `backoff: { kind: 'named', name }`. */
   readonly backoffs?: Backoffs;
-  /** How long `close` lets handlers work on before it aborts their signals. Default 10 s. */
+  /** How long `close` waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
   readonly graceMs?: number;
-  /** Shown to operators beside the jobs it runs. */
+  /**
+   * Identifies this worker in the dashboard and in job history. At most 100 bytes. `createWorker` and `startWorker`
+   * default to `host:pid/queue`.
+   */
   readonly name: WorkerName;
-  /** Default: `defaultCodec`. The one that the queue encodes with. */
+  /** Decodes payloads and encodes results. It must match the queue's codec. Default: `defaultCodec`. */
   readonly codec?: PayloadCodec;
-  /** Handlers get what these make of a payload; one that does not fit makes its job dead at once. */
+  /**
+   * Standard Schema validators by job name. Handlers receive the schema's output. A job with an invalid payload is dead
+   * without retries.
+   */
   readonly schemas?: OutputSchemas<Jobs>;
   readonly clock: Clock;
-  /** Called when the worker is closed: ends what its handlers run in. Waited for, half a second at most. */
+  /** Called during `close` to release resources such as isolates. It is awaited for at most 500 ms. */
   readonly onClose?: () => Promise<void>;
 }
 
-/** The options of a worker, checked and with defaults. */
+/** Validated worker options, with defaults applied. */
 export interface WorkerPlan {
   readonly store: WorkerStore;
   readonly queues: readonly string[];
-  /** `undefined`: all names. */
+  /** `undefined` means all names. */
   readonly names: readonly string[] | undefined;
   readonly handlerOf: (name: string) => Handler;
   readonly concurrency: number;
-  /** While jobs wait, two claims and two calls that end attempts are under way at a time: see `claimsInHalves`. */
+  /** Whether two claims and two settle calls of each kind may be pending at once. See `usesParallelClaims`. */
   readonly claimsInHalves: boolean;
   readonly leaseMs: number;
-  /** Infinity: none. */
+  /** Infinity means no limit. */
   readonly timeoutMs: number;
   readonly backoffs: Backoffs;
   readonly graceMs: number;
@@ -72,10 +80,13 @@ export interface WorkerPlan {
   readonly onClose: () => Promise<void>;
 }
 
-/** With fewer slots, a claim of half of them fills no turn of the store's thread: both would be answered together. */
+/**
+ * Below this concurrency, the store's thread would serve both half-sized claims in the same turn, so nothing would
+ * overlap.
+ */
 const HALVES_FROM = 64;
 
-/** @throws InvalidArgumentError naming the option. */
+/** @throws InvalidArgumentError if an option is invalid */
 export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): WorkerPlan {
   const queues = checkedQueues(options.queue);
   checkText('name', options.name, LIMITS.workerNameBytesMax);
@@ -100,7 +111,11 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
   };
 }
 
-/** How the jobs run, whichever they are. For those who make the worker later, too. @throws InvalidArgumentError naming the option. */
+/**
+ * Validates the options that control how jobs run, and applies their defaults. Exported for callers that create the
+ * worker later.
+ * @throws InvalidArgumentError if an option is invalid
+ */
 export function checkedRun(
   options: Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'>,
 ): Pick<WorkerPlan, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'> {
@@ -115,8 +130,8 @@ export function checkedRun(
 }
 
 /**
- * A call to the log store is a message to its thread. With one at a time, that thread sleeps while the handlers of a claim run and this one while
- * the next claim is worked on, and each has to be woken for the other. To a database it is a transaction, of which two halves cost more than one.
+ * The log store runs on its own thread. With one call at a time, the two threads would take turns sleeping; with two
+ * they work in parallel. In a database each call is a transaction, and two small ones cost more than one large one.
  */
 function claimsInHalves(store: WorkerStore, concurrency: number): boolean {
   return store.capabilities.kind === 'log' && concurrency >= HALVES_FROM;
@@ -130,13 +145,13 @@ export function checkedGrace(graceMs: number): number {
 function checkedBackoffs(backoffs: Backoffs): Backoffs {
   checkKeys('backoffs', backoffs);
   for (const [name, wait] of Object.entries(backoffs)) {
-    checkText('backoffs: a name', name, LIMITS.backoffNameBytesMax);
+    checkText('a key of backoffs', name, LIMITS.backoffNameBytesMax);
     if (typeof wait !== 'function') throw new InvalidArgumentError(`backoffs.${name}`, wait, 'a function');
   }
   return backoffs;
 }
 
-/** Here, because a store would refuse the name at each claim, and only there. */
+/** Fails early, because the store would otherwise reject an invalid name on every claim. */
 function checkedQueues(given: string | readonly string[]): string[] {
   const queues = [given].flat();
   if (queues.length === 0) throw new InvalidArgumentError('queue', 'an empty list', 'at least one queue');
@@ -147,13 +162,17 @@ function checkedQueues(given: string | readonly string[]): string[] {
 function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<WorkerPlan, 'names' | 'handlerOf'> {
   const byName = new Map(Object.entries(options.handlers ?? {}) as [string, Handler][]);
   for (const [name, handler] of byName) {
-    checkText('handlers: a name', name, LIMITS.jobNameBytesMax);
+    checkText('a key of handlers', name, LIMITS.jobNameBytesMax);
     checkHandler(`handlers.${name}`, handler);
   }
   const forTheRest = options.handler as Handler | undefined;
   if (forTheRest !== undefined) checkHandler('handler', forTheRest);
   if (byName.size === 0 && forTheRest === undefined) {
-    throw new InvalidArgumentError('handlers', 'empty', 'at least one handler, or give handler for all names');
+    throw new InvalidArgumentError(
+      'handlers',
+      'empty',
+      'an object with at least one handler, unless the handler option is set',
+    );
   }
   return {
     names: forTheRest === undefined ? [...byName.keys()] : undefined,
@@ -161,19 +180,19 @@ function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<W
   };
 }
 
-/** Here, because otherwise its jobs would be claimed and fail, until each of them is dead. */
+/** Fails early, because the worker would otherwise claim the handler's jobs and fail them until they are dead. */
 function checkHandler(option: string, handler: unknown): void {
   if (typeof handler === 'function') return;
-  const hint = 'Is it exported by the module that it is imported from, and is there no circle of imports?';
+  const hint = 'Check that it is exported, and that there is no circular import.';
   throw new InvalidArgumentError(option, handler, 'a function', hint);
 }
 
-/** The store was asked for other names only; should it hand one out all the same, the attempt fails and says why. */
+/** Fails the attempt if a store returns a job name that the worker did not ask for. */
 function refuse(job: { readonly name: string }): never {
   throw new InvalidArgumentError('job name', job.name, 'one that this worker handles');
 }
 
 function whole(option: string, given: number, min: number, max: number): number {
   if (Number.isInteger(given) && given >= min && given <= max) return given;
-  throw new InvalidArgumentError(option, given, `a whole number from ${min} to ${max}`);
+  throw new InvalidArgumentError(option, given, `an integer from ${min} to ${max}`);
 }

@@ -14,13 +14,13 @@ import { Slots } from './slots.js';
 import type { WorkerEvents, WorkerStep } from './worker-events.js';
 import { checkedGrace, planWorker, type WorkerOptions, type WorkerPlan } from './worker-options.js';
 
-/** For the last calls to a store that may be gone. */
+/** How long `close` waits for the final store calls, in case the store is unavailable. */
 const LAST_CALLS_MS = 2000;
 
 /**
- * Claims jobs and runs their handlers, `concurrency` of them at a time. While a handler runs its lease is extended; how
- * it ended is told to the store. A store that fails is tried again until it is back or closed: no error ends a worker
- * silently.
+ * Claims jobs and runs their handlers, up to `concurrency` at a time. It renews leases while handlers run and records
+ * each outcome in the store. Store failures are emitted as `error` events and retried until the store recovers or is
+ * closed. Create one with `startWorker` or `createWorker`.
  */
 export class Worker<Jobs extends object = JobMap> {
   readonly #plan: WorkerPlan;
@@ -39,7 +39,7 @@ export class Worker<Jobs extends object = JobMap> {
   #tellNoMoreCancelledRuns: (() => void) | undefined;
   #closed: Promise<void> | undefined;
 
-  /** @throws InvalidArgumentError naming the option. */
+  /** @throws InvalidArgumentError if an option is invalid */
   constructor(options: WorkerOptions<Jobs>) {
     this.#plan = planWorker(options);
     this.#slots = new Slots(this.#plan.concurrency);
@@ -80,22 +80,30 @@ export class Worker<Jobs extends object = JobMap> {
     return this.#plan.name;
   }
 
-  /** Handlers at work now. */
+  /** The number of handlers that are running now. */
   get running(): number {
     return this.#slots.handling;
   }
 
-  /** Handlers that still run though their attempts were given up after `timeoutMs`. They hold no slot, and no lease. */
+  /**
+   * Lists the handlers that are still running although their attempts timed out. They hold neither a slot nor a lease.
+   */
   runaways(): Runaway[] {
     return this.#runaways.list();
   }
 
-  /** Returns the call that removes the listener. Errors that nobody listens to become process warnings. */
+  /**
+   * Adds an event listener and returns a function that removes it. Without an `error` listener, errors become process
+   * warnings.
+   */
   on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): () => void {
     return this.#events.on(name, listener);
   }
 
-  /** Begins to claim. Calling it again does nothing. @throws WorkerClosedError after `close`. */
+  /**
+   * Starts claiming jobs. Calling it again does nothing.
+   * @throws WorkerClosedError after `close`
+   */
   start(): this {
     if (this.#closed !== undefined) throw new WorkerClosedError(this.name);
     this.#hearNoMoreCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
@@ -112,10 +120,13 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   /**
-   * Claims no more, lets handlers work on for `graceMs` with their leases extended, then aborts their signals and hands
-   * back, uncounted, what still runs. Ends within `graceMs` and 3 s, also when handlers or the store hang; leaves no
-   * timer. Runaways are not waited for. Calling it again answers with the end of the first call. Rejects only with
-   * InvalidArgumentError, for a `graceMs` that is none; nothing is closed then.
+   * Shuts the worker down gracefully. It stops claiming and gives running handlers `graceMs` milliseconds to finish
+   * (default: the worker's `graceMs`). Then it aborts their signals and releases the unfinished jobs without counting
+   * the attempt.
+   *
+   * Resolves within `graceMs` plus 3 seconds even if handlers or the store hang, and leaves no timers. It does not wait
+   * for runaway handlers. Repeated calls return the same promise.
+   * @throws InvalidArgumentError if `graceMs` is invalid; the worker then keeps running
    */
   close({ graceMs = this.#plan.graceMs }: { readonly graceMs?: number } = {}): Promise<void> {
     try {
@@ -154,7 +165,7 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  /** Of this worker or of others. */
+  /** Receives the cancelled leases of all workers of the store, and aborts this worker's. */
   #cancelled(leases: readonly LeaseRef[]): void {
     const tokens = new Set(leases.map(({ token }) => token));
     for (const run of [...this.#slots.runs]) {
