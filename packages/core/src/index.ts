@@ -11,7 +11,7 @@ export {
   mysqlOutboxTable,
 } from './outbox/mysql-outbox.js';
 export type { Outbox, OutboxRow, Refusals } from './outbox/outbox.js';
-export { OutboxFailedError, OutboxRowRefusedError } from './outbox/outbox-errors.js';
+export { OutboxFailedError, OutboxRowRejectedError } from './outbox/outbox-errors.js';
 export type { OutboxQueue, OutboxRelay, OutboxRelayOptions } from './outbox/outbox-relay.js';
 export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from './outbox/pg-outbox.js';
 export type { OutboxStatement, TableOutbox, TableOutboxOptions } from './outbox/table-outbox.js';

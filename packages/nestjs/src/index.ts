@@ -37,7 +37,7 @@ export {
   type Outbox,
   OutboxFailedError,
   type OutboxRelay,
-  OutboxRowRefusedError,
+  OutboxRowRejectedError,
   type OutputsOf,
   type PayloadCodec,
   pgOutbox,

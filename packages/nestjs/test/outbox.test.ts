@@ -2,7 +2,7 @@
 import {
   type OutboxFailedError,
   type OutboxQueue,
-  type OutboxRowRefusedError,
+  type OutboxRowRejectedError,
   openLogStore,
   Queue,
   type StartOutboxRelayOptions,
@@ -51,7 +51,7 @@ async function openQueue() {
 }
 
 function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<StartOutboxRelayOptions> = {}) {
-  const told: (OutboxFailedError | OutboxRowRefusedError)[] = [];
+  const told: (OutboxFailedError | OutboxRowRejectedError)[] = [];
   const onError = (error: (typeof told)[number]) => void told.push(error);
   const relay = startOutboxRelay({ queue, outbox: database.outbox, onError, ...more });
   onTestFinished(() => relay.close());

@@ -24,7 +24,7 @@ export class OutboxFailedError extends HoldfastError {
  * The queue rejected an outbox row. The row stays in the table with the reason in its `refused` column, and later rows
  * are still relayed.
  */
-export class OutboxRowRefusedError extends HoldfastError {
+export class OutboxRowRejectedError extends HoldfastError {
   readonly queue: string;
   readonly requestId: string;
   readonly jobName: string;

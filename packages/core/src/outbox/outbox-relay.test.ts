@@ -6,7 +6,7 @@ import { StoreHarness } from '../../test/queue/store-harness.js';
 import { jsonCodec } from '../queue/codecs/json-codec.js';
 import { Queue } from '../queue/producer/queue.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
-import { OutboxFailedError, type OutboxRowRefusedError } from './outbox-errors.js';
+import { OutboxFailedError, type OutboxRowRejectedError } from './outbox-errors.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
 
 /** A table in memory that does what the contract of an outbox says. */
@@ -64,7 +64,7 @@ let clock: VirtualClock;
 let harness: StoreHarness;
 let store: JobStore;
 let outbox: ListedOutbox;
-let told: (OutboxFailedError | OutboxRowRefusedError)[];
+let told: (OutboxFailedError | OutboxRowRejectedError)[];
 
 beforeEach(() => {
   clock = new VirtualClock();

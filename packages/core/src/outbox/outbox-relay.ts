@@ -4,7 +4,7 @@ import { pause, retryPauseMs } from '../queue/delays.js';
 import { warn } from '../queue/emitter.js';
 import type { JobOptions } from '../queue/producer/job-options.js';
 import type { Outbox, OutboxRow, Refusals } from './outbox.js';
-import { OutboxFailedError, OutboxRowRefusedError } from './outbox-errors.js';
+import { OutboxFailedError, OutboxRowRejectedError } from './outbox-errors.js';
 
 /** The part of `Queue` that a relay uses. */
 export interface OutboxQueue {
@@ -28,7 +28,7 @@ export interface OutboxRelayOptions {
    */
   readonly retryRefusedEveryMs?: number;
   /** Called for each rejected row, and once for each outage of the database or the store. */
-  readonly onError: (error: OutboxFailedError | OutboxRowRefusedError) => void;
+  readonly onError: (error: OutboxFailedError | OutboxRowRejectedError) => void;
   readonly clock: Clock;
 }
 
@@ -137,7 +137,7 @@ export class OutboxRelay {
 
   /** @throws if the store fails */
   async #store(rows: readonly OutboxRow[]): Promise<Refusals> {
-    const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
+    const refusals = new Map<OutboxRow, OutboxRowRejectedError>();
     for (const piece of piecesOf(rows)) {
       for (const [row, refusal] of await this.#storeAtOnce(piece)) refusals.set(row, refusal);
     }
@@ -146,14 +146,14 @@ export class OutboxRelay {
 
   /** Enqueues rows concurrently, so that they share one sync of the log. */
   async #storeAtOnce(rows: readonly OutboxRow[]): Promise<Refusals> {
-    const refusals = new Map<OutboxRow, OutboxRowRefusedError>();
+    const refusals = new Map<OutboxRow, OutboxRowRejectedError>();
     // Every enqueue must finish before the transaction ends, even if one fails.
     const answers = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
     for (const [index, answer] of answers.entries()) {
       if (answer.status === 'fulfilled') continue;
       if (isFailureOfStore(answer.reason)) throw answer.reason;
       const row = rows[index]!;
-      refusals.set(row, new OutboxRowRefusedError(this.#queue.name, row, answer.reason));
+      refusals.set(row, new OutboxRowRejectedError(this.#queue.name, row, answer.reason));
     }
     return refusals;
   }
@@ -175,7 +175,7 @@ export class OutboxRelay {
     if (this.#failures === 1) this.#tell(new OutboxFailedError(this.#queue.name, error));
   }
 
-  #tell(error: OutboxFailedError | OutboxRowRefusedError): void {
+  #tell(error: OutboxFailedError | OutboxRowRejectedError): void {
     try {
       this.#onError(error);
     } catch (thrown) {

@@ -1,5 +1,5 @@
 import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
-import type { OutboxRowRefusedError } from './outbox-errors.js';
+import type { OutboxRowRejectedError } from './outbox-errors.js';
 
 /** A job that waits in the application's database until it is enqueued. */
 export interface OutboxRow {
@@ -13,7 +13,7 @@ export interface OutboxRow {
 }
 
 /** The rows that the queue rejected. All other rows of the batch are durably stored. */
-export type Refusals = ReadonlyMap<OutboxRow, OutboxRowRefusedError>;
+export type Refusals = ReadonlyMap<OutboxRow, OutboxRowRejectedError>;
 
 /** The interface through which a relay reads pending jobs. */
 export interface Outbox {

@@ -3,7 +3,7 @@ import { describe, expect, expectTypeOf, it } from 'vitest';
 import { richCodec } from '../queue/codecs/rich-codec.js';
 import type { JobOptions } from '../queue/producer/job-options.js';
 import { mysqlOutbox, mysqlOutboxTable } from './mysql-outbox.js';
-import { OutboxRowRefusedError } from './outbox-errors.js';
+import { OutboxRowRejectedError } from './outbox-errors.js';
 import { type PgOutboxClient, pgOutbox, pgOutboxTable } from './pg-outbox.js';
 
 interface ReceiptJobs {
@@ -43,7 +43,7 @@ function scripted(failing = /^nothing/) {
   const carry = () =>
     own.carry(10, async (handed) => {
       const refused = handed[1]!;
-      return new Map([[refused, new OutboxRowRefusedError('receipts', refused, new Error('The payload is a \0'))]]);
+      return new Map([[refused, new OutboxRowRejectedError('receipts', refused, new Error('The payload is a \0'))]]);
     });
   return { asked, released, listeners, carry };
 }
