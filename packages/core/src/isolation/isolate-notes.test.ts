@@ -1,7 +1,7 @@
 import { VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import type { Notes } from './isolate-messages.js';
-import { AT_ONCE_MAX, GATHER_MS, IsolateNotes } from './isolate-notes.js';
+import { BUFFER_MS, BURST_MAX, IsolateNotes } from './isolate-notes.js';
 
 function rigOf(clock = new VirtualClock()) {
   const told: Notes[] = [];
@@ -27,22 +27,22 @@ it('tells the first calls at once: the isolate may crash behind any of them', ()
 
 it('gathers of many calls the last progress and the lines that are kept, and counts the others', async () => {
   const { notes, told, clock } = rigOf();
-  times(AT_ONCE_MAX + 1000, (row) => {
+  times(BURST_MAX + 1000, (row) => {
     notes.progress(row);
     notes.log(`${row}`);
   });
-  expect(told.splice(0)).toHaveLength(2 * AT_ONCE_MAX);
-  await clock.advance(GATHER_MS);
-  const lines = Array.from({ length: 100 }, (_, index) => `${AT_ONCE_MAX + 900 + index}`);
-  expect(told).toEqual([{ progress: `${AT_ONCE_MAX + 999}`, lines, droppedLines: 900 }]);
+  expect(told.splice(0)).toHaveLength(2 * BURST_MAX);
+  await clock.advance(BUFFER_MS);
+  const lines = Array.from({ length: 100 }, (_, index) => `${BURST_MAX + 900 + index}`);
+  expect(told).toEqual([{ progress: `${BURST_MAX + 999}`, lines, droppedLines: 900 }]);
 });
 
 it('goes on telling from a loop in which no timer runs', () => {
   const { notes, told, clock } = rigOf();
   let nowMs = 0;
   clock.monotonicMs = () => nowMs;
-  for (; nowMs <= 10 * GATHER_MS; nowMs++) times(AT_ONCE_MAX, () => notes.progress(nowMs));
-  const later = told.slice(AT_ONCE_MAX).map(({ progress }) => Number(progress) / GATHER_MS);
+  for (; nowMs <= 10 * BUFFER_MS; nowMs++) times(BURST_MAX, () => notes.progress(nowMs));
+  const later = told.slice(BURST_MAX).map(({ progress }) => Number(progress) / BUFFER_MS);
   expect(later).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 });
 
@@ -59,14 +59,14 @@ it('tells at once again after a quiet time, but no more than at first', async ()
   await clock.advance(3_600_000);
   told.length = 0;
   times(1000, () => notes.log('late'));
-  expect(told).toHaveLength(AT_ONCE_MAX);
+  expect(told).toHaveLength(BURST_MAX);
 });
 
 it('tells the rest once when it is flushed, and leaves no timer', () => {
   const { notes, told, clock } = rigOf();
-  times(AT_ONCE_MAX + 1, () => notes.log('x'.repeat(5000)));
+  times(BURST_MAX + 1, () => notes.log('x'.repeat(5000)));
   notes.flush();
   notes.flush();
-  expect(told.slice(AT_ONCE_MAX).map(({ lines }) => lines[0]?.length)).toEqual([1024]);
+  expect(told.slice(BURST_MAX).map(({ lines }) => lines[0]?.length)).toEqual([1024]);
   expect(clock.timers).toBe(0);
 });

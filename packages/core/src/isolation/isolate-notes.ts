@@ -5,9 +5,9 @@ import type { Notes, Thrown } from './isolate-messages.js';
 import { toThrown } from './thrown-errors.js';
 
 /** A burst of this many calls is sent without buffering, so that a crash loses none of them. */
-export const AT_ONCE_MAX = 50;
+export const BURST_MAX = 50;
 /** After the burst, at most one message is sent in this interval. */
-export const GATHER_MS = 100;
+export const BUFFER_MS = 100;
 
 /** Sends a handler's progress and log lines to its worker, rate-limited so that a call in a tight loop is cheap. */
 export class IsolateNotes {
@@ -65,11 +65,11 @@ export class IsolateNotes {
   #tellInTime(call: 'progress' | 'log'): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs < this.#freeAtMs[call]) {
-      this.#timer ??= this.#clock.setTimer(GATHER_MS, () => this.flush(), true);
+      this.#timer ??= this.#clock.setTimer(BUFFER_MS, () => this.flush(), true);
       return;
     }
     // A token bucket: idle time earns up to BURST_MAX immediate calls.
-    this.#freeAtMs[call] = Math.max(this.#freeAtMs[call], nowMs - (AT_ONCE_MAX - 1) * GATHER_MS) + GATHER_MS;
+    this.#freeAtMs[call] = Math.max(this.#freeAtMs[call], nowMs - (BURST_MAX - 1) * BUFFER_MS) + BUFFER_MS;
     this.flush();
   }
 }

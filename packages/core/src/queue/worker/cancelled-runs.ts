@@ -62,7 +62,7 @@ export class CancelledRuns {
   }
 
   /** Records a handler that finished before its worker learned of the cancellation. */
-  endedUnheard(run: RunningJob, outcome: Outcome, clock: Clock): void {
+  recordEarlyEnd(run: RunningJob, outcome: Outcome, clock: Clock): void {
     // A handler that timed out may still be running, so its outcome is unknown.
     if (outcome.kind === 'failed' && outcome.thrown instanceof JobTimeoutError) return;
     const { id, attempt } = run.leased;

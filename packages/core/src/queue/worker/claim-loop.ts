@@ -11,7 +11,7 @@ export interface ClaimLoopParts {
   readonly slots: Slots;
   readonly begin: (job: LeasedJob) => void;
   /** Releases jobs that arrive after the loop was stopped. */
-  readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
+  readonly release: (jobs: readonly LeasedJob[]) => Promise<void>;
   readonly onError: (error: unknown) => void;
   readonly stopped: AbortSignal;
 }
@@ -72,7 +72,7 @@ class ClaimLoop {
 
   #claimBeside(): void {
     const { plan, slots, stopped } = this.#parts;
-    if (!plan.claimsInHalves || stopped.aborted) return;
+    if (!plan.parallelClaims || stopped.aborted) return;
     this.#claimingBeside ??= this.#claimWhileJobsWait().finally(() => {
       this.#claimingBeside = undefined;
       // The slots that the second claim reserved but did not fill are free again.
@@ -106,7 +106,7 @@ class ClaimLoop {
 
   /** @returns the number of jobs claimed */
   async #claim(limit: number, waitMs: number): Promise<number> {
-    const { plan, begin, handBack, stopped } = this.#parts;
+    const { plan, begin, release, stopped } = this.#parts;
     const { store, queues, names, leaseMs, name, concurrency } = plan;
     this.#asked += limit;
     let jobs: readonly LeasedJob[];
@@ -124,7 +124,7 @@ class ClaimLoop {
     } finally {
       this.#asked -= limit;
     }
-    if (stopped.aborted) await handBack(jobs);
+    if (stopped.aborted) await release(jobs);
     else for (const job of jobs) begin(job);
     return jobs.length;
   }

@@ -16,7 +16,7 @@ export type Backoffs = Readonly<Record<string, BackoffFunction>>;
  * Computes the retry delay of a job with a named backoff.
  * @throws InvalidArgumentError, or whatever the function throws
  */
-export function namedWait(job: JobFacts, error: unknown, backoffs: Backoffs): FailItem['then'] & object {
+export function namedDelay(job: JobFacts, error: unknown, backoffs: Backoffs): FailItem['then'] & object {
   const name = String(job.backoffName);
   const wait = Object.hasOwn(backoffs, name) ? backoffs[name] : undefined;
   if (wait === undefined) {

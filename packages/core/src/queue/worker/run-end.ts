@@ -11,7 +11,7 @@ export interface EndParts {
   readonly clock: Clock;
   readonly cancelledRuns: CancelledRuns;
   readonly events: Emitter<WorkerEvents>;
-  readonly tellError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
+  readonly reportError: (error: unknown, during: WorkerStep, job: LeasedJob) => void;
   /** Called when the outcome is stored, or when the worker has given up on storing it. */
   readonly onEnded: (run: RunningJob) => void;
 }
@@ -31,16 +31,16 @@ export class RunEnd implements SettleListener {
   answered(answer: SettleResult): void {
     const run = this.#run;
     const outcome = this.#outcome;
-    const { cancelledRuns, clock, events, onEnded, tellError } = this.#parts;
-    if (answer === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.endedUnheard(run, outcome, clock);
+    const { cancelledRuns, clock, events, onEnded, reportError } = this.#parts;
+    if (answer === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
     const isResultLost = answer === 'okWithoutResult';
-    if (isResultLost) tellError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
+    if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
     report(run.leased, outcome, isResultLost ? 'ok' : answer, clock.monotonicMs() - run.startedAtMs, events);
     onEnded(run);
   }
 
   refused(error: unknown): void {
-    this.#parts.tellError(error, 'settle', this.#run.leased);
+    this.#parts.reportError(error, 'settle', this.#run.leased);
     this.#parts.onEnded(this.#run);
   }
 }

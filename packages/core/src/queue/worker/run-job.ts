@@ -14,7 +14,7 @@ import { LostResult } from '../lost-result.js';
 import type { Handler, Job } from './handler.js';
 import type { JobNotes } from './job-notes.js';
 import type { LeaseRenewer } from './lease-renewer.js';
-import { type Backoffs, namedWait } from './named-backoff.js';
+import { type Backoffs, namedDelay } from './named-backoff.js';
 import { type Outcome, outcomeOfThrow, type Timeout } from './outcome.js';
 import { type EndParts, RunEnd } from './run-end.js';
 import type { Runaways } from './runaways.js';
@@ -45,8 +45,8 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     const working = work(run, timeout, parts);
     run.work = working;
     const isBounded = Number.isFinite(timeout.timeoutMs);
-    const ending = await (isBounded ? parts.runaways.endInTime(run, timeout, working) : working);
-    const outcome = run.leased.backoffName === undefined ? ending : withNamedWait(run.leased, ending, parts);
+    const ending = await (isBounded ? parts.runaways.enforceTimeout(run, timeout, working) : working);
+    const outcome = run.leased.backoffName === undefined ? ending : withNamedDelay(run.leased, ending, parts);
     const ours = run.beginEnding();
     parts.onHandled();
     if (!ours) return parts.onEnded(run);
@@ -54,18 +54,18 @@ export async function runJob(run: RunningJob, parts: RunParts): Promise<void> {
     if (run.hasNotes) await parts.notes.flush([run]);
     parts.settlement.settle(run.leased, outcome, new RunEnd(run, outcome, parts));
   } catch (error) {
-    parts.tellError(error, 'settle', run.leased);
+    parts.reportError(error, 'settle', run.leased);
     parts.onEnded(run);
   }
 }
 
 /** Applies the job's named backoff function. If that fails, the error is reported and the store computes the delay. */
-function withNamedWait(job: LeasedJob, outcome: Outcome, parts: RunParts): Outcome {
+function withNamedDelay(job: LeasedJob, outcome: Outcome, parts: RunParts): Outcome {
   if (outcome.kind !== 'failed' || outcome.next !== 'backoff') return outcome;
   try {
-    return { ...outcome, next: namedWait(job, outcome.thrown, parts.backoffs) };
+    return { ...outcome, next: namedDelay(job, outcome.thrown, parts.backoffs) };
   } catch (error) {
-    parts.tellError(error, 'backoff', job);
+    parts.reportError(error, 'backoff', job);
     return outcome;
   }
 }
@@ -106,7 +106,7 @@ function complete(leased: LeasedJob, returned: unknown, parts: RunParts): Outcom
     // Copy the bytes: the ack is batched, and the codec may reuse or detach its buffer in the meantime.
     return { kind: 'completed', result: typeof result === 'string' ? result : new Uint8Array(result) };
   } catch (error) {
-    parts.tellError(error, 'result', leased);
+    parts.reportError(error, 'result', leased);
     return { kind: 'completed', resultLost: true };
   }
 }

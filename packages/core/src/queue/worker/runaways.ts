@@ -35,7 +35,7 @@ export class Runaways {
   }
 
   /** Returns the outcome of `work`, or a timeout failure if it takes too long. `work` must never reject. */
-  async endInTime(run: RunningJob, timeout: Timeout, work: Promise<Outcome>): Promise<Outcome> {
+  async enforceTimeout(run: RunningJob, timeout: Timeout, work: Promise<Outcome>): Promise<Outcome> {
     const startedAtMs = this.#clock.monotonicMs();
     if (await this.#endsWithin(timeout.timeoutMs, work)) return work;
     run.abort('timeout');

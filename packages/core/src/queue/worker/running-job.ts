@@ -114,7 +114,7 @@ export class RunningJob implements JobContext {
   }
 
   /** Abandons the attempt while the handler is still running. Returns false if it had already ended. */
-  letGo(): boolean {
+  abandon(): boolean {
     if (!this.working) return false;
     this.#state = 'gone';
     return true;
@@ -124,6 +124,6 @@ export class RunningJob implements JobContext {
   loseLease(why: 'leaseLost' | 'cancelled'): boolean {
     if (!this.working) return false;
     this.abort(why);
-    return this.letGo();
+    return this.abandon();
   }
 }

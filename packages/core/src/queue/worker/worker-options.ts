@@ -67,7 +67,7 @@ export interface WorkerPlan {
   readonly handlerOf: (name: string) => Handler;
   readonly concurrency: number;
   /** Whether two claims and two settle calls of each kind may be pending at once. See `usesParallelClaims`. */
-  readonly claimsInHalves: boolean;
+  readonly parallelClaims: boolean;
   readonly leaseMs: number;
   /** Infinity means no limit. */
   readonly timeoutMs: number;
@@ -84,7 +84,7 @@ export interface WorkerPlan {
  * Below this concurrency, the store's thread would serve both half-sized claims in the same turn, so nothing would
  * overlap.
  */
-const HALVES_FROM = 64;
+const PARALLEL_CLAIMS_FROM = 64;
 
 /** @throws InvalidArgumentError if an option is invalid */
 export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): WorkerPlan {
@@ -106,7 +106,7 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     clock: options.clock,
     onClose: options.onClose ?? (async () => {}),
     ...run,
-    claimsInHalves: claimsInHalves(store, run.concurrency),
+    parallelClaims: parallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
   };
 }
@@ -133,8 +133,8 @@ export function checkedRun(
  * The log store runs on its own thread. With one call at a time, the two threads would take turns sleeping; with two
  * they work in parallel. In a database each call is a transaction, and two small ones cost more than one large one.
  */
-function claimsInHalves(store: WorkerStore, concurrency: number): boolean {
-  return store.capabilities.kind === 'log' && concurrency >= HALVES_FROM;
+function parallelClaims(store: WorkerStore, concurrency: number): boolean {
+  return store.capabilities.kind === 'log' && concurrency >= PARALLEL_CLAIMS_FROM;
 }
 
 /** @throws InvalidArgumentError */

@@ -52,7 +52,7 @@ export class Worker<Jobs extends object = JobMap> {
       leaseMs,
       runs: this.#slots.runs,
       onLost: (run, why) => this.#lost(run, why),
-      onError: (error) => this.#tellError(error, 'extend'),
+      onError: (error) => this.#reportError(error, 'extend'),
       onBlocked: (blockedMs, [first, second]) => {
         const only = first !== undefined && second === undefined ? { job: first.leased } : {};
         this.#events.emit('blocked', { blockedMs, ...only });
@@ -63,15 +63,15 @@ export class Worker<Jobs extends object = JobMap> {
       clock,
       events: this.#events,
       onLost: (run, answer) => this.#leases.lost(run, answer),
-      onError: (error, job) => this.#tellError(error, 'note', job),
+      onError: (error, job) => this.#reportError(error, 'note', job),
     });
     this.#settlement = new Settlement({
       store,
       clock,
       workerName: name,
-      callsMax: this.#plan.claimsInHalves ? 2 : 1,
+      callsMax: this.#plan.parallelClaims ? 2 : 1,
       stopped: this.#noMoreRetries.signal,
-      onRetry: (error) => this.#tellError(error, 'settle'),
+      onRetry: (error) => this.#reportError(error, 'settle'),
     });
     this.#runParts = this.#partsOfRuns();
   }
@@ -112,8 +112,8 @@ export class Worker<Jobs extends object = JobMap> {
       plan: this.#plan,
       slots: this.#slots,
       begin: (job) => this.#begin(job),
-      handBack: (jobs) => this.#handBack(jobs),
-      onError: (error) => this.#tellError(error, 'claim'),
+      release: (jobs) => this.#release(jobs),
+      onError: (error) => this.#reportError(error, 'claim'),
       stopped: this.#noMoreClaims.signal,
     });
     return this;
@@ -144,7 +144,7 @@ export class Worker<Jobs extends object = JobMap> {
     if (!(await endsWithin(clock, graceMs, allDone))) {
       for (const run of [...this.#slots.runs]) run.abort('shutdown');
       if (!(await endsWithin(clock, ABORT_MS, allDone))) {
-        const left = [...this.#slots.runs].filter((run) => run.letGo());
+        const left = [...this.#slots.runs].filter((run) => run.abandon());
         await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#handBackRuns(left), this.#slots.settled()]));
       }
     }
@@ -175,7 +175,7 @@ export class Worker<Jobs extends object = JobMap> {
 
   async #handBackRuns(runs: readonly RunningJob[]): Promise<void> {
     await this.#notes.flush(runs);
-    await this.#handBack(runs.map((run) => run.leased));
+    await this.#release(runs.map((run) => run.leased));
   }
 
   #begin(job: LeasedJob): void {
@@ -199,13 +199,13 @@ export class Worker<Jobs extends object = JobMap> {
       settlement: this.#settlement,
       cancelledRuns: this.#cancelledRuns,
       events: this.#events,
-      tellError: (error, during, job) => this.#tellError(error, during, job),
+      reportError: (error, during, job) => this.#reportError(error, during, job),
       onHandled: () => this.#slots.handled(),
       onEnded: (run) => this.#slots.end(run),
     };
   }
 
-  async #handBack(jobs: readonly LeasedJob[]): Promise<void> {
+  async #release(jobs: readonly LeasedJob[]): Promise<void> {
     await Promise.all(jobs.map((job) => this.#handBackOne(job)));
   }
 
@@ -217,11 +217,11 @@ export class Worker<Jobs extends object = JobMap> {
       if (answer === 'ok') this.#events.emit('released', { job });
       else this.#events.emit('stale', { job, outcome: 'released', answer });
     } catch (error) {
-      this.#tellError(error, 'settle', job);
+      this.#reportError(error, 'settle', job);
     }
   }
 
-  #tellError(error: unknown, during: WorkerStep, job?: LeasedJob): void {
+  #reportError(error: unknown, during: WorkerStep, job?: LeasedJob): void {
     const heard = this.#events.emit('error', job === undefined ? { error, during } : { error, during, job });
     if (!heard) warn(error);
   }
