@@ -16,14 +16,14 @@ import { checkJobOptions, type JobOptions, jobWith } from '../queue/producer/job
 /** The column values of a new outbox row. */
 export type NewRow = readonly [name: string, payload: string, options: string | null];
 
-const NOTHING_BESIDE: ReadonlySet<string> = new Set();
+const NO_EXTRA_KEYS: ReadonlySet<string> = new Set();
 
 /**
  * Validates a job as a store would, so that the caller sees a mistake before the commit, not the relay after it.
  * @throws InvalidJobError, PayloadNotJsonError, InvalidArgumentError
  */
 export function newRow(codec: PayloadCodec, name: string, payload: unknown, options: JobOptions = {}): NewRow {
-  checkJobOptions(options, 0, NOTHING_BESIDE);
+  checkJobOptions(options, 0, NO_EXTRA_KEYS);
   const text = codec.encode(payload, 'payload');
   if (typeof text !== 'string')
     throw new InvalidArgumentError('codec', 'a binary codec', 'a codec that returns strings');

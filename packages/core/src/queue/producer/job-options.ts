@@ -96,8 +96,8 @@ export function callOptionsOf<Transaction>(
 }
 
 /** The keys that are allowed besides job options: in the options of `enqueue`, and in an entry of `enqueueMany`. */
-export const BESIDE_OF_CALL: ReadonlySet<string> = new Set(['requestId', 'transaction']);
-export const BESIDE_OF_ENTRY: ReadonlySet<string> = new Set(['name', 'payload']);
+export const CALL_KEYS: ReadonlySet<string> = new Set(['requestId', 'transaction']);
+export const ENTRY_KEYS: ReadonlySet<string> = new Set(['name', 'payload']);
 
 /**
  * Checks what the store cannot: the names of the options, because a misspelled one would run a job now instead of

@@ -24,11 +24,11 @@ import { type AnySchemas, checkPayload, checkSchemas, type InputSchemas, schemaO
 import { JobEndWaiter } from './job-end-waiter.js';
 import {
   type AnyJobToEnqueue,
-  BESIDE_OF_CALL,
-  BESIDE_OF_ENTRY,
+  CALL_KEYS,
   callOptionsOf,
   checkDefaults,
   checkJobOptions,
+  ENTRY_KEYS,
   type JobDefaults,
   type JobMap,
   type JobName,
@@ -148,13 +148,13 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * as `enqueue`.
    */
   async enqueueMany(jobs: readonly JobToEnqueue<Jobs>[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
-    if (options !== undefined) checkKeys('the options of enqueueMany', options, [...BESIDE_OF_CALL]);
+    if (options !== undefined) checkKeys('the options of enqueueMany', options, [...CALL_KEYS]);
     if (jobs.length === 0) return [];
     const checking = this.#checkedFrom(0, jobs);
     if (checking !== undefined) await checking;
     return this.store.enqueue(
       jobs.map((job, index) => {
-        checkJobOptions(job, index, BESIDE_OF_ENTRY);
+        checkJobOptions(job, index, ENTRY_KEYS);
         const { name, payload }: AnyJobToEnqueue = job;
         return this.#newJob(name, payload, job, pathOf(index));
       }),
@@ -300,7 +300,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     payload: unknown,
     options: (JobOptions & EnqueueOptions<Transaction>) | undefined,
   ): Promise<Enqueued> {
-    if (options !== undefined) checkJobOptions(options, 0, BESIDE_OF_CALL);
+    if (options !== undefined) checkJobOptions(options, 0, CALL_KEYS);
     const job = this.#newJob(name, payload, options, 'payload');
     return this.store.enqueue([job], callOptionsOf(options)).then(first);
   }
