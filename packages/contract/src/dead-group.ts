@@ -1,5 +1,4 @@
-import type { JobId } from './job.js';
-import type { Total } from './job-selection.js';
+import type { JobId, Total } from './job.js';
 
 /** Dead jobs whose last errors appear to have the same cause. */
 export interface DeadGroup {

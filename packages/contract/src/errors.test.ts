@@ -4,11 +4,11 @@ import {
   InvalidArgumentError,
   InvalidJobError,
   LogCorruptError,
-  PayloadNotJsonError,
   StoreFailedError,
   StoreFullError,
   StoreLockedError,
 } from './errors.js';
+import { PayloadNotJsonError } from './payload-errors.js';
 
 describe('errors', () => {
   it('suggest draining or removing jobs only if that frees disk space', () => {

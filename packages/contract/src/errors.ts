@@ -119,61 +119,6 @@ export class InvalidDefaultsError extends HoldfastError {
   }
 }
 
-/** A payload or result contains a value that JSON cannot represent, or would silently change. */
-export class PayloadNotJsonError extends HoldfastError {
-  readonly path: string;
-  /** What is wrong, worded to follow the path: `is a BigInt`. */
-  readonly problem: string;
-
-  constructor(path: string, problem: string) {
-    super(
-      'PAYLOAD_NOT_JSON',
-      'rejected',
-      `${path} ${problem}. Convert it first, or give the queue a codec that supports it.`,
-    );
-    this.path = path;
-    this.problem = problem;
-  }
-}
-
-/** A payload or result contains a value that the queue's codec cannot encode. */
-export class PayloadUnsupportedError extends HoldfastError {
-  readonly path: string;
-
-  constructor(path: string, problem: string, options?: { cause?: unknown }) {
-    super('PAYLOAD_UNSUPPORTED', 'rejected', `${path} cannot be encoded: ${problem}. Convert it first.`, options);
-    this.path = path;
-  }
-}
-
-/** One schema violation in a payload. */
-export interface PayloadIssue {
-  /** The path within the payload, such as `.items[2].price`. Empty for the payload itself. */
-  readonly path: string;
-  readonly message: string;
-}
-
-/**
- * A payload does not match the schema for its job name. Thrown by `enqueue`, and recorded as the last error of a job
- * whose stored payload no longer matches.
- */
-export class InvalidPayloadError extends HoldfastError {
-  readonly jobName: string;
-  readonly issues: readonly PayloadIssue[];
-
-  /** @param at The name of the payload in the message: `payload` or `jobs[3].payload`. */
-  constructor(jobName: string, at: string, issues: readonly PayloadIssue[]) {
-    const list = issues.map(({ path, message }) => `${at}${path}: ${message}`).join('; ');
-    super(
-      'INVALID_PAYLOAD',
-      'rejected',
-      `The payload does not match the schema of ${JSON.stringify(jobName)}. ${list}`,
-    );
-    this.jobName = jobName;
-    this.issues = issues;
-  }
-}
-
 /** The store was closed before it could apply the call. */
 export class StoreClosedError extends HoldfastError {
   constructor(message = 'The store is closed. Open a new one to continue.') {

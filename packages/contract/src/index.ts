@@ -10,15 +10,11 @@ export {
   InvalidArgumentError,
   InvalidDefaultsError,
   InvalidJobError,
-  InvalidPayloadError,
   JobAbortedError,
   JobNotCompletedError,
   JobTimeoutError,
   LogCorruptError,
   LogVersionError,
-  type PayloadIssue,
-  PayloadNotJsonError,
-  PayloadUnsupportedError,
   RequestMismatchError,
   ResultLostError,
   SnapshotFailedError,
@@ -38,6 +34,7 @@ export type {
   HistogramSeries,
   HistogramsRequest,
 } from './histograms.js';
+export type { JobEnd, Total, WorkerName } from './job.js';
 export {
   type Attempt,
   type AttemptOutcome,
@@ -60,7 +57,6 @@ export {
   type OperatorAction,
   type Payload,
 } from './job.js';
-export type { JobEnd } from './job-end.js';
 export { JOB_EVENTS, type JobEvent, LIFECYCLE } from './job-lifecycle.js';
 export type {
   ActionOrigin,
@@ -76,7 +72,6 @@ export type {
   PlanRequest,
   Selection,
   SelectionPlan,
-  Total,
 } from './job-selection.js';
 export type {
   AckItem,
@@ -86,20 +81,28 @@ export type {
   ExtendItem,
   FailItem,
   JobStore,
-  LeaseExpiry,
   LeaseRef,
-  LeaseRow,
   NoteItem,
   PauseOptions,
-  QueuePause,
-  QueueSummary,
-  QueueThroughput,
   ReleaseItem,
   SettleResult,
   StoreCapabilities,
   StoreReadOnly,
-  WorkerName,
 } from './job-store.js';
+export {
+  InvalidPayloadError,
+  type PayloadIssue,
+  PayloadNotJsonError,
+  PayloadUnsupportedError,
+} from './payload-errors.js';
+export type {
+  LeaseExpiry,
+  LeaseRow,
+  QueuePause,
+  QueueSummary,
+  QueueThroughput,
+  WorkerSummary,
+} from './queue-status.js';
 export type { AttentionFact, AttentionItem } from './rest/attention.js';
 export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
@@ -115,7 +118,6 @@ export type {
 export type {
   ActivityEntry,
   ActivityResponse,
-  AdminRole,
   AttentionResponse,
   BulkOperationBody,
   BulkOperationResponse,
@@ -137,7 +139,6 @@ export type {
   MetaResponse,
   OverviewResponse,
   PayloadText,
-  Problem,
   QueuePauseBody,
   QueuePauseResponse,
   QueueRates,
@@ -147,11 +148,11 @@ export type {
   RedrivesResponse,
   ReprioritiseBody,
   ServerSentEvent,
-  ServerTime,
   StorageResponse,
   TransferBody,
   WorkersResponse,
 } from './rest/routes.js';
+export type { AdminRole, Problem, ServerTime } from './rest/shared.js';
 export type { WhyReason } from './rest/why.js';
 export type {
   QueueRetention,
@@ -173,4 +174,3 @@ export type {
   StoreHealth,
   StoreMetrics,
 } from './store-report.js';
-export type { WorkerSummary } from './worker-summary.js';

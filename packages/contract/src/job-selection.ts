@@ -1,4 +1,4 @@
-import type { JobId, JobState } from './job.js';
+import type { JobId, JobState, Total } from './job.js';
 
 /**
  * Selects the jobs that match all given fields. Queues named `holdfast.*` are internal: their jobs match only if the
@@ -59,12 +59,6 @@ export interface PageRequest {
    * cannot be read has none.
    */
   readonly withPayload?: boolean;
-}
-
-/** A count that is either exact or a lower bound. */
-export interface Total {
-  readonly value: number;
-  readonly relation: 'exact' | 'atLeast';
 }
 
 export interface Page<Row> {

@@ -3,17 +3,17 @@ import type { HistogramSeries, HistogramsRequest } from './histograms.js';
 import type {
   Enqueued,
   JobDetail,
+  JobEnd,
   JobError,
   JobId,
   JobRow,
-  JobState,
   LeasedJob,
   LeaseToken,
   LogLine,
   NewJob,
   Payload,
+  WorkerName,
 } from './job.js';
-import type { JobEnd } from './job-end.js';
 import type {
   ActionOrigin,
   ActionOutcome,
@@ -24,9 +24,9 @@ import type {
   Selection,
   SelectionPlan,
 } from './job-selection.js';
+import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from './queue-status.js';
 import type { EventsRequest, StoreEvent } from './store-event.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from './store-report.js';
-import type { WorkerSummary } from './worker-summary.js';
 
 /**
  * The interface that every job store implements. It guarantees that:
@@ -264,9 +264,6 @@ export interface StoreReadOnly {
   readonly because: string;
 }
 
-/** Identifies a worker. Operators see it next to the jobs that the worker runs. */
-export type WorkerName = string;
-
 export interface ClaimRequest {
   readonly queues: readonly string[];
   /** Claims only jobs with these names. Default: all names. */
@@ -333,71 +330,7 @@ export interface NoteItem extends LeaseRef {
  */
 export type SettleResult = 'ok' | 'okWithoutResult' | 'stale' | 'cancelled' | 'missing';
 
-export interface QueueSummary {
-  readonly name: string;
-  readonly counts: Readonly<Record<JobState, number>>;
-  /** How many of the scheduled jobs are waiting for a retry. */
-  readonly retrying: number;
-  /** When the longest-waiting ready job became ready. Absent if none is ready. */
-  readonly oldestReadyAtMs?: number;
-  /**
-   * Job counts per interval of `stepMs`, starting at `fromMs`. For the time before it was opened, a log store counts
-   * only records that survived compaction.
-   */
-  readonly throughput: QueueThroughput;
-  /** Present while the queue is paused. */
-  readonly paused?: QueuePause;
-}
-
 export interface PauseOptions {
   /** Resumes the queue automatically after this many milliseconds. Default: paused until `resume`. */
   readonly forMs?: number;
-}
-
-/** The details of a queue's pause. */
-export interface QueuePause {
-  /** When the pause began. Pausing again does not change it. */
-  readonly sinceMs: number;
-  /** When the queue resumes automatically. Absent for an indefinite pause. */
-  readonly untilMs?: number;
-  readonly actor: string;
-  readonly reason?: string;
-}
-
-export interface QueueThroughput {
-  readonly fromMs: number;
-  readonly stepMs: number;
-  readonly enqueued: readonly number[];
-  readonly completed: readonly number[];
-  /** Attempts that failed, lost their lease or were interrupted by a crash. */
-  readonly failed: readonly number[];
-}
-
-export interface LeaseRow {
-  readonly id: JobId;
-  readonly queue: string;
-  readonly name: string;
-  readonly worker: WorkerName;
-  readonly attempt: number;
-  readonly maxAttempts: number | null;
-  readonly token: LeaseToken;
-  readonly leasedAtMs: number;
-  readonly leaseMs: number;
-  /** The time left on the lease when the row was read. Negative if the lease is overdue. */
-  readonly remainingMs: number;
-  readonly extensions: number;
-  /** The latest progress reported by the handler, as JSON. */
-  readonly progress?: string;
-}
-
-export interface LeaseExpiry {
-  readonly id: JobId;
-  readonly queue: string;
-  readonly name: string;
-  readonly worker: WorkerName;
-  readonly attempt: number;
-  readonly atMs: number;
-  /** How long after its deadline the store expired the lease. */
-  readonly lateMs: number;
-  readonly then: 'scheduled' | 'dead';
 }

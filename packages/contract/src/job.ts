@@ -1,7 +1,5 @@
 /** Jobs and their states. These types are plain data, so they can be passed between threads and processes unchanged. */
 
-import type { Total } from './job-selection.js';
-
 /** An opaque job identifier. A store never reuses one. */
 export type JobId = string;
 
@@ -269,3 +267,18 @@ export interface JobDetail extends JobRow {
   /** The location of the job's record on disk, for inspection. */
   readonly record?: { readonly file: string; readonly offset: number; readonly bytes: number };
 }
+
+/** How a job ended, for a caller that waits for it. `missing`: the job is unknown, removed, or in another queue. */
+export type JobEnd =
+  | { readonly state: 'completed'; readonly result?: Payload; readonly resultLost?: true }
+  | { readonly state: 'dead' | 'cancelled'; readonly lastError?: JobError }
+  | { readonly state: 'missing' };
+
+/** A count that is either exact or a lower bound. */
+export interface Total {
+  readonly value: number;
+  readonly relation: 'exact' | 'atLeast';
+}
+
+/** Identifies a worker. Operators see it next to the jobs that the worker runs. */
+export type WorkerName = string;

@@ -4,7 +4,7 @@
  */
 import { HoldfastError } from './errors.js';
 import type { Attempt, Backoff, Enqueued, JobHeaders, JobState, OperatorAction, Payload } from './job.js';
-import type { QueuePause } from './job-store.js';
+import type { QueuePause } from './queue-status.js';
 
 /** A store's id and counters. */
 export interface StoreIdentity {
@@ -151,6 +151,8 @@ export class MoveRejectedError extends HoldfastError {
 
   constructor(location: string, problem: string, nextStep: string) {
     super('MOVE_REFUSED', 'rejected', `${location} ${problem}. ${nextStep}`);
+    // Callers may match on the released name.
+    this.name = 'MoveRefusedError';
     this.location = location;
     this.problem = problem;
     this.nextStep = nextStep;
@@ -181,4 +183,9 @@ export type {
   ExportedJob as WholeJob,
   /** @deprecated Use `ExportedKey`. */
   ExportedKey as WholeKey,
+};
+
+export {
+  /** @deprecated Use `MoveRejectedError`. */
+  MoveRejectedError as MoveRefusedError,
 };

@@ -2,19 +2,19 @@ import { setMaxListeners } from 'node:events';
 import type { ClaimRequest, JobStore, LeasedJob } from '@holdfast/contract';
 import { EndlessWorkError } from './endless-work-error.js';
 
-/** Lets claims through to their stores while something is under way, and holds them back otherwise. */
+/** Passes claims to their stores only while `during` is running, and holds them back otherwise. */
 export class ClaimGate {
   #openers = 0;
   #shut = new AbortController();
   readonly #waiting = new Set<() => void>();
-  /** Counted, since handlers that wait for nothing outside follow each other without giving any timer a turn. */
+  /** Counted because handlers that do no I/O can follow each other forever without letting a timer fire. */
   #attempts = 0;
   #attemptsMax = 0;
   #endless: EndlessWorkError | undefined;
 
   /**
-   * Open until the work has ended; several may overlap, and then share the bound of the first.
-   * @throws EndlessWorkError where it was shut early, after more attempts than that.
+   * Opens the gate while `work` runs. Overlapping calls share the first call's `attemptsMax`.
+   * @throws EndlessWorkError if more than `attemptsMax` attempts started, which closes the gate early
    */
   async during(attemptsMax: number, work: () => Promise<void>): Promise<void> {
     if (this.#openers++ === 0) this.#open(attemptsMax);
@@ -22,18 +22,21 @@ export class ClaimGate {
       await work();
       if (this.#endless !== undefined) throw this.#endless;
     } finally {
-      // Claims that wait inside a store would get what is enqueued later.
+      // Abort claims that are waiting inside a store. Otherwise they would receive jobs enqueued later.
       if (--this.#openers === 0) this.#shut.abort();
     }
   }
 
-  /** Before time moves on: attempts are counted from here. @throws EndlessWorkError where they were too many already. */
+  /**
+   * Resets the attempt count. Call it before advancing the clock.
+   * @throws EndlessWorkError if the limit was already exceeded
+   */
   countAnew(): void {
     if (this.#endless !== undefined) throw this.#endless;
     this.#attempts = 0;
   }
 
-  /** Answers as the store does, but waits for as long as it takes. A claim that does not want to wait is never held back. */
+  /** Like `store.claim`, but waits indefinitely. A claim without `waitMs` bypasses the gate. */
   async claim(store: JobStore, request: ClaimRequest): Promise<LeasedJob[]> {
     if ((request.waitMs ?? 0) === 0) return store.claim(request);
     while (!request.signal?.aborted) {
@@ -60,7 +63,7 @@ export class ClaimGate {
     this.#attemptsMax = attemptsMax;
     this.#endless = undefined;
     this.#shut = new AbortController();
-    // Each worker listens, and Node takes more than ten for a leak.
+    // Every worker adds a listener, and Node warns of a leak above ten.
     setMaxListeners(0, this.#shut.signal);
     for (const go of this.#waiting) go();
   }

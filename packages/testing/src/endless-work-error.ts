@@ -1,15 +1,15 @@
 import type { LeasedJob } from '@holdfast/contract';
 
-/** `drain` or `advance` gave up: handlers end, but there is always another job. */
+/** `drain` or `advance` gave up because new attempts kept starting. */
 export class EndlessWorkError extends Error {
-  /** The last one that was given to a worker. */
+  /** The last job that was claimed. */
   readonly job: LeasedJob;
   readonly attemptsMax: number;
 
   constructor(job: LeasedJob, attemptsMax: number) {
     super(
-      `More than ${attemptsMax} attempts began while no time passed, the last at ${job.id} (${job.queue}/${job.name}). ` +
-        'A job that enqueues itself, or is tried again for ever, needs a delay or an end; a test with so many jobs, a larger attemptsMax.',
+      `More than ${attemptsMax} attempts started without the clock advancing; the last was ${job.id} (${job.queue}/${job.name}). ` +
+        'If a job enqueues itself or retries forever, give it a delay or a limit. If the test needs this many attempts, increase attemptsMax.',
     );
     this.name = 'EndlessWorkError';
     this.job = job;

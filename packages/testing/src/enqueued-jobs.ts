@@ -3,21 +3,23 @@ import { inspect } from 'node:util';
 import type { JobId, NewJob } from '@holdfast/contract';
 import { matchesPart } from './matches-part.js';
 
-/** A job as it was enqueued: with its payload as a value, and the options that it was given. */
+/** A job as it was enqueued, with its options and decoded payload. */
 export interface EnqueuedJob extends Omit<NewJob, 'payload'> {
   readonly id: JobId;
   readonly payload: unknown;
 }
 
 /**
- * Says which jobs are meant: those that have everything that stands here. Of objects within, only the properties that are given
- * count; lists have to agree item by item. `expect.any(Date)` and the like of Jest and Vitest may stand anywhere.
+ * A pattern for enqueued jobs. Objects match if the given properties match; arrays must match item by item. Jest and
+ * Vitest matchers such as `expect.any(Date)` work at any depth.
  */
 export type ExpectedJob = { readonly [Field in keyof EnqueuedJob]?: unknown };
 
 const SHOWN_MAX = 20;
 
-/** What was enqueued, in order, and questions about it. Fails with an `AssertionError`, which every test runner shows well. */
+/**
+ * Records enqueued jobs in order and asserts on them. Failures throw Node's `AssertionError`, so any test runner works.
+ */
 export class EnqueuedJobs {
   #jobs: EnqueuedJob[] = [];
 
@@ -33,7 +35,10 @@ export class EnqueuedJobs {
     return this.#jobs.filter((job) => matchesPart(job, expected));
   }
 
-  /** Answers the jobs that match: at least one, or as many as `times` says. @throws AssertionError */
+  /**
+   * Returns the matching jobs.
+   * @throws AssertionError unless there are exactly `times`, or at least one if `times` is omitted
+   */
   expect(expected: ExpectedJob, times?: number): EnqueuedJob[] {
     const found = this.all(expected);
     if (times === undefined ? found.length > 0 : found.length === times) return found;

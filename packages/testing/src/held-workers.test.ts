@@ -4,7 +4,7 @@ import { memoryStore } from './memory/memory-store.js';
 import { SeededRandom } from './seeded-random.js';
 import { VirtualClock } from './virtual-clock.js';
 
-it('holds the workers of many queues without a warning of a leak', async () => {
+it('holds the workers of many queues without a listener leak warning', async () => {
   const warnings = vi.spyOn(process, 'emitWarning');
   onTestFinished(() => warnings.mockRestore());
   const clock = new VirtualClock();

@@ -6,23 +6,26 @@ import { settled, type VirtualClock } from './virtual-clock.js';
 
 export interface DrainOptions {
   /**
-   * Real milliseconds after which `drain` rejects, naming the jobs whose handlers still work. Default 4,000: less than what a
-   * test runner waits, so that the message is seen.
+   * Real milliseconds after which `drain` rejects and lists the handlers still running. The default of 4,000 is below
+   * the usual test timeout, so that this message is the one reported.
    */
   readonly timeoutMs?: number;
-  /** How many attempts may begin while no time passes. More are taken for work without an end, and the call rejects. Default 1,000. */
+  /**
+   * The maximum number of attempts that may start without the clock advancing. Beyond it, the call assumes an endless
+   * loop and rejects. Default 1,000.
+   */
   readonly attemptsMax?: number;
 }
 
 export interface AdvanceOptions extends Pick<DrainOptions, 'attemptsMax'> {
   /**
-   * Real milliseconds that time stands still for a handler, so that what it does outside (a request, a query) takes no time. One that takes
-   * longer is thought to wait for time itself, or for its signal. Default 1,000.
+   * Real milliseconds to wait for a running handler before advancing the clock, so that its I/O takes no virtual time.
+   * A slower handler is assumed to be waiting for the clock or its signal. Default 1,000.
    */
   readonly patienceMs?: number;
 }
 
-/** A handler or a hook that has not ended. No other has its key, whereas two stores may give out the same token. */
+/** A running handler or hook. `key` is unique across stores, unlike a lease token. */
 interface Work {
   readonly key: string;
   readonly lease?: LeaseRow;
@@ -30,15 +33,15 @@ interface Work {
 }
 
 const ATTEMPTS_MAX = 1000;
-/** For handlers at the end. */
+/** How long to wait for a running handler before advancing the clock. */
 const PATIENCE_MS = 1000;
 const LEASES_MAX = 1000;
-/** A turn may bring the next: a settled job, the claim that follows from it, the lease of the next one. */
+/** One idle turn is not enough: settling a job triggers a claim, which leases the next job a turn later. */
 const QUIET_TURNS = 3;
 
 /**
- * Workers that work when a test says so. They claim from what `hold` makes of a store, which gives out jobs only during `drain` and
- * `advance`; so a test decides what is done between two of its lines.
+ * Lets a test control when workers run. Workers claim from the store that `hold` returns, which hands out jobs only
+ * during `drain` and `advance`.
  */
 export class HeldWorkers {
   readonly #clock: VirtualClock;
@@ -46,14 +49,14 @@ export class HeldWorkers {
   readonly #stores = new Set<JobStore>();
   readonly #hooks = new Set<Work>();
   #hooksBegun = 0;
-  /** Keys of the work that was waited for long enough. */
+  /** The keys of handlers and hooks that exceeded their wait and are no longer waited for. */
   readonly #slow = new Set<string>();
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  /** The store as workers are to get it. Everybody else uses the store itself. */
+  /** Wraps a store for use by workers. All other code should use the original store. */
   hold(store: JobStore): JobStore {
     this.#stores.add(store);
     const claim = (request: ClaimRequest): Promise<LeasedJob[]> => this.#gate.claim(store, request);
@@ -66,7 +69,10 @@ export class HeldWorkers {
     });
   }
 
-  /** For what a listener of a worker's events goes on doing: it is waited for as a handler is. Hands the promise on, with its failure. */
+  /**
+   * Makes `drain` and `advance` wait for an async worker event listener as they do for a handler. The returned promise
+   * settles like `running`.
+   */
   watchHook<Result>(name: string, running: Promise<Result>): Promise<Result> {
     const work = { key: `hook ${this.#hooksBegun++}`, hook: name };
     this.#hooks.add(work);
@@ -74,8 +80,8 @@ export class HeldWorkers {
   }
 
   /**
-   * Lets workers work, without any time passing, until no handler or hook is at work and no job is ready for one. Jobs that wait for their time
-   * stay: see `advance`.
+   * Runs workers until no job is ready and no handler or hook is running. Does not advance the clock, so scheduled jobs
+   * stay scheduled: see `advance`.
    * @throws StillWorkingError, EndlessWorkError
    */
   drain({ timeoutMs = 4000, attemptsMax = ATTEMPTS_MAX }: DrainOptions = {}): Promise<void> {
@@ -90,8 +96,8 @@ export class HeldWorkers {
   }
 
   /**
-   * Lets time pass, and workers work on what comes due on the way, each time until nothing is left to do. A handler that waits for time
-   * or for its signal may still be at work afterwards.
+   * Advances the clock and processes each job as it becomes due. A handler that is waiting for the clock or its signal
+   * may still be running afterwards.
    * @throws EndlessWorkError
    */
   advance(ms: number, { patienceMs = PATIENCE_MS, attemptsMax = ATTEMPTS_MAX }: AdvanceOptions = {}): Promise<void> {
@@ -99,7 +105,7 @@ export class HeldWorkers {
       const endMs = this.#clock.monotonicMs() + ms;
       await this.#letWork(patienceMs);
       for (;;) {
-        // What came due was given to a worker already, or to nobody: most steps of a long wait bring nothing.
+        // Jobs that became due have already been claimed, so skip the slow wait if nothing is running.
         if ((await this.#busy(this.#slow)).length > 0) await this.#letWork(patienceMs);
         const restMs = endMs - this.#clock.monotonicMs();
         if (restMs <= 0) return;
@@ -111,7 +117,10 @@ export class HeldWorkers {
     });
   }
 
-  /** For what ends only with time, such as a worker that closes: lets time pass until it has. Hands on how it ended. */
+  /**
+   * Advances the clock until `ending` settles, and returns its result. Use it for operations that depend on timers,
+   * such as closing a worker.
+   */
   async during<Result>(ending: Promise<Result>): Promise<Result> {
     let ended = false;
     const end = () => {
@@ -130,7 +139,7 @@ export class HeldWorkers {
     for (const { key } of await this.#untilQuiet(patienceMs, this.#slow)) this.#slow.add(key);
   }
 
-  /** Answers the work that is left when the real time is over; none when all is quiet. */
+  /** Waits until nothing is running. Returns what is still running after `timeoutMs` of real time, if anything. */
   async #untilQuiet(timeoutMs: number, ignored: ReadonlySet<string>): Promise<Work[]> {
     const startedAtMs = realMs();
     for (let turn = 0, quiet = 0; ; turn++) {

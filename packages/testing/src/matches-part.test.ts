@@ -12,7 +12,7 @@ describe('matchesPart', () => {
     [{ a: 1 }, { b: undefined }],
     [null, null],
     [Number.NaN, Number.NaN],
-  ])('%j has %j', (actual, expected) => {
+  ])('%j matches %j', (actual, expected) => {
     expect(matchesPart(actual, expected)).toBe(true);
   });
 
@@ -26,7 +26,7 @@ describe('matchesPart', () => {
     ['text', {}],
     [null, {}],
     [{}, null],
-  ])('%j does not have %j', (actual, expected) => {
+  ])('%j does not match %j', (actual, expected) => {
     expect(matchesPart(actual, expected)).toBe(false);
   });
 });

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 
 /**
- * Whether a value has everything that is expected of it: plain objects may have more properties, all else has to be equal. What
- * answers to `asymmetricMatch`, as the matchers of Jest and Vitest do, is asked instead.
+ * Partial deep equality: `actual` may have extra properties where `expected` is a plain object. Supports asymmetric
+ * matchers, such as those of Jest and Vitest.
  */
 export function matchesPart(actual: unknown, expected: unknown): boolean {
   if (isMatcher(expected)) return expected.asymmetricMatch(actual);
@@ -26,7 +26,7 @@ function isMatcher(value: unknown): value is Matcher {
   return typeof value === 'object' && value !== null && typeof Reflect.get(value, 'asymmetricMatch') === 'function';
 }
 
-/** Also across the realms of a test runner, where `Object` is another one. */
+/** Works across realms, because a test runner may have its own `Object`. */
 function isPlain(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = Object.getPrototypeOf(value);

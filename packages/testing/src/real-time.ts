@@ -1,13 +1,10 @@
-/*
- * Taken when this is loaded, since test runners put timers of their own in the place of these: a test that fakes them still has to get
- * what happens outside of the process.
- */
+/* Captured at load time, so that waiting for real I/O still works when a test installs fake timers. */
 const { setImmediate, setTimeout } = globalThis;
 const { hrtime } = process;
 
 const PATIENT_TURNS = 50;
 
-/** Lets promises go as far as they can and, where that has not helped for a while, the world outside answer. */
+/** Yields to the event loop. After many turns, it sleeps for a millisecond to wait for I/O without spinning. */
 export function realTurn(turn = 0): Promise<void> {
   return new Promise((resolve) => {
     if (turn < PATIENT_TURNS) setImmediate(resolve);
@@ -15,7 +12,7 @@ export function realTurn(turn = 0): Promise<void> {
   });
 }
 
-/** Since an arbitrary start. */
+/** Real milliseconds since an arbitrary origin. */
 export function realMs(): number {
   const [seconds, nanoseconds] = hrtime();
   return seconds * 1000 + nanoseconds / 1e6;

@@ -1,6 +1,6 @@
 import type { Random } from '@holdfast/contract';
 
-/** The same numbers for the same seed (mulberry32). */
+/** A deterministic random source (mulberry32). */
 export class SeededRandom implements Random {
   #state: number;
 
@@ -22,7 +22,7 @@ export class SeededRandom implements Random {
     return bytes;
   }
 
-  /** A whole number from [0, end). */
+  /** Returns an integer in [0, end). */
   below(end: number): number {
     return Math.floor(this.fraction() * end);
   }
@@ -36,7 +36,7 @@ export class SeededRandom implements Random {
   }
 }
 
-/** HOLDFAST_SEED replays a run; otherwise a new one is chosen. Tests print it. */
+/** Returns HOLDFAST_SEED if it is set, otherwise a random seed. Print the seed so that a failure can be replayed. */
 export function chooseSeed(): number {
   const given = process.env.HOLDFAST_SEED;
   return given === undefined ? Math.floor(Math.random() * 2 ** 32) : Number(given);

@@ -2,7 +2,7 @@ import type { LeaseRow } from '@holdfast/contract';
 
 const NAMED_MAX = 5;
 
-/** `drain` gave up: handlers or hooks are at work that do not end. */
+/** `drain` timed out while handlers or hooks were still running. */
 export class StillWorkingError extends Error {
   readonly jobs: readonly LeaseRow[];
   readonly hooks: readonly string[];
@@ -15,9 +15,9 @@ export class StillWorkingError extends Error {
     ];
     const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';
     super(
-      `After ${timeoutMs} ms work still goes on: ${names.slice(0, NAMED_MAX).join(', ')}${more}. While drain() runs, no time passes for jobs: ` +
-        'a handler that waits for its signal or its timeout needs advance(ms); one that is only slow, a larger timeoutMs; ' +
-        'a job that enqueues itself, a delay or an end.',
+      `Still running after ${timeoutMs} ms: ${names.slice(0, NAMED_MAX).join(', ')}${more}. drain() does not advance the clock. ` +
+        'If a handler waits for its signal or timeout, use advance(ms). If it is just slow, increase timeoutMs. ' +
+        'If a job enqueues itself, give it a delay or a limit.',
     );
     this.name = 'StillWorkingError';
     this.jobs = jobs;

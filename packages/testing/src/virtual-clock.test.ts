@@ -9,7 +9,7 @@ describe('VirtualClock', () => {
     expect([clock.now(), clock.monotonicMs()]).toEqual([5001, 1.5]);
   });
 
-  it('calls timers in order of their time, and those of one time in the order in which they were set', async () => {
+  it('fires timers by due time, then in the order in which they were set', async () => {
     const clock = new VirtualClock();
     const calls: string[] = [];
     for (const [name, ms] of [['c', 20] as const, ['a', 10] as const, ['d', 20] as const, ['b', 10] as const]) {
@@ -21,7 +21,7 @@ describe('VirtualClock', () => {
     expect([clock.timers, clock.nextTimerMs]).toEqual([1, 1]);
   });
 
-  it('calls timers that were set on the way, once promises have gone as far as they can', async () => {
+  it('fires timers that promise callbacks set while it advances', async () => {
     const clock = new VirtualClock();
     const times: number[] = [];
     const again = async (): Promise<void> => {
@@ -35,7 +35,7 @@ describe('VirtualClock', () => {
     expect(clock.monotonicMs()).toBe(35);
   });
 
-  it('lets no promise go on when it is advanced within a step', () => {
+  it('runs no promise callbacks during advanceNow', () => {
     const clock = new VirtualClock();
     let went = false;
     clock.setTimer(1, () => void Promise.resolve().then(() => (went = true)));
@@ -43,7 +43,7 @@ describe('VirtualClock', () => {
     expect([went, clock.monotonicMs(), clock.timers]).toEqual([false, 2, 0]);
   });
 
-  it('calls what came due while it was stalled late, and never goes back', async () => {
+  it('fires timers late after a stall, without moving backwards', async () => {
     const clock = new VirtualClock();
     const times: number[] = [];
     clock.setTimer(10, () => times.push(clock.monotonicMs()));
@@ -53,13 +53,13 @@ describe('VirtualClock', () => {
     expect(times).toEqual([100]);
   });
 
-  it('moves the wall clock alone when somebody sets it', () => {
+  it('changes only the wall clock with setWall', () => {
     const clock = new VirtualClock({ wallMs: 5000 });
     clock.setWall(-1000);
     expect([clock.now(), clock.monotonicMs()]).toEqual([4000, 0]);
   });
 
-  it('forgets timers that are cleared or dropped', async () => {
+  it('does not fire cleared or dropped timers', async () => {
     const clock = new VirtualClock();
     let called = 0;
     clock.clearTimer(clock.setTimer(1, () => called++));

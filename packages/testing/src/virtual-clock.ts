@@ -8,15 +8,15 @@ interface VirtualTimer extends TimerHandle {
 }
 
 export interface VirtualClockOptions {
-  /** What the wall clock shows at first, in epoch milliseconds. */
+  /** The initial wall-clock time, in epoch milliseconds. */
   readonly wallMs?: number;
 }
 
 const WALL_MS_DEFAULT = 1_700_000_000_000;
 
 /**
- * Time that moves only when a test says so. Timers are called in order of their time, those of one time in the order in which they
- * were set. The wall clock can be set apart from the time that passes.
+ * A clock that moves only when the test advances it. Timers fire by due time, then in the order in which they were set.
+ * The wall clock can be changed independently of monotonic time.
  */
 export class VirtualClock implements Clock {
   #monotonicMs = 0;
@@ -46,17 +46,17 @@ export class VirtualClock implements Clock {
     this.#timers = this.#timers.filter((other) => other !== timer);
   }
 
-  /** How many timers are set. */
+  /** The number of pending timers. */
   get timers(): number {
     return this.#timers.length;
   }
 
-  /** Milliseconds until the next timer; Infinity without one. */
+  /** Milliseconds until the next timer, or Infinity if there is none. */
   get nextTimerMs(): number {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#timers.map(({ atMs }) => atMs)) - this.#monotonicMs;
   }
 
-  /** Lets time pass: calls what comes due on the way, and after each lets all promises go as far as they can. */
+  /** Advances time, firing due timers and letting promises settle after each one. */
   async advance(ms: number): Promise<void> {
     const endMs = this.#monotonicMs + ms;
     await settled();
@@ -64,24 +64,24 @@ export class VirtualClock implements Clock {
     this.#monotonicMs = endMs;
   }
 
-  /** Lets time pass within one step of the test: calls what comes due on the way, and no promise goes on in between. */
+  /** Advances time synchronously. Due timers fire, but no promise callbacks run in between. */
   advanceNow(ms: number): void {
     const endMs = this.#monotonicMs + ms;
     while (this.#callNext(endMs));
     this.#monotonicMs = endMs;
   }
 
-  /** Time passes and nothing runs, as if the thread were stopped. What came due is called by the next advance. */
+  /** Advances time without firing timers, as if the thread were blocked. Overdue timers fire on the next advance. */
   stall(ms: number): void {
     this.#monotonicMs += ms;
   }
 
-  /** Somebody sets the wall clock forward, or back. */
+  /** Moves the wall clock forwards or backwards without affecting monotonic time. */
   setWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
   }
 
-  /** A process ends, and its timers with it. */
+  /** Discards all timers, as a process exit would. */
   dropTimers(): void {
     this.#timers = [];
   }
@@ -97,7 +97,7 @@ export class VirtualClock implements Clock {
   }
 }
 
-/** Resolves when no promise can go further without time, a message or the disk. */
+/** Resolves once all promise callbacks that do not depend on timers or I/O have run. */
 export function settled(): Promise<void> {
   return realTurn();
 }

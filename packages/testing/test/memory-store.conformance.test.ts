@@ -2,7 +2,7 @@ import { exerciseJobStore } from '../src/conformance/index.js';
 import { memoryStore, SeededRandom, VirtualClock } from '../src/index.js';
 
 exerciseJobStore({
-  name: 'the store in memory',
+  name: 'the memory store',
   async open({ retention }) {
     const clock = new VirtualClock();
     const store = memoryStore({ clock, random: new SeededRandom(1), retention });

@@ -1,5 +1,5 @@
 import type { DeadGroup } from '../dead-group.js';
-import type { QueuePause } from '../job-store.js';
+import type { QueuePause } from '../queue-status.js';
 import type { StoreHealth } from '../store-report.js';
 
 /** Something that needs an operator's attention. `danger` marks a problem; `caution` is informational. */

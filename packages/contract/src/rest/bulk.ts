@@ -1,6 +1,6 @@
 import type { JobId, JobState } from '../job.js';
 import type { JobFilter } from '../job-selection.js';
-import type { AdminRole } from './routes.js';
+import type { AdminRole } from './shared.js';
 
 /** `drain` cancels all ready and scheduled jobs in a queue. */
 export type BulkAction =

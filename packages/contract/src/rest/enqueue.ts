@@ -1,5 +1,5 @@
 import type { JobId } from '../job.js';
-import type { ServerTime } from './routes.js';
+import type { ServerTime } from './shared.js';
 
 /** POST enqueue (admin, and only with `allowEnqueue`). Options that are absent take the queue's defaults. */
 export interface EnqueueBody {

@@ -1,4 +1,4 @@
-import type { ServerTime } from './routes.js';
+import type { ServerTime } from './shared.js';
 
 /** What an import found in a file, and what it stored. */
 export interface ImportReport {

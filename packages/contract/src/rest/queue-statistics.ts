@@ -1,5 +1,5 @@
 import type { JobId } from '../job.js';
-import type { ServerTime } from './routes.js';
+import type { ServerTime } from './shared.js';
 
 /**
  * `GET queues/statistics?queue=…`. Every figure is computed from a bounded sample of the queue's newest retained jobs,

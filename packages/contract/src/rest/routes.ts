@@ -5,23 +5,16 @@
 
 import type { DeadGroupFilter, ShownDeadGroup } from '../dead-group.js';
 import type { HistogramName, HistogramPoint } from '../histograms.js';
-import type { JobDetail, JobId, JobRow, JobState } from '../job.js';
-import type { ActionOutcome, JobFilter, PageScan, SelectionPlan, Total } from '../job-selection.js';
-import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, StoreReadOnly } from '../job-store.js';
+import type { JobDetail, JobId, JobRow, JobState, Total } from '../job.js';
+import type { ActionOutcome, JobFilter, PageScan, SelectionPlan } from '../job-selection.js';
+import type { StoreReadOnly } from '../job-store.js';
+import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
-import type { WorkerSummary } from '../worker-summary.js';
 import type { AttentionItem } from './attention.js';
 import type { BulkOperation, BulkTarget } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
+import type { AdminRole, ServerTime } from './shared.js';
 import type { WhyReason } from './why.js';
-
-/** A `viewer` can read, an `operator` can also act on jobs and queues, and an `admin` can do everything. */
-export type AdminRole = 'viewer' | 'operator' | 'admin';
-
-/** Every response includes the server's time, so that ages and countdowns do not depend on the browser's clock. */
-export interface ServerTime {
-  readonly serverTimeMs: number;
-}
 
 /** GET meta */
 export interface MetaResponse extends ServerTime {
@@ -342,20 +335,3 @@ export type ServerSentEvent =
   | { readonly event: 'resync'; readonly data: ServerTime }
   | { readonly event: 'counts'; readonly data: OverviewResponse }
   | { readonly event: 'operation'; readonly data: BulkOperationResponse };
-
-/**
- * The body of every error response: RFC 9457 problem details, with a stable code and a request id that also appears in
- * the server's log.
- */
-export interface Problem {
-  readonly type: string;
-  readonly title: string;
-  readonly status: number;
-  readonly detail: string;
-  readonly code: string;
-  readonly requestId: string;
-  /** The invalid query parameter or body field of a 400 response, such as `limit` or `ids.3`. */
-  readonly field?: string;
-  /** How long to wait before retrying, in a 429 response. */
-  readonly retryAfterMs?: number;
-}

@@ -1,5 +1,4 @@
-import type { JobState } from '../job.js';
-import type { Total } from '../job-selection.js';
+import type { JobState, Total } from '../job.js';
 
 /** A reason why a job is not running or, for `leased`, the details of its current attempt. */
 export type WhyReason =

@@ -6,7 +6,7 @@ import { checkedActor, checkedMs, checkInteger, checkText } from './call-checks.
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { payloadProblem, storablePayload } from './text-problem.js';
 
-/** Validation of the arguments of operator actions. Selections are validated in selection.ts. */
+/** Validation of the arguments of operator actions. Selections are validated in selections.ts. */
 
 export function checkedPriority(priority: number): number {
   checkInteger('priority', priority, 0, LIMITS.priorityMax);

@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from '../errors.js';
+import type { WorkerName } from '../job.js';
 import type { ActionOrigin } from '../job-selection.js';
-import type { ClaimRequest, WorkerName } from '../job-store.js';
+import type { ClaimRequest } from '../job-store.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 import { textProblem } from './text-problem.js';
 

@@ -5,6 +5,10 @@ export {
   checkInteger as checkWhole,
 } from './call-checks.js';
 export {
+  /** @deprecated Use `containsText`. */
+  containsText as holdsText,
+} from './filter-matching.js';
+export {
   /** @deprecated Use `rejectTransaction`. */
   rejectTransaction as refuseTransaction,
 } from './request-rules.js';

@@ -1,6 +1,5 @@
 import { InvalidArgumentError } from '../errors.js';
-import type { Attempt, JobDetail, JobId, Payload } from '../job.js';
-import type { JobEnd } from '../job-end.js';
+import type { Attempt, JobDetail, JobEnd, JobId, Payload } from '../job.js';
 import { checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
 

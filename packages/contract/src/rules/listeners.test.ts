@@ -8,11 +8,11 @@ it('treats a function added twice as two independent listeners', () => {
   const listeners = new Listeners<number>();
   const listener = (event: number) => void told.push(event);
   const stops = [listeners.add(listener), listeners.add(listener)];
-  listeners.tell(1);
+  listeners.emit(1);
   stops[0]?.();
-  listeners.tell(2);
+  listeners.emit(2);
   stops[1]?.();
-  listeners.tell(3);
+  listeners.emit(3);
   expect(told).toEqual([1, 1, 2]);
 });
 
@@ -25,7 +25,7 @@ it('calls the remaining listeners when one throws, and rethrows asynchronously',
     throw error;
   });
   listeners.add((event) => void told.push(event));
-  listeners.tell(1);
+  listeners.emit(1);
   expect(told).toEqual([1]);
   const uncaught = nextTick.mock.calls.map(([call]) => call);
   expect(uncaught).toHaveLength(1);
@@ -44,7 +44,7 @@ it('calls a listener once per event even if it resubscribes each time', () => {
     });
   };
   listen();
-  listeners.tell(1);
-  listeners.tell(2);
+  listeners.emit(1);
+  listeners.emit(2);
   expect(told).toEqual([1, 2]);
 });

@@ -11,7 +11,7 @@ export class Listeners<Event> {
   }
 
   /** Calls every listener. An error thrown by one is rethrown as an uncaught exception, as `EventTarget` does. */
-  tell(event: Event): void {
+  emit(event: Event): void {
     // Iterate over a copy. Otherwise a listener that resubscribes on each event would be called forever.
     for (const listener of [...this.#listeners]) {
       try {
@@ -22,5 +22,10 @@ export class Listeners<Event> {
         });
       }
     }
+  }
+
+  /** @deprecated Use `emit`. */
+  tell(event: Event): void {
+    this.emit(event);
   }
 }

@@ -178,7 +178,7 @@ const countsOnBehindTheSource: Test = async (mover, source, target) => {
 const tellsALossFromAWrongAddress: Test = async (mover, source, target) => {
   await fill(source);
   const { proxy, url } = await TcpProxy.before(source.url, mover.suite.port);
-  const lost = { code: 'MOVE_INTERRUPTED', message: expect.stringContaining('was lost while it was moved') };
+  const lost = { code: 'MOVE_INTERRUPTED', message: expect.stringContaining('was lost during the move') };
   const direct = [{ rig: source }, { rig: target }];
   try {
     await mover.moving([{ rig: source, url }, { rig: target }], async (from, to) => {

@@ -15,7 +15,7 @@ import type { VirtualClock } from '../virtual-clock.js';
 import type { OpenedStore } from './opened-store.js';
 import { realTime, type TestTime, virtualTime } from './test-time.js';
 
-/** A job that says nothing special. Its retries come after a second sharp. */
+/** The default test job. It is retried after exactly one second. */
 export const JOB: NewJob = {
   queue: 'mail',
   name: 'send',
@@ -27,7 +27,7 @@ export const CLAIM: ClaimRequest = { queues: ['mail'], limit: 10, leaseMs: 2000,
 
 export const FAILURE = { class: 'TypeError', message: 'no such thing' };
 
-/** In three queues jobs that came to an end are not kept for long; in all others as by default. */
+/** Three queues with tight retention limits. All others use the defaults. */
 export const BENCH_RETENTION = {
   queues: {
     'keeps two': { completed: { count: 2 }, cancelled: { count: 2 }, dead: { count: 2 } },
@@ -36,17 +36,17 @@ export const BENCH_RETENTION = {
   },
 } as const satisfies RetentionOptions;
 
-/** A store may end leases and start jobs this much late: it may look only now and then. */
+/** How late a store may expire leases and promote due jobs, since it may poll for them. */
 export const SWEEP_MS = 3000;
 
-/** The store of one test with short words for what tests do with it. */
+/** The store under test, with shorthands for common test steps. */
 export class Bench {
   store: JobStore;
   readonly time: TestTime;
   readonly #opened: OpenedStore;
   readonly #skip: (reason: string) => never;
 
-  /** @param skip leaves the test and says why */
+  /** @param skip Skips the test with a reason. */
   constructor(opened: OpenedStore, skip: (reason: string) => never) {
     this.#opened = opened;
     this.#skip = skip;
@@ -54,12 +54,12 @@ export class Bench {
     this.time = opened.clock === undefined ? realTime : virtualTime(opened.clock);
   }
 
-  /** For tests that set the wall clock. */
+  /** The virtual clock, for tests that set the wall clock. Skips the test if the store runs in real time. */
   get clock(): VirtualClock {
     return this.#opened.clock ?? this.#skip('needs a store on a virtual clock');
   }
 
-  /** Listens from now on. `seen` are the events so far; aborting `stop` ends it. */
+  /** Subscribes to events and collects them in `seen` until `stop` is aborted. */
   listen(request: EventsRequest = {}) {
     const stop = new AbortController();
     const seen: StoreEvent[] = [];
@@ -70,24 +70,24 @@ export class Bench {
     return { seen, stop, ended };
   }
 
-  /** Events for who asks for each of them by hand. */
+  /** Subscribes to events, for tests that iterate manually. */
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
-    const events = this.store.events?.bind(this.store) ?? this.#skip('tells no events');
+    const events = this.store.events?.bind(this.store) ?? this.#skip('does not support events');
     return events(request);
   }
 
-  /** Leaves the test, for a store that may be without what it needs. */
+  /** Skips the test, for example because the store lacks an optional method. */
   skip(reason: string): never {
     return this.#skip(reason);
   }
 
-  /** How the store keeps notes. */
+  /** The store's `note` method. Skips the test if there is none. */
   get note() {
-    return this.store.note?.bind(this.store) ?? this.#skip('keeps no notes');
+    return this.store.note?.bind(this.store) ?? this.#skip('does not support notes');
   }
 
   onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
-    const listen = this.store.onLeasesCancelled?.bind(this.store) ?? this.#skip('does not tell which leases end');
+    const listen = this.store.onLeasesCancelled?.bind(this.store) ?? this.#skip('does not support onLeasesCancelled');
     return listen(listener);
   }
 
@@ -96,11 +96,11 @@ export class Bench {
   }
 
   needsRetention(): void {
-    if (this.#opened.heedsRetention === undefined) this.#skip('keeps jobs that came to an end in a way of its own');
+    if (this.#opened.heedsRetention === undefined) this.#skip('does not apply the retention options');
   }
 
   async reopen(how: 'closed' | 'killed'): Promise<void> {
-    if (this.#opened.reopen === undefined) this.#skip('keeps nothing beyond its process');
+    if (this.#opened.reopen === undefined) this.#skip('cannot be reopened');
     else this.store = await this.#opened.reopen(how);
   }
 
@@ -118,7 +118,7 @@ export class Bench {
     return this.store.claim({ ...CLAIM, ...request });
   }
 
-  /** Claims the one job that is there. */
+  /** Claims one job, and fails the test if there is none. */
   async claimOne(request: Partial<ClaimRequest> = {}): Promise<LeasedJob> {
     const jobs = await this.claim({ limit: 1, ...request });
     expect(jobs).toHaveLength(1);
@@ -133,7 +133,7 @@ export class Bench {
     return claimed;
   }
 
-  /** Enqueues a job, claims it and fails it for good. */
+  /** Enqueues and claims a job, then fails it so that it is dead. */
   async dead(job: Partial<NewJob> = {}): Promise<string> {
     const claimed = await this.leased(job);
     await this.fail(claimed, 'dead');
@@ -158,7 +158,7 @@ export class Bench {
     return (await this.store.extend([{ ...refOf(ref), leaseMs }]))[0];
   }
 
-  /** A job that the store must know. */
+  /** Reads a job that must exist. */
   async job(id: string): Promise<JobDetail> {
     return present(await this.store.job(id));
   }
@@ -167,12 +167,12 @@ export class Bench {
     return (await this.store.job(id))?.state;
   }
 
-  /** Ids of all jobs of the default queue that can be claimed now, in order. They stay leased. */
+  /** Claims up to 100 ready jobs of the default queue and returns their ids in order. They stay leased. */
   async claimedIds(request: Partial<ClaimRequest> = {}): Promise<string[]> {
     return (await this.claim({ limit: 100, ...request })).map(({ id }) => id);
   }
 
-  /** Lets time pass until the check holds, at most `withinMs` of it. */
+  /** Advances time until `check` passes, by at most `withinMs`. */
   async eventually(check: () => Promise<void>, withinMs: number = SWEEP_MS): Promise<void> {
     for (let leftMs = withinMs; leftMs > 0; leftMs -= STEP_MS) {
       try {
@@ -193,11 +193,11 @@ export function refOf({ id, token }: LeaseRef): LeaseRef {
 }
 
 export function present<Value>(value: Value | undefined): Value {
-  if (value === undefined) throw new Error('The store gave nothing where it had to give something.');
+  if (value === undefined) throw new Error('Expected the store to return a value, but got undefined.');
   return value;
 }
 
-/** What a program without types may pass. */
+/** Simulates an argument from a caller without type checking. */
 export function untyped<Value>(value: unknown): Value {
   return value as Value;
 }

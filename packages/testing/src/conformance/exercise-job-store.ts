@@ -6,20 +6,20 @@ import type { OpenedStore } from './opened-store.js';
 import { type Skip, skippedTests } from './skips.js';
 
 export interface JobStoreExercise {
-  /** Of the store, as it stands in the report. */
+  /** The name of the store in the test report. */
   readonly name: string;
-  /** Makes an empty store of its own for each test, which keeps jobs that came to an end as `options.retention` says. */
+  /** Opens a new, empty store for each test, configured with `options.retention`. */
   open(options: { readonly retention: RetentionOptions }): Promise<OpenedStore>;
   readonly skip?: readonly Skip[];
-  /** Of one test. Default: a second more than what the longest test waits in real time. */
+  /** The timeout of each test. Default 20,000. */
   readonly timeoutMs?: number;
 }
 
 const TIMEOUT_MS_DEFAULT = 20_000;
 
 /**
- * Registers every rule of the JobStore contract as a vitest test over this store.
- * @throws Error if a skip has no reason or names no test
+ * Registers the JobStore conformance suite as Vitest tests for a store.
+ * @throws Error if a skip has no reason or names an unknown test
  */
 export function exerciseJobStore(exercise: JobStoreExercise): void {
   const names = Object.entries(groups).flatMap(([group, rules]) =>

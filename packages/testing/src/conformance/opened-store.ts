@@ -1,17 +1,17 @@
 import type { JobStore } from '@holdfast/contract';
 import type { VirtualClock } from '../virtual-clock.js';
 
-/** A store made for one test: empty, and nobody else's. */
+/** An empty store that belongs to one test. */
 export interface OpenedStore {
   readonly store: JobStore;
-  /** The clock that the store runs on. A store without one runs in real time, and the suite waits. */
+  /** The store's virtual clock. Without one, the suite waits in real time. */
   readonly clock?: VirtualClock;
-  /** It keeps jobs as it was told to when it was opened. The rules about that are left out where it does so in ways of its own. */
-  readonly heedsRetention?: true;
-  /** Called after the test, whatever became of the store: lets go of everything. */
-  close(): Promise<void>;
   /**
-   * Ends the store, in order or as when its process is killed, and opens anew what it kept. Absent where nothing is kept.
+   * Set if the store applies the retention options that it was opened with. Otherwise the retention tests are skipped.
    */
+  readonly heedsRetention?: true;
+  /** Releases all resources. Called after the test, even if the store was closed or reopened. */
+  close(): Promise<void>;
+  /** Closes the store cleanly or simulates a crash, then opens it again. Omit it if the store is not persistent. */
   reopen?(how: 'closed' | 'killed'): Promise<JobStore>;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { skippedTests } from './skips.js';
 
-describe('skips of the conformance suite', () => {
-  it('keep the reason of each test', () => {
+describe('skippedTests', () => {
+  it('maps each test to its reason', () => {
     const skips = [
       { reason: 'slow', tests: ['a: one', 'a: two'] },
       { reason: 'absent', tests: ['b: one'] },
@@ -16,16 +16,16 @@ describe('skips of the conformance suite', () => {
 
   it.each([
     ['without a reason', [{ reason: ' ', tests: ['a: one'] }], /needs a reason: a: one/],
-    ['of a test that does not exist', [{ reason: 'r', tests: ['a: three'] }], /no test of the name "a: three"/],
+    ['of an unknown test', [{ reason: 'r', tests: ['a: three'] }], /unknown test "a: three"/],
     [
-      'that repeat each other',
+      'of the same test',
       [
         { reason: 'r', tests: ['a: one'] },
         { reason: 's', tests: ['a: one'] },
       ],
       /skipped twice/,
     ],
-  ])('%s are refused', (_, skips, message) => {
+  ])('rejects skips %s', (_, skips, message) => {
     expect(() => skippedTests(skips, ['a: one'])).toThrow(message);
   });
 });

@@ -1,4 +1,4 @@
-/** Tests that a store does not pass, and why that is right. */
+/** Tests that do not apply to a store, and the reason. */
 export interface Skip {
   readonly reason: string;
   /** Full names: `<group>: <test>`. */
@@ -6,15 +6,18 @@ export interface Skip {
 }
 
 /**
- * The reason by test name.
- * @throws Error for a skip without a reason, or of a test that does not exist or is skipped already
+ * Returns the skip reasons by test name.
+ * @throws Error if a skip has no reason, names an unknown test or repeats another
  */
 export function skippedTests(skips: readonly Skip[], existing: readonly string[]): ReadonlyMap<string, string> {
   const reasons = new Map<string, string>();
   for (const { reason, tests } of skips) {
     if (reason.trim() === '') throw new Error(`A skip needs a reason: ${tests.join(', ')}.`);
     for (const test of tests) {
-      if (!existing.includes(test)) throw new Error(`There is no test of the name "${test}" that could be skipped.`);
+      if (!existing.includes(test))
+        throw new Error(
+          `Cannot skip the unknown test "${test}". Use the name from the test report, as "<group>: <test>".`,
+        );
       if (reasons.has(test)) throw new Error(`The test "${test}" is skipped twice.`);
       reasons.set(test, reason);
     }

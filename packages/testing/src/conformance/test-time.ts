@@ -1,12 +1,12 @@
 import { settled, type VirtualClock } from '../virtual-clock.js';
 
-/** How time passes for a store under test. */
+/** Controls time for a store under test, whether virtual or real. */
 export interface TestTime {
-  /** Two moments that are nearer to each other than this may be seen in either order. */
+  /** The timing tolerance: events closer together than this may be observed in either order. */
   readonly graceMs: number;
-  /** Lets so much time pass, and what comes due in it happen. */
+  /** Advances time and runs whatever becomes due. */
   advance(ms: number): Promise<void>;
-  /** Lets calls that were made reach the store. */
+  /** Waits until pending calls have reached the store. */
   settle(): Promise<void>;
 }
 

@@ -3,7 +3,7 @@ import type { JobAct } from './job-act.js';
 import type { MemoryJob } from './memory-job.js';
 import type { SelectedJobs } from './selected-jobs.js';
 
-/** Does an act to those of the jobs whose state allows it; counts the rest. */
+/** Applies an action to the jobs whose state allows it, and counts the others as skipped. */
 export function actOnSelected(
   { jobs, next, changeMax }: SelectedJobs,
   wanted: JobAct,

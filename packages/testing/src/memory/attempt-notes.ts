@@ -1,7 +1,7 @@
 import type { Attempt } from '@holdfast/contract';
 import { type CheckedNote, LineAllowance } from '@holdfast/contract/rules';
 
-/** The attempts of a job, of which the last one is told something. All its attempts together keep so many lines. */
+/** Adds a note to the last attempt, then trims the log lines of all attempts to the job's shared limit. */
 export function withNote(attempts: readonly Attempt[], { progress, lines, droppedLines }: CheckedNote): Attempt[] {
   const allowance = new LineAllowance();
   const last = attempts.length - 1;

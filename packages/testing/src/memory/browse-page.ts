@@ -11,16 +11,16 @@ import { isInPlace, jobMatches } from './job-matches.js';
 import { copyOf, toRow } from './job-rows.js';
 import type { MemoryJob } from './memory-job.js';
 
-/** Jobs of a page, and how far the search for them has looked. */
+/** The jobs of one page, and the progress of the scan. */
 export interface FoundJobs {
   readonly jobs: readonly MemoryJob[];
-  /** Cursor of the next page. */
+  /** The cursor of the next page. */
   readonly next: string | undefined;
   readonly scanned: number;
 }
 
 /**
- * One page of the jobs that match, newest first. A cursor is the id of the last job that was looked at for the page before.
+ * Returns one page of matching jobs, newest first. The cursor is the id of the last job scanned.
  * @throws CursorInvalidError
  */
 export function browsePage(
@@ -71,7 +71,7 @@ export function findJobs(
   return { jobs: found, next: undefined, scanned };
 }
 
-/** The job of a cursor may be forgotten by now; its number still says where the next page begins. */
+/** Parses the job number from a cursor, which still marks the position if that job has been deleted. */
 function numberOf(cursor: string, tag: string): number {
   const [, number] = cursor.match(/^(?:[a-z0-9]+)-([1-9][0-9]*)$/) ?? [];
   if (number === undefined || !cursor.startsWith(`${tag}-`)) throw new CursorInvalidError();

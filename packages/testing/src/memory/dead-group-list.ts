@@ -11,7 +11,10 @@ import type { MemoryJob } from './memory-job.js';
 
 const CURSOR = /^(\d{1,10})\.([0-9a-z-]{1,40})$/;
 
-/** What dead jobs died of, those of most jobs first. @throws CursorInvalidError */
+/**
+ * Groups dead jobs by error, largest group first.
+ * @throws CursorInvalidError
+ */
 export function deadGroupList(
   jobs: readonly MemoryJob[],
   { text, errorClass, firstDeadFromMs = 0, ...where }: DeadGroupFilter,
@@ -56,7 +59,7 @@ function toGroup(kind: ErrorKind, jobs: readonly MemoryJob[]): DeadGroup {
   };
 }
 
-/** Where a group stands among others. */
+/** The sort key of a group. */
 type Place = Pick<DeadGroup, 'count' | 'fingerprint'>;
 
 function placeIn(cursor: string): Place {

@@ -3,7 +3,7 @@ import { EndWaiters, endOfJob } from '@holdfast/contract/rules';
 import type { JobBook } from './job-book.js';
 import type { MemoryJob } from './memory-job.js';
 
-/** Calls that wait for a job to end. */
+/** The pending `waitForEnd` calls. */
 export class EndWaits {
   readonly #book: JobBook;
   readonly #waiters = new EndWaiters<JobId>();

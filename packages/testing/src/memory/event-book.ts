@@ -3,14 +3,14 @@ import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdf
 
 const PAGE_EVENTS_MAX = 500;
 
-/** What happened in one run of the store, and who listens. */
+/** The events and subscribers of one run of the store. */
 export class EventBook {
   readonly #buffer: EventBuffer;
   readonly #now: () => number;
   #ended = false;
   #waiting: (() => void)[] = [];
 
-  /** @param run greater than that of every run before it */
+  /** @param run Must be greater than that of every earlier run. */
   constructor(run: number, now: () => number) {
     this.#buffer = new EventBuffer(run, STORE_LIMITS.eventsKept);
     this.#now = now;
@@ -26,7 +26,7 @@ export class EventBook {
     this.#wake();
   }
 
-  /** From this call on, not from the first `next`. */
+  /** The subscription starts with this call, not with the first `next()`. */
   listen(request: CheckedEvents, signal: AbortSignal | undefined): AsyncIterable<StoreEvent> {
     const { after = this.#buffer.cursor } = request;
     const listening = new Listening(signal, () => this.#wake());

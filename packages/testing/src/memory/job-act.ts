@@ -1,19 +1,19 @@
 import type { AttemptOutcome, FailItem, OperatorAction } from '@holdfast/contract';
 import type { MemoryJob } from './memory-job.js';
 
-/** What an operator wants to be done to a job. */
+/** An operator action on a job. */
 export type JobAct =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 
-/** How an attempt ended that did not complete. */
+/** The outcome of a failed attempt. */
 export type Ending = Extract<AttemptOutcome, 'failed' | 'leaseExpired' | 'processEnded'>;
 
-/** What follows a failed attempt where the job is not cancelled. */
+/** What follows a failed attempt, other than cancellation. */
 export type Retried = Exclude<FailItem['then'], 'cancel'>;
 
-/** What an act notes of its own with the job. */
+/** The action-specific fields to record in the job's history. */
 export function changesBy(
   { shape }: MemoryJob,
   act: JobAct,

@@ -38,21 +38,21 @@ import { NO_TOTALS, type Totals } from './totals.js';
 type LiveJob = MemoryJob & { lease: MemoryLease };
 
 /**
- * All jobs in one list, in order of enqueue, and what can happen to them, looked up by walking the list. No clock, no timer, no
- * promise: the moment is an argument.
+ * All jobs in enqueue order, and their state transitions. Every lookup is a linear scan. It is synchronous and takes
+ * the time as an argument.
  */
 export class JobBook {
   jobs: MemoryJob[] = [];
   totals: Totals = { ...NO_TOTALS };
-  /** One for each queue that ever held a job. */
+  /** One entry for each queue that has held a job. */
   readonly throughput = new Map<string, ThroughputLog>();
   readonly pauses = new PauseBook();
   readonly keys = new KeyBook();
   readonly #tag: string;
   readonly #random: Random;
   retention: Retention;
-  /** Told what happens. */
-  tell: (happening: StoreEventData) => void = () => {};
+  /** Receives every store event. */
+  emit: (happening: StoreEventData) => void = () => {};
   changes = 0;
   #ends = 0;
   #lastNumber = 0;
@@ -66,7 +66,7 @@ export class JobBook {
     this.retention = retention;
   }
 
-  /** The jobs were checked before. */
+  /** The jobs must already be validated. */
   enqueue(newJobs: readonly NewJob[], { wallMs }: Moment): Enqueued[] {
     return newJobs.map((newJob) => {
       const dedupe = newJob.dedupe === undefined ? undefined : checkedDedupe(newJob.dedupe, 0);
@@ -77,7 +77,7 @@ export class JobBook {
     });
   }
 
-  /** Jobs whose time has come are ready. */
+  /** Makes due scheduled jobs ready. */
   becomeDue({ wallMs }: Moment): void {
     for (const job of this.jobs) {
       if (job.state !== 'scheduled' || job.runAtMs > wallMs) continue;
@@ -97,7 +97,7 @@ export class JobBook {
       .map((job) => this.#lease(job, request, moment));
   }
 
-  /** Every item is answered by what was before the call, so that an ack that stands twice in it is `ok` twice. */
+  /** Results reflect the state before the call, so an item that appears twice is `ok` both times. */
   ack(items: readonly AckItem[], { wallMs }: Moment): SettleResult[] {
     const answers = items.map((item) => (this.#isRepeated(item) ? 'ok' : this.#settle(item, () => {})));
     for (const item of items) this.#settle(item, (job) => this.#complete(job, item, wallMs));
@@ -135,7 +135,7 @@ export class JobBook {
     });
   }
 
-  /** Ends the lease of a job that did not complete: it is tried again, or is dead. */
+  /** Ends a failed attempt. The job is scheduled for a retry or becomes dead. */
   endAttempt(job: LiveJob, ending: Ending, error: JobError, then: Retried, { wallMs }: Moment): void {
     const { maxAttempts, backoff, queue } = job.shape;
     this.totals.failed++;
@@ -143,7 +143,7 @@ export class JobBook {
     const isDead = then === 'dead' || (maxAttempts !== null && job.attempts >= maxAttempts);
     const { class: name, message } = error;
     const kind = isDead ? 'dead' : 'retried';
-    this.tell({ kind, ...factsOf(job), attempt: job.attempts, error: { class: name, message } });
+    this.emit({ kind, ...factsOf(job), attempt: job.attempts, error: { class: name, message } });
     if (isDead) {
       job.state = 'dead';
       job.endedNumber = ++this.#ends;
@@ -158,18 +158,18 @@ export class JobBook {
     this.#endLease(job, ending, wallMs, error);
   }
 
-  /** Does to a job what an operator wants. The caller has looked whether its state allows it. */
+  /** Applies an operator action. The caller has checked that the job's state allows it. */
   act(job: MemoryJob, act: JobAct, { actor, reason }: ActionOrigin, { wallMs }: Moment): void {
     const { kind } = act;
     if (kind === 'remove') {
       this.keys.free(job);
-      this.tell({ kind: 'removed', ...factsOf(job) });
+      this.emit({ kind: 'removed', ...factsOf(job) });
       this.jobs = this.jobs.filter((other) => other !== job);
       return;
     }
     const changes = changesBy(job, act);
     job.acts.push({ act: kind, atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }), ...changes });
-    if (kind === 'redrive') this.tell({ kind: 'redriven', ...factsOf(job) });
+    if (kind === 'redrive') this.emit({ kind: 'redriven', ...factsOf(job) });
     if (kind === 'redrive') this.#redrive(job, wallMs);
     else if (kind === 'runNow') this.#runNow(job, wallMs);
     else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: act.priority };
@@ -177,7 +177,7 @@ export class JobBook {
     else this.#cancel(job, 'operator', wallMs);
   }
 
-  /** Jobs that nobody started in time are cancelled, those that should have been started first at the head. */
+  /** Cancels jobs that did not start before their expiry, earliest expiry first. */
   expire({ wallMs }: Moment): void {
     const over = ({ expiresAtMs = Number.POSITIVE_INFINITY }: MemoryJob) => expiresAtMs;
     const expired = this.jobs.filter((job) => over(job) <= wallMs);
@@ -185,7 +185,7 @@ export class JobBook {
     for (const job of expired) this.#cancel(job, 'expired', wallMs);
   }
 
-  /** A new job like another one; that one is not changed. */
+  /** Enqueues a copy of `origin`. */
   clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, moment: Moment): Enqueued {
     const { wallMs } = moment;
     const job: MemoryJob = {
@@ -196,7 +196,10 @@ export class JobBook {
     return this.#take(job, wallMs);
   }
 
-  /** Jobs that were kept for long enough are forgotten. @returns the wall-clock time at which others may be */
+  /**
+   * Deletes jobs that exceed their retention limits.
+   * @returns the wall-clock time of the next check
+   */
   forget({ wallMs }: Moment): number {
     const { forgotten, nextMs } = keepingAt(this.jobs, this.retention, wallMs);
     if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
@@ -207,12 +210,12 @@ export class JobBook {
     return this.jobs.find((job) => job.id === id);
   }
 
-  /** Leased jobs, those whose lease ends first at the head; of those that end together, the one that was given first. */
+  /** Returns leased jobs by deadline, then in the order in which they were leased. */
   leased(): LiveJob[] {
     return this.leasedInOrder().sort((one, other) => one.lease.deadlineMs - other.lease.deadlineMs);
   }
 
-  /** Leased jobs in the order in which their leases were given. */
+  /** Returns leased jobs in the order in which they were leased. */
   leasedInOrder(): LiveJob[] {
     return this.jobs.filter(isLeased).sort((one, other) => (one.lease.token < other.lease.token ? -1 : 1));
   }
@@ -223,7 +226,7 @@ export class JobBook {
     return log;
   }
 
-  /** Tokens of the next run are greater than all before, and a job that was told to wait looks at the clock again. */
+  /** Starts a new epoch after a restart. Delayed jobs are scheduled again if the wall clock was set back. */
   beginRun({ wallMs }: Moment): void {
     this.epoch++;
     this.#lastToken = 0;
@@ -240,13 +243,13 @@ export class JobBook {
   #take(job: MemoryJob, wallMs: number): Enqueued {
     this.jobs.push(job);
     this.keys.take(job);
-    this.tell({ kind: 'enqueued', queue: job.shape.queue, count: 1 });
+    this.emit({ kind: 'enqueued', queue: job.shape.queue, count: 1 });
     this.totals.enqueued++;
     this.throughputOf(job.shape.queue).count('enqueued', wallMs);
     return { id: job.id, state: job.state, outcome: 'created' };
   }
 
-  /** The job is another one from now on, and keeps only its id and its place among the ids. */
+  /** Overwrites the job, keeping only its id and number. */
   #replace(job: MemoryJob, newJob: NewJob, wallMs: number): Enqueued {
     const { id, number } = job;
     const replaced = this.#newJob(newJob, wallMs, number);
@@ -256,7 +259,7 @@ export class JobBook {
     return { id, state: replaced.state, outcome: 'replaced' };
   }
 
-  /** The job ranks anew, so that many redriven ones do not hold up those that came meanwhile. */
+  /** The job gets a new rank, so that a large redrive does not delay jobs enqueued in the meantime. */
   #redrive(job: MemoryJob, wallMs: number): void {
     job.state = 'ready';
     delete job.endedNumber;
@@ -267,7 +270,7 @@ export class JobBook {
     this.#record(job, wallMs);
   }
 
-  /** A job that would have ranked later by its time ranks as if it were enqueued now. */
+  /** A job whose rank lies in the future is ranked as if enqueued now. */
   #runNow(job: MemoryJob, wallMs: number): void {
     job.state = 'ready';
     job.runAtMs = wallMs;
@@ -276,7 +279,7 @@ export class JobBook {
     this.#record(job, wallMs);
   }
 
-  /** The key is one of the queue that the job leaves. */
+  /** Dedupe keys are scoped to a queue, so the job releases its key. */
   #transfer(job: MemoryJob, queue: string): void {
     this.keys.free(job);
     job.shape = { ...job.shape, queue };
@@ -284,9 +287,9 @@ export class JobBook {
     this.throughputOf(queue);
   }
 
-  /** A live lease ends with it. */
+  /** Also ends the job's lease, if it has one. */
   #cancel(job: MemoryJob, cause: 'operator' | 'expired' | 'handler', wallMs: number, error?: JobError): void {
-    this.tell({ kind: 'cancelled', ...factsOf(job) });
+    this.emit({ kind: 'cancelled', ...factsOf(job) });
     job.state = 'cancelled';
     this.keys.free(job);
     job.cancelCause = cause;
@@ -338,13 +341,13 @@ export class JobBook {
     return { ...given, maxAttempts, enqueuedAtMs, leaseMs, ...named, ...structuredClone(extras) };
   }
 
-  /** The ack that completed the job is `ok` again. */
+  /** Whether this token already completed the job. */
   #isRepeated({ id, token }: LeaseRef): boolean {
     return this.find(id)?.completedBy === token;
   }
 
   #complete(job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {
-    this.tell({ kind: 'completed', ...factsOf(job) });
+    this.emit({ kind: 'completed', ...factsOf(job) });
     job.completedBy = job.lease.token;
     if (result !== undefined) job.result = copyOf(result);
     if (resultLost) job.resultLost = true;
@@ -356,7 +359,7 @@ export class JobBook {
     this.#forgetOldest(job);
   }
 
-  /** A token that is not the live lease's changes nothing. */
+  /** Calls `settle` only if the token is that of the job's active lease. */
   #settle({ id, token }: LeaseRef, settle: (job: LiveJob) => void): SettleResult {
     const job = this.find(id);
     if (job === undefined) return 'missing';
@@ -380,7 +383,7 @@ export class JobBook {
     job.recordedAtMs = atMs;
   }
 
-  /** Only so many completed and so many cancelled jobs of a queue are kept: those that ended last. */
+  /** Records the job's end and enforces the count limit for its queue and state. */
   #forgetOldest(job: MemoryJob): void {
     job.endedNumber = ++this.#ends;
     const { state, shape } = job;
@@ -391,7 +394,7 @@ export class JobBook {
     this.jobs = this.jobs.filter((other) => !forgotten.includes(other));
   }
 
-  /** Enqueued later, ranked later, also if the wall clock was set back in between. */
+  /** Ranks never decrease, even if the wall clock is set back. */
   #undelayedRank(atMs: number): number {
     this.#lastRankMs = Math.max(this.#lastRankMs, atMs);
     return this.#lastRankMs;

@@ -1,17 +1,17 @@
 import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
-/** What an event says of a job. */
+/** The job fields that an event carries. */
 export function factsOf({ id, shape: { queue, name } }: MemoryJob) {
   return { id, queue, name };
 }
 
-/** For sorting: which one is claimed first. */
+/** Compares jobs by claim order. */
 export function inOrder(one: MemoryJob, other: MemoryJob): number {
   return one.shape.priority - other.shape.priority || one.rankAtMs - other.rankAtMs || one.number - other.number;
 }
 
-/** Ready jobs of its queue that come before it; `undefined` for one that is not ready. */
+/** Counts the ready jobs ahead of `job` in its queue. Returns `undefined` unless the job is ready. */
 export function jobsAhead(jobs: readonly MemoryJob[], job: MemoryJob): number | undefined {
   if (job.state !== 'ready') return undefined;
   const { queue } = job.shape;

@@ -2,7 +2,6 @@ import type { JobError, JobFilter } from '@holdfast/contract';
 import { errorKind, isInternalQueue, payloadHas, TextSearch } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
-/** Whether a job matches everything that a filter asks for. */
 export function jobMatches(job: MemoryJob, filter: JobFilter): boolean {
   return isInPlace(job, filter) && hasTimes(job, filter) && hasError(job, filter) && hasContents(job, filter);
 }
@@ -16,7 +15,7 @@ export function isInPlace({ state, shape }: MemoryJob, filter: JobFilter): boole
   );
 }
 
-/** Of dead jobs and those that wait for a retry. */
+/** Returns the last error of a dead or retrying job. */
 export function lastErrorOf(job: MemoryJob): JobError | undefined {
   const retrying = job.state === 'scheduled' && job.attempts > 0;
   if (job.state !== 'dead' && !retrying) return undefined;

@@ -4,7 +4,6 @@ import { lastErrorOf } from './job-matches.js';
 import { keptUntilMsOf } from './kept-jobs.js';
 import type { MemoryJob, MemoryLease } from './memory-job.js';
 
-/** A job in a list. */
 export function toRow(job: MemoryJob, monotonicMs: number, retention: Retention): JobRow {
   const { id, state, attempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
   const { queue, name, priority, maxAttempts } = job.shape;
@@ -29,7 +28,7 @@ export function toRow(job: MemoryJob, monotonicMs: number, retention: Retention)
   };
 }
 
-/** Copies, so that nobody who is answered can change the job. */
+/** Copies mutable values, so that callers cannot modify the stored job. */
 export function toDetail(
   job: MemoryJob,
   monotonicMs: number,

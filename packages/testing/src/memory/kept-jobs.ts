@@ -2,14 +2,14 @@ import type { Retention, RetentionBounds } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
-/** What a store keeps of jobs that came to an end. */
+/** The result of applying the retention limits. */
 export interface Keeping {
   readonly forgotten: ReadonlySet<MemoryJob>;
-  /** Wall-clock time at which to look again; Infinity: when another job ends. */
+  /** The wall-clock time of the next check, or Infinity if none is needed until another job ends. */
   readonly nextMs: number;
 }
 
-/** Which jobs have to be forgotten now. */
+/** Finds the jobs that exceed their retention limits at `wallMs`. */
 export function keepingAt(jobs: readonly MemoryJob[], retention: Retention, wallMs: number): Keeping {
   const forgotten = new Set<MemoryJob>();
   let nextMs = Number.POSITIVE_INFINITY;
@@ -22,13 +22,16 @@ export function keepingAt(jobs: readonly MemoryJob[], retention: Retention, wall
   return { forgotten, nextMs };
 }
 
-/** The time until which it is kept for its age. */
+/** Returns when the job reaches its age limit, if it has one. */
 export function keptUntilMsOf({ shape, state, updatedAtMs }: MemoryJob, retention: Retention): number | undefined {
   const ageMs = boundsOf(retentionOf(retention, shape.queue), state)?.ageMs ?? null;
   return ageMs === null ? undefined : keptUntilMs(updatedAtMs, ageMs);
 }
 
-/** A job that seems to end in the future, because the clock was set back since, is as old as those after it. */
+/**
+ * Adds the jobs to delete to `forgotten`, and returns the time of the next check. If the clock was set back, a job that
+ * seems to end in the future is deleted together with the jobs that ended after it.
+ */
 function lookAt(ended: Ended, bounds: RetentionBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
   const { count, ageMs } = bounds;
   const until = (atMs: number) => (ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(atMs, ageMs));
@@ -45,7 +48,7 @@ function lookAt(ended: Ended, bounds: RetentionBounds, wallMs: number, forgotten
 
 type Ended = readonly [MemoryJob, ...MemoryJob[]];
 
-/** Those of one queue and state together, in the order of their ends. */
+/** Groups finished jobs by queue and state, in the order in which they ended. */
 function endedJobs(jobs: readonly MemoryJob[]): Ended[] {
   const groups = new Map<string, [MemoryJob, ...MemoryJob[]]>();
   for (const job of jobs) {
@@ -62,7 +65,7 @@ function endOf({ endedNumber = 0 }: MemoryJob): number {
   return endedNumber;
 }
 
-/** A result that was lost counts as one byte, as in the other stores. */
+/** A lost result counts as one byte, as in the other stores. */
 function bytesOf({ payload, result, resultLost }: MemoryJob): number {
   return payloadBytes(result === undefined ? [payload] : [payload, result]) + (resultLost ? 1 : 0);
 }

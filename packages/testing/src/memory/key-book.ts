@@ -7,16 +7,16 @@ interface Window {
   readonly untilMs: number;
 }
 
-/** What an enqueue whose key is taken has to do. */
+/** How to handle an enqueue whose dedupe key is held. */
 export type Conflict =
   | { readonly kind: 'duplicate'; readonly id: string; readonly state: MemoryJob['state'] }
   | { readonly kind: 'replace'; readonly job: MemoryJob };
 
-/** Which keys are taken: by the live jobs that say so, and by completed ones in their windows. */
+/** Tracks dedupe keys, which are held by unfinished jobs and by completed jobs within their window. */
 export class KeyBook {
   readonly #windows = new Map<string, Window>();
 
-  /** `undefined`: a new job is to be stored. */
+  /** Returns `undefined` if a new job should be stored. */
   conflict(
     jobs: readonly MemoryJob[],
     queue: string,
@@ -35,14 +35,14 @@ export class KeyBook {
     return { kind: 'duplicate', id: holder.id, state: holder.state };
   }
 
-  /** The job takes its key from now on; a window of the key is over. */
+  /** Gives the job its key, which ends any window for that key. */
   take(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
     job.takesKey = true;
     this.#windows.delete(nameOf(job.shape.queue, job.dedupe.key));
   }
 
-  /** Of two windows the one that ends later stands; if they end together, that of the younger job. */
+  /** Starts the window of a completed job. Of two windows for one key, the later end wins, then the newer job. */
   completed(job: MemoryJob, wallMs: number): void {
     if (!job.takesKey || job.dedupe === undefined) return;
     job.takesKey = false;
@@ -57,7 +57,7 @@ export class KeyBook {
     this.#windows.clear();
   }
 
-  /** The job is dead, cancelled or removed. */
+  /** Releases the key of a job that is dead, cancelled, removed or transferred. */
   free(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
     job.takesKey = false;

@@ -1,59 +1,58 @@
 import type { Attempt, JobId, JobState, LeaseToken, OperatorAction, Payload } from '@holdfast/contract';
 import type { JobExtras, JobShape } from '@holdfast/contract/rules';
 
-/** The two times of one moment: what the wall clock shows, and what has passed. */
+/** One instant on both clocks. */
 export interface Moment {
   readonly wallMs: number;
   readonly monotonicMs: number;
 }
 
-/** The lease of a job that is leased. */
 export interface MemoryLease {
   readonly worker: string;
   readonly token: LeaseToken;
   readonly leasedAtMs: number;
   leaseMs: number;
-  /** Monotonic. */
+  /** Monotonic time. */
   deadlineMs: number;
   extensions: number;
 }
 
-/** A job with everything that is known of it, in one object. */
+/** The complete state of a job. */
 export interface MemoryJob {
   readonly id: string;
-  /** Of the enqueue; a later job has a greater number. */
+  /** Increases with each enqueued job. */
   readonly number: number;
-  /** Replaced as a whole when its priority changes. */
+  /** Replaced, not mutated, when the priority or queue changes. */
   shape: JobShape;
   payload: Payload;
   extras: JobExtras;
-  /** As it was enqueued; `untilMs` is when the window of its key is over, 0 without one. */
+  /** `untilMs` is the end of the key's window, or 0 if it has none. */
   dedupe?: { readonly key: string; readonly untilMs: number };
-  /** The job takes the key. */
+  /** Whether the job currently holds its dedupe key. */
   takesKey: boolean;
   enqueuedAtMs: number;
   state: JobState;
   attempts: number;
   runAtMs: number;
-  /** Its place in the order of the queue, behind its priority: kept by retries and releases, new after a redrive. */
+  /** The sort key within a priority. Retries and releases keep it; a redrive resets it. */
   rankAtMs: number;
   updatedAtMs: number;
-  /** Of all changes of states, the one that led to this state. */
+  /** The sequence number of the job's last state change, which plans compare with their `asOf`. */
   changeNumber: number;
-  /** As `updatedAtMs`, but a job that merely became due was not changed by anybody. */
+  /** Like `updatedAtMs`, but not updated when the job merely becomes due. */
   recordedAtMs: number;
-  /** It was last told to wait for `runAtMs`. A store that is opened anew makes it wait again if the clock was set back. */
+  /** Whether the job was last scheduled with a delay. If so, a restart schedules it again if the clock was set back. */
   waits: boolean;
-  /** Until it is first leased. */
+  /** Cleared when the job is first leased. */
   expiresAtMs?: number;
   lease?: MemoryLease;
-  /** Of the ack that completed it. */
+  /** The token of the ack that completed the job. */
   completedBy?: LeaseToken;
   result?: Payload;
   resultLost?: true;
   readonly clonedFrom?: JobId;
   cancelCause?: 'operator' | 'expired' | 'handler';
-  /** Its place among all ends; absent on a job that has not come to one. */
+  /** The job's position in the order in which jobs ended. Absent until it ends. */
   endedNumber?: number;
   attemptLog: Attempt[];
   acts: OperatorAction[];

@@ -94,8 +94,8 @@ import { StoreRun } from './store-run.js';
 const TAG_BYTES = 4;
 
 /**
- * A store that keeps jobs in memory alone and does everything else as the contract says: for tests, and as the plainest
- * account of what a store has to do. Every call walks lists, so it is for thousands of jobs, not for millions.
+ * Creates an in-memory `JobStore`, for tests and as the reference implementation of the contract. Every call scans
+ * lists, so it suits thousands of jobs, not millions.
  */
 export function memoryStore(options: MemoryStoreOptions): MemoryStore {
   return new MemoryStore(options);
@@ -231,7 +231,7 @@ export class MemoryStore implements JobStore {
     const checked = checkedPause(queue, by, options);
     return this.#run.change(({ wallMs }) => {
       const paused = this.#book.pauses.pause(checked.queue, checked.forMs, checked.by, wallMs);
-      this.#book.tell({ kind: 'paused', queue, actor: checked.by.actor });
+      this.#book.emit({ kind: 'paused', queue, actor: checked.by.actor });
       return paused;
     });
   }
@@ -241,7 +241,7 @@ export class MemoryStore implements JobStore {
     const checked = checkedPause(queue, by);
     return this.#run.change(() => {
       const resumed = this.#book.pauses.resume(checked.queue);
-      if (resumed) this.#book.tell({ kind: 'resumed', queue, actor: checked.by.actor });
+      if (resumed) this.#book.emit({ kind: 'resumed', queue, actor: checked.by.actor });
       return resumed;
     });
   }
@@ -334,7 +334,7 @@ export class MemoryStore implements JobStore {
       : { status: 'open', reopened: 0 };
   }
 
-  /** Hands back what is leased, as every store does that ends in order. */
+  /** Releases leased jobs, as every store does on a clean shutdown. */
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
@@ -342,9 +342,9 @@ export class MemoryStore implements JobStore {
   }
 
   /**
-   * What a process that ends does to a durable store, and the next one that opens it: closed in order, leased jobs are handed back;
-   * killed, their attempts have failed. Tokens of before are void. The store can be used at once, also if it was closed; what it
-   * keeps may be another number then.
+   * Simulates restarting a durable store. With `closed`, leased jobs are released; with `killed`, their attempts fail.
+   * Earlier tokens become stale. The store is usable immediately, even if it was closed, and `retention` replaces its
+   * retention options.
    */
   restart(how: 'closed' | 'killed', retention?: RetentionOptions): void {
     if (retention !== undefined) this.#book.retention = checkedRetention(retention);
@@ -355,7 +355,7 @@ export class MemoryStore implements JobStore {
     this.#closed = false;
   }
 
-  /** Request ids and dedupe windows outlive their jobs. For tests that share a store: each is new again. */
+  /** Clears request ids and dedupe windows, which outlive their jobs. Use it between tests that share a store. */
   forgetRequestsAndWindows(): void {
     this.#book.keys.forgetWindows();
     this.#requests = new RequestBook();
@@ -372,7 +372,7 @@ export class MemoryStore implements JobStore {
         this.#book.act(job, act, actedBy, moment);
       }),
     );
-    if (cancelled.length > 0) this.#cancelled.tell(cancelled);
+    if (cancelled.length > 0) this.#cancelled.emit(cancelled);
     return outcome;
   }
 

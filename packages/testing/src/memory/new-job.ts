@@ -13,7 +13,10 @@ import {
   type JobShape,
 } from '@holdfast/contract/rules';
 
-/** @throws InvalidArgumentError, InvalidJobError: all jobs or none */
+/**
+ * Validates all jobs before any is stored.
+ * @throws InvalidArgumentError, InvalidJobError
+ */
 export function checkNewJobs(jobs: readonly NewJob[]): void {
   checkEnqueue(jobs);
   for (const [index, job] of jobs.entries()) {
@@ -31,7 +34,7 @@ export function shapeOf(job: NewJob): JobShape {
   return checkedShape(withDefaults(job), 0);
 }
 
-/** A time that has passed means at once: a job cannot have waited before it was enqueued. */
+/** Returns the job's start time. A time in the past is treated as now. */
 export function startOf({ delayMs, runAtMs }: NewJob, nowMs: number): number {
   return runAtMs === undefined ? nowMs + Math.ceil(delayMs ?? 0) : Math.max(Math.ceil(runAtMs), nowMs);
 }

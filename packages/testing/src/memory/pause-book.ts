@@ -1,10 +1,10 @@
 import type { ActionOrigin, QueuePause } from '@holdfast/contract';
 
-/** Which queues are paused. That a pause ended by itself is not kept: it follows from the clock, also after a restart. */
+/** Tracks paused queues. The end of a timed pause is derived from the clock, also after a restart. */
 export class PauseBook {
   readonly #pauses = new Map<string, { readonly pause: QueuePause; holds: boolean }>();
 
-  /** Queues that were ever paused. */
+  /** Every queue that has been paused. */
   readonly names = new Set<string>();
 
   pause(queue: string, forMs: number | undefined, { actor, reason }: ActionOrigin, wallMs: number): QueuePause {
@@ -19,7 +19,7 @@ export class PauseBook {
     return pause;
   }
 
-  /** @returns whether it was paused */
+  /** @returns whether the queue was paused */
   resume(queue: string): boolean {
     return this.of(queue) !== undefined && this.#pauses.delete(queue);
   }
@@ -37,7 +37,7 @@ export class PauseBook {
     for (const entry of this.#pauses.values()) entry.holds = (entry.pause.untilMs ?? wallMs + 1) > wallMs;
   }
 
-  /** Wall-clock time of the next end; Infinity without one. */
+  /** The wall-clock time at which the next pause ends, or Infinity. */
   nextEndMs(): number {
     const ends = [...this.#pauses.values()].filter(({ holds }) => holds).map(({ pause }) => pause.untilMs);
     return Math.min(Number.POSITIVE_INFINITY, ...ends.map((untilMs) => untilMs ?? Number.POSITIVE_INFINITY));

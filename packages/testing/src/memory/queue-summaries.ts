@@ -2,7 +2,7 @@ import { JOB_STATES, type JobState, type QueueSummary } from '@holdfast/contract
 import type { JobBook } from './job-book.js';
 import type { MemoryJob } from './memory-job.js';
 
-/** Every queue that ever held a job or was paused, by name. */
+/** Summarizes every queue that has held a job or was paused, sorted by name. */
 export function queueSummaries(book: JobBook, wallMs: number): QueueSummary[] {
   const names = [...new Set([...book.throughput.keys(), ...book.pauses.names])].sort((one, other) =>
     one < other ? -1 : 1,

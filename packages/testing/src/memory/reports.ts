@@ -1,7 +1,7 @@
 import type { RecoveryReport, StorageReport, StoreMetrics } from '@holdfast/contract';
 import type { Totals } from './totals.js';
 
-/** A store in memory counts jobs, but has no commits to measure. */
+/** The memory store counts jobs but has no commits to measure. */
 export function metricsOf(totals: Totals): StoreMetrics {
   const all = { ...totals, commits: 0, bytesWritten: 0 };
   return { stepMs: 10_000, syncLatency: [], commits: [], totals: all, engineStallMsMax: 0 };

@@ -7,12 +7,15 @@ interface Remembered {
   readonly answer: readonly Enqueued[];
 }
 
-/** Answers to enqueues with a request id, the oldest first. */
+/** The results of enqueues with a request id, oldest first. */
 export class RequestBook {
   readonly #requests = new Map<string, Remembered>();
   #jobs = 0;
 
-  /** Makes the call unless it was made before. @throws RequestMismatchError */
+  /**
+   * Runs `call`, or returns the stored result if the request is a repeat.
+   * @throws RequestMismatchError
+   */
   once(id: string, fingerprint: string, wallMs: number, call: () => Enqueued[]): Enqueued[] {
     const known = this.#requests.get(id);
     if (known === undefined || wallMs >= known.atMs + LIMITS.requestKeptMs) {

@@ -18,15 +18,18 @@ const WHOLE_ID = /-[1-9]\d*$/;
 const SAMPLES_MAX = 5;
 
 export interface SelectedJobs {
-  /** `undefined`: an id that the store does not know. */
+  /** `undefined` stands for an unknown id. */
   readonly jobs: readonly (MemoryJob | undefined)[];
-  /** A job with a later change is skipped. */
+  /** Jobs with a greater `changeNumber` are skipped. */
   readonly changeMax?: number;
-  /** Of a piece that is not the last one. */
+  /** The cursor of the next batch, if there is one. */
   readonly next?: string;
 }
 
-/** The jobs of a selection, in order of their enqueue or as they were named; those of a piece newest first. */
+/**
+ * Resolves a selection. Ids keep their given order, a state selection is oldest first, and a planned batch is newest
+ * first.
+ */
 export function selectedJobs(book: JobBook, selection: Selection, tag: string): SelectedJobs {
   if ('ids' in selection) {
     const jobs = [...new Set(selection.ids)].map((id) => book.find(id));
@@ -36,7 +39,7 @@ export function selectedJobs(book: JobBook, selection: Selection, tag: string): 
   return { jobs: book.jobs.filter((job) => jobMatches(job, selection.all)) };
 }
 
-/** What an act would meet, and the number of the last change so far. */
+/** Counts the jobs that an action would affect. `asOf` encodes the latest change number. */
 export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
   const newest = 'ids' in planned ? [] : jobsWithId(book, planned.all).toReversed();
   const looked = 'ids' in planned ? [...new Set(planned.ids)].map((id) => book.find(id)) : newest.slice(0, scanMax);
@@ -64,14 +67,14 @@ function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedBatch, tag:
   return { jobs, ...(next === undefined ? {} : { next }) };
 }
 
-/** In a plan, a text that has the form of an id is never a prefix. */
+/** In a plan, a well-formed id is never treated as a prefix. */
 function jobsWithId({ jobs }: JobBook, { id }: JobFilter): readonly MemoryJob[] {
   return id !== undefined && WHOLE_ID.test(id) ? jobs.filter((job) => job.id === id) : jobs;
 }
 
 function changeAt(book: JobBook, asOf: string): number {
   const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
-  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'what plan gave');
+  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
   return change;
 }
 

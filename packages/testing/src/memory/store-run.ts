@@ -17,12 +17,12 @@ import type { Moment } from './memory-job.js';
 import { type WaitingClaim, WaitingClaims } from './waiting-claims.js';
 import { WorkerBook } from './worker-book.js';
 
-/** A wait for the wall clock is cut to this, so that a clock that was set is noticed. */
+/** Timers for wall-clock times are capped at this, so that a clock change is noticed. */
 const WALL_WAIT_MS_MAX = 60_000;
 
-/** What goes on between a store's opening and its end: claims that wait, leases that run out, and the one timer for both. */
+/** The state of the store between one open and close: waiting claims, lease expiry and the timer that drives both. */
 export class StoreRun {
-  /** The last ones, the latest last. */
+  /** The most recent lease expiries, oldest first. */
   expiries: LeaseExpiry[] = [];
   readonly recovery: RecoveryReport;
   readonly events: EventBook;
@@ -32,10 +32,10 @@ export class StoreRun {
   readonly #waiting = new WaitingClaims();
   readonly #workers = new WorkerBook();
   #timer: TimerHandle | undefined;
-  /** Wall-clock time at which jobs may be forgotten. */
+  /** The wall-clock time of the next retention check. */
   #forgetAtMs = Number.POSITIVE_INFINITY;
 
-  /** @param former how the run before it ended */
+  /** @param former How the previous run ended. */
   constructor(book: JobBook, clock: Clock, former: 'new' | 'closed' | 'killed') {
     this.#book = book;
     this.#clock = clock;
@@ -43,7 +43,7 @@ export class StoreRun {
     if (former !== 'new') book.beginRun(moment);
     this.events = new EventBook(book.epoch, () => clock.now());
     this.ends = new EndWaits(book);
-    book.tell = (event) => {
+    book.emit = (event) => {
       this.events.record(event);
       this.ends.notice(event);
     };
@@ -60,7 +60,7 @@ export class StoreRun {
     this.#catchUp();
   }
 
-  /** Changes jobs, and does what follows from it at once. */
+  /** Applies a change, processing everything that is due before and after it. */
   change<Answer>(change: (moment: Moment) => Answer): Answer {
     this.#catchUp();
     const answer = change(this.#moment());
@@ -73,7 +73,7 @@ export class StoreRun {
     return read(this.#moment());
   }
 
-  /** Answers at once where there are jobs or no wait is wanted. */
+  /** Returns synchronously if jobs are ready or the claim does not wait. */
   claim(request: CheckedClaim, signal: AbortSignal | undefined): LeasedJob[] | Promise<LeasedJob[]> {
     this.#workers.claimed(request, this.#clock.now());
     const jobs = this.change((moment) => this.#book.claim(request, moment));
@@ -108,7 +108,7 @@ export class StoreRun {
     return answer;
   }
 
-  /** Ends in order: waits are over, and leased jobs are handed back uncounted. */
+  /** Clean shutdown: ends waiting claims and releases leased jobs without counting their attempts. */
   close(): void {
     this.#catchUp();
     this.#waiting.endAll();
@@ -119,13 +119,13 @@ export class StoreRun {
     this.ends.close();
   }
 
-  /** Ends without a word: nothing is answered any more. */
+  /** Stops the timer without resolving pending calls, as in a crash. */
   abandon(): void {
     if (this.#timer !== undefined) this.#clock.clearTimer(this.#timer);
     this.#timer = undefined;
   }
 
-  /** Everything that the time that has passed leads to. */
+  /** Processes everything that is due at the current time. */
   #catchUp(): void {
     this.#serve();
     this.#waiting.endOverdue(this.#clock.monotonicMs());
@@ -143,7 +143,7 @@ export class StoreRun {
     this.#waiting.serve((request) => this.#book.claim(request, moment));
   }
 
-  /** @returns how many leases were ended */
+  /** @returns the number of leases that expired */
   #expire(): number {
     const moment = this.#moment();
     const overdue = this.#book.leased().filter(({ lease }) => lease.deadlineMs <= moment.monotonicMs);
@@ -152,7 +152,7 @@ export class StoreRun {
       const { id, attempts } = job;
       const { queue, name } = job.shape;
       const lateMs = moment.monotonicMs - deadlineMs;
-      this.#book.tell({ kind: 'leaseExpired', ...factsOf(job), attempt: attempts, worker });
+      this.#book.emit({ kind: 'leaseExpired', ...factsOf(job), attempt: attempts, worker });
       this.#book.endAttempt(job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', moment);
       this.#book.totals.leaseExpiries++;
       const then = job.state === 'dead' ? 'dead' : 'scheduled';
@@ -180,7 +180,10 @@ export class StoreRun {
     this.#timer = this.#clock.setTimer(Math.max(0, atMs - this.#clock.monotonicMs()), () => this.#catchUp(), idle);
   }
 
-  /** Monotonic time at which to look at the wall clock again: for jobs that become due or expire, and for pauses that end. */
+  /**
+   * The monotonic time of the next wall-clock deadline: a job's start or expiry, the end of a pause, or a retention
+   * check.
+   */
   #nextDueMs(): number {
     const { jobs, pauses } = this.#book;
     const times = [

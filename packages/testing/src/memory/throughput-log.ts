@@ -5,13 +5,13 @@ const STEPS = 60;
 
 type What = 'enqueued' | 'completed' | 'failed';
 
-/** What happened in one queue in the last ten minutes, in steps of ten seconds. */
+/** A queue's job counts for the last ten minutes, in ten-second steps. */
 export class ThroughputLog {
   #counts = new Map<string, number>();
-  /** The newest step in which something was counted. */
+  /** The newest step with a count. */
   #last = 0;
 
-  /** A wall clock that was set back by more than the window starts it anew. */
+  /** Resets the counts if the wall clock was set back by more than the window. */
   count(what: What, atMs: number): void {
     const step = Math.floor(atMs / STEP_MS);
     if (step <= this.#last - STEPS) this.#counts = new Map();
@@ -20,7 +20,7 @@ export class ThroughputLog {
     this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1);
   }
 
-  /** The window that ends with the step of `nowMs`, or a later one in which something was counted; oldest first. */
+  /** Returns the window, oldest step first. It ends at `nowMs`, or at a later step that already has counts. */
   read(nowMs: number): QueueThroughput {
     const step = Math.floor(nowMs / STEP_MS);
     const first = this.#endOf(step) - STEPS + 1;

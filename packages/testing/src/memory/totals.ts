@@ -1,4 +1,4 @@
-/** Counted since the store was made or restarted. */
+/** Counts since the store was created or restarted. */
 export interface Totals {
   enqueued: number;
   claimed: number;

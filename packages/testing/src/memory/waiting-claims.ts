@@ -1,15 +1,15 @@
 import type { LeasedJob } from '@holdfast/contract';
 import type { CheckedClaim } from '@holdfast/contract/rules';
 
-/** A claim that found nothing and waits. */
+/** A claim that is waiting for a job. */
 export interface WaitingClaim {
   readonly request: CheckedClaim;
-  /** Monotonic. */
+  /** Monotonic time. */
   readonly deadlineMs: number;
   answer(jobs: LeasedJob[]): void;
 }
 
-/** Claims that wait for a job, in order of their calls: whoever waits longest is served first. */
+/** Waiting claims, served in arrival order. */
 export class WaitingClaims {
   #claims: WaitingClaim[] = [];
 
@@ -17,12 +17,12 @@ export class WaitingClaims {
     return this.#claims.length;
   }
 
-  /** Who waits. */
+  /** The workers that have a waiting claim. */
   get workers(): ReadonlySet<string> {
     return new Set(this.#claims.map(({ request }) => request.worker));
   }
 
-  /** When the first wait is over; Infinity without one. */
+  /** The earliest deadline, or Infinity. */
   get nextDeadlineMs(): number {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#claims.map(({ deadlineMs }) => deadlineMs));
   }
@@ -31,12 +31,12 @@ export class WaitingClaims {
     this.#claims.push(claim);
   }
 
-  /** Ends a wait with nothing. A claim that was answered already is left alone. */
+  /** Resolves the claim with no jobs, unless it has already been resolved. */
   cancel(claim: WaitingClaim): void {
     this.#end(claim, []);
   }
 
-  /** Gives each what there is for it; those who get nothing go on waiting. */
+  /** Offers jobs to each claim in turn. Claims that get none keep waiting. */
   serve(take: (request: CheckedClaim) => LeasedJob[]): void {
     for (const claim of [...this.#claims]) {
       const jobs = take(claim.request);

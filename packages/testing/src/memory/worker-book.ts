@@ -9,7 +9,7 @@ interface SeenWorker {
   readonly seenAtMs: number;
 }
 
-/** Who claims, from the claims themselves. */
+/** Tracks workers through their claims and lease extensions. */
 export class WorkerBook {
   readonly #seen = new Map<WorkerName, SeenWorker>();
 

@@ -7,7 +7,7 @@ const BY = { actor: 'olga', reason: 'asked for' };
 
 type Act = (bench: Bench, selection: Selection) => Promise<ActionOutcome>;
 
-/** Every act beside redrive, with the states in which it is refused. */
+/** Each action other than redrive, with the states that it skips. */
 const acts: Readonly<Record<string, { readonly act: Act; readonly refused: readonly JobState[] }>> = {
   cancel: { act: ({ store }, jobs) => store.cancel(jobs, BY), refused: ['completed', 'dead', 'cancelled'] },
   remove: { act: ({ store }, jobs) => store.remove(jobs, BY), refused: ['leased'] },
@@ -23,7 +23,7 @@ const acts: Readonly<Record<string, { readonly act: Act; readonly refused: reado
 
 const STATES = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'] as const;
 
-/** One job in each state, in a queue of their own. */
+/** Creates one job in each state in `queue`. */
 async function oneOfEach(bench: Bench, queue: string): Promise<Record<JobState, string>> {
   const dead = await bench.dead({ queue });
   const done = await bench.leased({ queue });
@@ -37,7 +37,7 @@ async function oneOfEach(bench: Bench, queue: string): Promise<Record<JobState, 
 }
 
 export const actingRules: Rules = {
-  async 'does each act in the states that allow it, and counts the others under theirs'(bench) {
+  async 'apply to jobs in an allowed state and count the others as skipped'(bench) {
     for (const [name, { act, refused }] of Object.entries(acts)) {
       const jobs = await oneOfEach(bench, name);
       const before = new Map<string, string | undefined>();
@@ -53,7 +53,7 @@ export const actingRules: Rules = {
     }
   },
 
-  async 'takes all jobs in one state, of a queue or a name if wanted'(bench) {
+  async 'can select all jobs in a state, optionally by queue or name'(bench) {
     const mail = await bench.add({ queue: 'mail', name: 'send' });
     const bounce = await bench.add({ queue: 'mail', name: 'bounce' });
     const print = await bench.add({ queue: 'print', name: 'send' });
@@ -70,7 +70,7 @@ export const actingRules: Rules = {
     expect(await bench.store.cancel({ all: { state: 'cancelled' } }, BY)).toEqual(refused);
   },
 
-  async 'cancel: the job never runs, and shows who did it'(bench) {
+  async 'cancel prevents the job from running and records the actor'(bench) {
     const id = await bench.add();
     await bench.store.cancel({ ids: [id] }, BY);
     const job = await bench.job(id);
@@ -80,7 +80,7 @@ export const actingRules: Rules = {
     expect((await bench.store.queues())[0]?.counts).toMatchObject({ cancelled: 1, ready: 0 });
   },
 
-  async 'cancel: the lease of a running job ends, and its token does nothing more'(bench) {
+  async 'cancel ends the lease of a running job and invalidates its token'(bench) {
     const ref = refOf(await bench.leased());
     await bench.store.cancel({ ids: [ref.id] }, BY);
     expect(await bench.store.leases(10)).toEqual([]);
@@ -93,7 +93,7 @@ export const actingRules: Rules = {
     expect(job.attemptLog[0]?.endedAtMs).toBe(job.updatedAtMs);
   },
 
-  async 'remove: the store forgets the job'(bench) {
+  async 'remove deletes the job'(bench) {
     const id = await bench.dead();
     await bench.store.remove({ ids: [id] }, BY);
     expect(await bench.store.job(id)).toBeUndefined();
@@ -102,14 +102,14 @@ export const actingRules: Rules = {
     expect(await bench.store.remove({ ids: [id] }, BY)).toEqual({ matched: 1, done: 0, skipped: { missing: 1 } });
   },
 
-  async 'remove: a repeated ack finds nothing any more'(bench) {
+  async 'remove makes a repeated ack return missing'(bench) {
     const job = await bench.leased();
     await bench.ack(job);
     await bench.store.remove({ ids: [job.id] }, BY);
     expect(await bench.ack(job)).toBe('missing');
   },
 
-  async 'runNow: a scheduled job is ready at once, also one that waits for a retry'(bench) {
+  async 'runNow makes scheduled and retrying jobs ready'(bench) {
     const later = await bench.add({ delayMs: 60_000 });
     const retrying = await bench.leased({ queue: 'print' });
     await bench.fail(retrying, 60_000);
@@ -121,7 +121,7 @@ export const actingRules: Rules = {
     expect((await bench.claimOne()).id).toBe(later);
   },
 
-  async 'runNow: wakes a claim that waits'(bench) {
+  async 'runNow wakes a waiting claim'(bench) {
     const id = await bench.add({ delayMs: 60_000 });
     const waiting = bench.claim({ waitMs: 10_000 });
     await bench.time.settle();
@@ -129,7 +129,7 @@ export const actingRules: Rules = {
     expect(await waiting).toMatchObject([{ id }]);
   },
 
-  async 'reprioritise: the job takes its place among those of its new number'(bench) {
+  async 'reprioritise changes the claim order'(bench) {
     const [first, second, third] = await bench.enqueue({ priority: 5 }, { priority: 5 }, { priority: 5 });
     const { updatedAtMs } = await bench.job(present(third).id);
     await bench.store.reprioritise({ ids: [present(third).id] }, 1, BY);
@@ -141,7 +141,7 @@ export const actingRules: Rules = {
     expect(await bench.claimedIds()).toEqual(order);
   },
 
-  async 'clone: a new job like the other one, with all its attempts, that names where it comes from'(bench) {
+  async 'clone creates a copy with 0 attempts that refers to the original'(bench) {
     const id = await bench.dead({ payload: 'first', name: 'bounce', priority: 3, maxAttempts: 2 });
     const before = await bench.job(id);
     const cloned = present(await bench.store.clone(id, BY));
@@ -156,12 +156,12 @@ export const actingRules: Rules = {
     expect((await bench.claim()).map((one) => one.id)).toEqual([cloned.id, other.id]);
   },
 
-  async 'clone: nothing of a job that the store does not know'(bench) {
+  async 'clone returns undefined for an unknown job'(bench) {
     expect(await bench.store.clone('unknown', BY)).toBeUndefined();
     expect(await bench.store.queues()).toEqual([]);
   },
 
-  async 'cancel tells those who listen which leases it ended, each once'(bench) {
+  async 'cancel notifies listeners once of each lease that it ends'(bench) {
     const told: LeaseRef[] = [];
     const stop = bench.onLeasesCancelled((leases) => told.push(...leases));
     await bench.enqueue({}, {}, {});
@@ -178,7 +178,7 @@ export const actingRules: Rules = {
     expect(told).toHaveLength(2);
   },
 
-  async 'one function that is given twice to hear of cancels is two listeners, and each leaves alone'(bench) {
+  async 'a cancel listener that is added twice is called and removed independently'(bench) {
     const told: LeaseRef[] = [];
     const listener = (leases: readonly LeaseRef[]) => void told.push(...leases);
     const stops = [bench.onLeasesCancelled(listener), bench.onLeasesCancelled(listener)];

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { type Bench, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** All rows of a filter, page by page. `between` is called after each page. */
+/** Collects the ids from all pages. Calls `between` after each page. */
 async function allIds(
   bench: Bench,
   filter: JobFilter,
@@ -23,7 +23,7 @@ async function allIds(
 }
 
 export const browsingRules: Rules = {
-  async 'lists the newest first'(bench) {
+  async 'lists the newest jobs first'(bench) {
     const ids = (await bench.enqueue({}, { priority: 5 }, {})).map(({ id }) => id);
     const { rows, total, ...rest } = await bench.store.browse({}, { limit: 10 });
     expect(rows.map(({ id }) => id)).toEqual(ids.toReversed());
@@ -31,7 +31,7 @@ export const browsingRules: Rules = {
     expect(rest).toEqual({});
   },
 
-  async 'lists nothing where nothing matches'(bench) {
+  async 'returns an empty page if nothing matches'(bench) {
     const nothing = { rows: [], total: { value: 0, relation: 'exact' } };
     expect(await bench.store.browse({}, { limit: 10 })).toEqual(nothing);
     await bench.add();
@@ -39,7 +39,7 @@ export const browsingRules: Rules = {
     expect(await bench.store.browse({ state: 'dead' }, { limit: 10 })).toEqual(nothing);
   },
 
-  async 'shows what a job is, without what it carries'(bench) {
+  async 'returns rows without payloads'(bench) {
     const id = await bench.add({ payload: 'née', priority: 2, maxAttempts: 7, name: 'bounce' });
     const [row] = (await bench.store.browse({}, { limit: 1 })).rows;
     const { enqueuedAtMs } = await bench.job(id);
@@ -58,7 +58,7 @@ export const browsingRules: Rules = {
     });
   },
 
-  async 'finds by state, queue and name, alone and together'(bench) {
+  async 'filters by state, queue and name, alone and combined'(bench) {
     const dead = await bench.dead({ queue: 'mail', name: 'send' });
     const done = await bench.leased({ queue: 'mail', name: 'bounce' });
     await bench.ack(done);
@@ -79,12 +79,12 @@ export const browsingRules: Rules = {
     expect(await found({ queue: 'print', state: 'dead' })).toEqual([]);
   },
 
-  async 'gives every job on exactly one page, whatever the size of pages'(bench) {
+  async 'returns each job exactly once for any page size'(bench) {
     const ids = (await bench.enqueue(...Array.from({ length: 23 }, () => ({})))).map(({ id }) => id).toReversed();
     for (const limit of [1, 5, 22, 23, 24, 200]) expect(await allIds(bench, {}, limit)).toEqual(ids);
   },
 
-  async 'says how many match in all on every page'(bench) {
+  async 'reports the total on every page'(bench) {
     await bench.enqueue(...Array.from({ length: 7 }, () => ({})));
     await bench.enqueue(...Array.from({ length: 4 }, () => ({ queue: 'print' })));
     const first = await bench.store.browse({ queue: 'mail' }, { limit: 3 });
@@ -95,7 +95,7 @@ export const browsingRules: Rules = {
     }
   },
 
-  async 'neither skips nor repeats jobs that did not change, while others come and go'(bench) {
+  async 'neither skips nor repeats unchanged jobs during concurrent changes'(bench) {
     const ids = (await bench.enqueue(...Array.from({ length: 30 }, () => ({})))).map(({ id }) => id).toReversed();
     const moving = new Set((await bench.claim({ limit: 10 })).map(({ id }) => id));
     const leases = await bench.store.leases(10);
@@ -126,7 +126,7 @@ export const browsingRules: Rules = {
     expect(seen).toEqual(ids);
   },
 
-  async 'refuses a cursor that it did not give out'(bench) {
+  async 'rejects an invalid cursor'(bench) {
     await bench.enqueue({}, {}, {});
     for (const cursor of ['', 'x', '-1', '0', '%', "' or 1=1 --", '\u0000', 'x'.repeat(10_000)]) {
       await expect(bench.store.browse({}, { limit: 1, cursor }), cursor.slice(0, 9)).rejects.toThrow(

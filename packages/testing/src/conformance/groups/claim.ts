@@ -3,7 +3,7 @@ import { present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 export const claimRules: Rules = {
-  async 'hands out a job with all that its worker needs'(bench) {
+  async 'returns the job with its payload, options and token'(bench) {
     const id = await bench.add({ payload: 'hello', priority: 3, maxAttempts: 4 });
     const { enqueuedAtMs } = await bench.job(id);
     const [job, ...more] = await bench.claim({ leaseMs: 1500.5 });
@@ -22,7 +22,7 @@ export const claimRules: Rules = {
     });
   },
 
-  async 'counts the attempt when the job is leased, and shows who has it'(bench) {
+  async 'counts the attempt and records the worker'(bench) {
     const id = await bench.add();
     const { token } = await bench.claimOne({ worker: 'worker-7' });
     const job = await bench.job(id);
@@ -33,39 +33,39 @@ export const claimRules: Rules = {
     ]);
   },
 
-  async 'hands out a job once'(bench) {
+  async 'leases a job only once'(bench) {
     await bench.add();
     expect(await bench.claim()).toHaveLength(1);
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'hands out no more than asked'(bench) {
+  async 'returns at most limit jobs'(bench) {
     await bench.enqueue({}, {}, {});
     expect(await bench.claim({ limit: 2 })).toHaveLength(2);
     expect(await bench.claim({ limit: 2 })).toHaveLength(1);
   },
 
-  async 'hands out as many jobs in one call as it says'(bench) {
+  async 'returns up to claimJobsMax jobs in one call'(bench) {
     const { claimJobsMax } = bench.store.capabilities;
     await bench.enqueue(...Array.from({ length: claimJobsMax + 1 }, () => ({})));
     const jobs = await bench.claim({ limit: claimJobsMax });
     expect(new Set(jobs.map(({ id }) => id)).size).toBe(claimJobsMax);
   },
 
-  async 'looks only into the queues that are named, and into each once'(bench) {
+  async 'reads only the named queues and ignores duplicate names'(bench) {
     const [mail, , video] = await bench.enqueue({ queue: 'mail' }, { queue: 'print' }, { queue: 'video' });
     const ids = await bench.claimedIds({ queues: ['mail', 'nobody', 'video', 'mail'] });
     expect(ids.sort()).toEqual([present(mail).id, present(video).id].sort());
     expect(await bench.claim({ queues: ['nobody'] })).toEqual([]);
   },
 
-  async 'answers nothing at once when nothing is ready'(bench) {
+  async 'returns an empty list immediately if no job is ready'(bench) {
     await bench.add({ delayMs: 60_000 });
     expect(await bench.claim()).toEqual([]);
     expect(await bench.claim({ waitMs: 0 })).toEqual([]);
   },
 
-  async 'hands out a scheduled job when its time has come, not before'(bench) {
+  async 'returns a scheduled job only once it is due'(bench) {
     const id = await bench.add({ delayMs: 1000 });
     await bench.time.advance(1000 - bench.time.graceMs);
     expect(await bench.claim()).toEqual([]);
@@ -77,7 +77,7 @@ export const claimRules: Rules = {
     expect((await bench.claimOne()).id).toBe(id);
   },
 
-  async 'hands out only jobs of the names that are asked for'(bench) {
+  async 'returns only jobs with the requested names'(bench) {
     const [send, bounce, prune] = await bench.enqueue({ name: 'send' }, { name: 'bounce' }, { name: 'prune' });
     expect(await bench.claim({ names: ['nothing'] })).toEqual([]);
     expect(await bench.claimedIds({ names: ['prune', 'nothing', 'send', 'prune'] })).toEqual([

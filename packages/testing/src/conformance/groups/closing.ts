@@ -10,7 +10,7 @@ const everyCall: Readonly<Record<string, (store: JobStore) => Promise<unknown>>>
   claim: (store) => store.claim(CLAIM),
   'waiting claim': (store) => store.claim({ ...CLAIM, waitMs: 1000 }),
   ack: (store) => store.ack([REF]),
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
   fail: (store) => store.fail([{ ...REF, error: FAILURE, then: 'dead' }]),
   release: (store) => store.release([REF]),
   extend: (store) => store.extend([{ ...REF, leaseMs: 1000 }]),
@@ -37,7 +37,7 @@ const everyCall: Readonly<Record<string, (store: JobStore) => Promise<unknown>>>
 };
 
 export const closingRules: Rules = {
-  async 'refuses every later call'({ store }) {
+  async 'rejects all later calls'({ store }) {
     await store.close();
     for (const [name, call] of Object.entries(everyCall)) {
       const error = await call(store).catch((reason: unknown) => reason);
@@ -46,19 +46,19 @@ export const closingRules: Rules = {
     }
   },
 
-  async 'may be asked for again, at once and later'({ store }) {
+  async 'is idempotent'({ store }) {
     await Promise.all([store.close(), store.close()]);
     await store.close();
   },
 
-  async 'shows in its health'({ store }) {
+  async 'sets the health status to closed'({ store }) {
     await store.close();
     const { status, detail } = store.health();
     expect(status).toBe('closed');
     expect(detail).toBeTruthy();
   },
 
-  async 'answers what was asked before'(bench) {
+  async 'completes pending calls'(bench) {
     const leased = await bench.leased();
     const answers = Promise.all([bench.enqueue({}), bench.ack(leased), bench.store.queues()]);
     await bench.store.close();
@@ -68,7 +68,7 @@ export const closingRules: Rules = {
     expect(queues).toHaveLength(1);
   },
 
-  async 'ends with jobs leased and claims waiting'(bench) {
+  async 'finishes despite leased jobs and waiting claims'(bench) {
     await bench.leased();
     const waiting = bench.claim({ waitMs: 60_000 });
     await bench.time.settle();

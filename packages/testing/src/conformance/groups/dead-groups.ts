@@ -20,12 +20,12 @@ async function dead(bench: Bench, error: JobError, queue = 'mail', name = 'send'
 }
 
 async function groups(bench: Bench, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
-  const list = bench.store.deadGroups?.bind(bench.store) ?? bench.skip('does not group dead jobs');
+  const list = bench.store.deadGroups?.bind(bench.store) ?? bench.skip('does not support deadGroups');
   return list(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
 }
 
 export const deadGroupRules: Rules = {
-  async 'puts dead jobs of one cause together'(bench) {
+  async 'groups dead jobs by cause'(bench) {
     expect(await groups(bench)).toEqual({ groups: [], total: { value: 0, relation: 'exact' } });
     const first = await dead(bench, FULL);
     const gone = await dead(bench, GONE);
@@ -72,7 +72,7 @@ export const deadGroupRules: Rules = {
     expect(rows.map(({ id }) => id)).toEqual([unavailable]);
   },
 
-  async 'finds groups by queue, name, class and text'(bench) {
+  async 'filters groups by queue, name, class and text'(bench) {
     await dead(bench, FULL);
     await dead(bench, FULL, 'print', 'bounce');
     await dead(bench, GONE);
@@ -88,7 +88,7 @@ export const deadGroupRules: Rules = {
     expect(await counts({ text: 'nothing' })).toEqual([]);
   },
 
-  async 'finds groups that are new, however few their jobs are'(bench) {
+  async 'finds new groups regardless of their size'(bench) {
     await dead(bench, FULL);
     await dead(bench, FULL, 'print');
     await bench.time.advance(1000);
@@ -104,7 +104,7 @@ export const deadGroupRules: Rules = {
     expect(await since(gone.updatedAtMs + 60_000)).toEqual([[], 0]);
   },
 
-  async 'lists the jobs of a group, and knows how many they are'(bench) {
+  async 'lists and counts the jobs of a group'(bench) {
     const ids = [await dead(bench, FULL), await dead(bench, FULL_TOO)];
     await dead(bench, GONE);
     await groups(bench);
@@ -115,7 +115,7 @@ export const deadGroupRules: Rules = {
     expect((await bench.store.browse({ errorFingerprint: '1-0' }, { limit: 5 })).rows).toEqual([]);
   },
 
-  async 'forgets what is redriven or removed, and counts what dies again'(bench) {
+  async 'drops redriven and removed jobs, and counts jobs that die again'(bench) {
     const [one, two] = [await dead(bench, FULL), await dead(bench, FULL)];
     await groups(bench);
     await bench.store.redrive({ ids: [one] }, BY);
@@ -126,7 +126,7 @@ export const deadGroupRules: Rules = {
     expect((await groups(bench)).groups).toMatchObject([{ errorClass: 'RangeError', count: 1, samples: [one] }]);
   },
 
-  async 'gives every group on one page'(bench) {
+  async 'returns each group on exactly one page'(bench) {
     for (let n = 0; n < 5; n++)
       for (let times = 0; times <= n % 2; times++) await dead(bench, { ...GONE, class: `E${n}` });
     const seen: string[] = [];
@@ -140,7 +140,7 @@ export const deadGroupRules: Rules = {
     expect(seen.slice(0, 2).toSorted()).toEqual(['E1 2', 'E3 2']);
   },
 
-  async 'goes on behind the last group of a page, though that is gone meanwhile'(bench) {
+  async 'continues from a cursor whose group no longer exists'(bench) {
     for (let n = 0; n < 3; n++) for (let times = 0; times <= n; times++) await dead(bench, { ...GONE, class: `E${n}` });
     const first = await groups(bench, {}, 2);
     expect(first.groups.map(({ errorClass }) => errorClass)).toEqual(['E2', 'E1']);
@@ -150,13 +150,13 @@ export const deadGroupRules: Rules = {
     expect(second.next).toBeUndefined();
   },
 
-  async 'refuses a cursor that it did not give out'(bench) {
+  async 'rejects an invalid cursor'(bench) {
     for (const cursor of ['', 'x', '-1', '1', '1.', '.1', '%', "' or 1=1 --", '\u0000', 'x'.repeat(10_000)]) {
       await expect(groups(bench, {}, 1, cursor), cursor.slice(0, 9)).rejects.toThrow(CursorInvalidError);
     }
   },
 
-  async 'knows them after a restart'(bench) {
+  async 'keeps the groups across a restart'(bench) {
     const one = await dead(bench, FULL);
     await dead(bench, FULL_TOO);
     await dead(bench, GONE, 'keeps two');

@@ -15,7 +15,7 @@ async function jobCount({ store }: Bench): Promise<number> {
 }
 
 export const dedupeRules: Rules = {
-  async 'answers created, and with a taken key which job takes it and in which state'(bench) {
+  async 'returns the id and state of the job that holds the key'(bench) {
     const first = await add(bench, { key: 'a' });
     expect(first).toEqual({ id: first.id, state: 'ready', outcome: 'created' });
     const duplicate = (state: string) => ({ id: first.id, state, outcome: 'duplicate' });
@@ -28,13 +28,13 @@ export const dedupeRules: Rules = {
     expect(await jobCount(bench)).toBe(1);
   },
 
-  async 'a scheduled job takes its key'(bench) {
+  async 'a scheduled job holds its key'(bench) {
     const first = await add(bench, { key: 'a' }, { delayMs: 60_000 });
     expect(first).toMatchObject({ state: 'scheduled', outcome: 'created' });
     expect(await add(bench, { key: 'a' })).toEqual({ ...first, outcome: 'duplicate' });
   },
 
-  async 'shows the key of a job, also when the job takes it no more'(bench) {
+  async 'reports the dedupeKey of a job even after it has released the key'(bench) {
     const { id } = await add(bench, { key: 'a' });
     expect(await bench.job(id)).toMatchObject({ dedupeKey: 'a' });
     await bench.ack(await bench.claimOne());
@@ -42,7 +42,7 @@ export const dedupeRules: Rules = {
     expect(await bench.job(await bench.add())).not.toHaveProperty('dedupeKey');
   },
 
-  async 'a completed job takes no key'(bench) {
+  async 'a completed job releases its key'(bench) {
     const first = await add(bench, { key: 'a' });
     await bench.ack(await bench.claimOne());
     const second = await add(bench, { key: 'a' });
@@ -51,7 +51,7 @@ export const dedupeRules: Rules = {
     expect((await add(bench, { key: 'a' })).id).toBe(second.id);
   },
 
-  async 'a job that is dead, cancelled, expired or removed takes no key'(bench) {
+  async 'a dead, cancelled, expired or removed job releases its key'(bench) {
     const by = { actor: 'olga' };
     await add(bench, { key: 'dead', forMs: 60_000 });
     await bench.fail(await bench.claimOne(), 'dead');
@@ -66,7 +66,7 @@ export const dedupeRules: Rules = {
     }
   },
 
-  async 'a leased job that is cancelled takes no key'(bench) {
+  async 'a job that is cancelled while leased releases its key'(bench) {
     const { id } = await add(bench, { key: 'a' });
     const leased = await bench.claimOne();
     await bench.store.cancel({ ids: [id] }, { actor: 'olga' });
@@ -76,7 +76,7 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toMatchObject({ id: second.id, outcome: 'duplicate' });
   },
 
-  async 'a redriven job does not take its key again, and a clone has none'(bench) {
+  async 'neither a redriven job nor a clone holds the key'(bench) {
     const { id } = await add(bench, { key: 'a' });
     await bench.fail(await bench.claimOne(), 'dead');
     await bench.store.redrive({ ids: [id] }, { actor: 'olga' });
@@ -88,7 +88,7 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toMatchObject({ outcome: 'created' });
   },
 
-  async 'keys of different queues, and keys that differ in anything, are different'(bench) {
+  async 'keys are compared exactly and scoped to their queue'(bench) {
     for (const key of ['a', 'A', 'a ', 'a\0', 'ä', 'a\u0308', 'k'.repeat(STORE_LIMITS.dedupeKeyBytesMax)]) {
       expect(await add(bench, { key })).toMatchObject({ outcome: 'created' });
       expect(await add(bench, { key }, { queue: 'files' })).toMatchObject({ outcome: 'created' });
@@ -96,7 +96,7 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' }, { name: 'other' })).toMatchObject({ outcome: 'duplicate' });
   },
 
-  async 'in one call the second of a key is a duplicate of the first'(bench) {
+  async 'detects duplicates within one call'(bench) {
     const answers = await bench.enqueue(
       { dedupe: { key: 'a' } },
       {},
@@ -108,14 +108,14 @@ export const dedupeRules: Rules = {
     expect(await bench.claimedIds()).toEqual(answers.slice(0, 3).map(({ id }) => id));
   },
 
-  async 'of calls at the same moment one creates the job'(bench) {
+  async 'only one of several concurrent calls creates the job'(bench) {
     const answers = await Promise.all(Array.from({ length: 20 }, () => add(bench, { key: 'a' })));
     expect(answers.filter(({ outcome }) => outcome === 'created')).toHaveLength(1);
     expect(new Set(answers.map(({ id }) => id)).size).toBe(1);
     expect(await jobCount(bench)).toBe(1);
   },
 
-  async 'replace gives a job that waits another payload, time and options, under its id'(bench) {
+  async 'replace overwrites the payload, time and options of a waiting job and keeps its id'(bench) {
     const first = await add(bench, { key: 'a' }, { payload: 'old', delayMs: 60_000, priority: 3, headers: { a: '1' } });
     const other = await bench.add({ payload: 'between' });
     await bench.time.advance(5);
@@ -140,7 +140,7 @@ export const dedupeRules: Rules = {
     ]);
   },
 
-  async 'replace may make a ready job wait'(bench) {
+  async 'replace can delay a ready job'(bench) {
     const first = await add(bench, { key: 'a' });
     const second = await add(bench, { key: 'a', onConflict: 'replace' }, { delayMs: 60_000 });
     expect(second).toEqual({ id: first.id, state: 'scheduled', outcome: 'replaced' });
@@ -149,7 +149,7 @@ export const dedupeRules: Rules = {
     expect(summary?.counts).toMatchObject({ ready: 0, scheduled: 1 });
   },
 
-  async 'a replaced job that failed begins anew'(bench) {
+  async 'replace resets the attempts and history of a retrying job'(bench) {
     const { id } = await add(bench, { key: 'a' }, { maxAttempts: 2 });
     await bench.fail(await bench.claimOne());
     const second = await add(bench, { key: 'a', onConflict: 'replace' }, { maxAttempts: 2, payload: 'new' });
@@ -160,7 +160,7 @@ export const dedupeRules: Rules = {
     expect(await bench.claimOne()).toMatchObject({ id, attempt: 1, payload: 'new' });
   },
 
-  async 'in one call replace gives the first job what the last one says'(bench) {
+  async 'replace within one call keeps the last version'(bench) {
     const dedupe = { key: 'a', onConflict: 'replace' as const };
     const [first, second] = await bench.enqueue(
       { dedupe, payload: 'old' },
@@ -172,7 +172,7 @@ export const dedupeRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'replace leaves a job that runs alone'(bench) {
+  async 'replace does not change a running job'(bench) {
     const first = await add(bench, { key: 'a' });
     const leased = await bench.claimOne();
     const second = await add(bench, { key: 'a', onConflict: 'replace' }, { payload: 'new' });
@@ -181,7 +181,7 @@ export const dedupeRules: Rules = {
     expect(await bench.claimOne()).toMatchObject({ id: first.id, payload: JOB.payload });
   },
 
-  async 'runOnceMore stores one more job while the first runs, and only one'(bench) {
+  async 'runOnceMore stores exactly one more job while the first is running'(bench) {
     const dedupe = { key: 'a', onConflict: 'runOnceMore' as const };
     const first = await add(bench, dedupe);
     expect(await add(bench, dedupe)).toEqual({ ...first, outcome: 'duplicate' });
@@ -196,7 +196,7 @@ export const dedupeRules: Rules = {
     expect((await bench.claimOne()).id).toBe(second.id);
   },
 
-  async 'a first job that runs takes the key though the second has completed'(bench) {
+  async 'a running job keeps the key after its runOnceMore successor completes'(bench) {
     const dedupe = { key: 'a', onConflict: 'runOnceMore' as const };
     const first = await add(bench, dedupe);
     await bench.claimOne();
@@ -205,7 +205,7 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toEqual({ id: first.id, state: 'leased', outcome: 'duplicate' });
   },
 
-  async 'with a window a completed job takes its key until the window is over'(bench) {
+  async 'a completed job holds its key until its window ends'(bench) {
     const { id } = await add(bench, { key: 'a', forMs: 5000 });
     await bench.ack(await bench.claimOne());
     for (const onConflict of ['keep', 'replace', 'runOnceMore'] satisfies Conflict[]) {
@@ -215,7 +215,7 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toMatchObject({ outcome: 'created' });
   },
 
-  async 'of two completed jobs with one key the window that ends later stands, whichever completes first'(bench) {
+  async 'the later of two windows for a key applies, whichever job completes first'(bench) {
     const taken = new Map<string, string>();
     for (const longer of [0, 1]) {
       for (const calls of [[[0], [1]], [[1], [0]], [[0, 1]], [[1, 0]]]) {
@@ -238,7 +238,7 @@ export const dedupeRules: Rules = {
     }
   },
 
-  async 'a job that is still live takes its key beyond the window'(bench) {
+  async 'an unfinished job holds its key beyond the window'(bench) {
     const { id } = await add(bench, { key: 'a', forMs: 100 });
     await bench.time.advance(200);
     expect(await add(bench, { key: 'a' })).toMatchObject({ id, outcome: 'duplicate' });
@@ -246,14 +246,14 @@ export const dedupeRules: Rules = {
     expect(await add(bench, { key: 'a' })).toMatchObject({ outcome: 'created' });
   },
 
-  async 'the removal of a completed job ends its window'(bench) {
+  async 'removing a completed job ends its window'(bench) {
     const { id } = await add(bench, { key: 'a', forMs: 60_000 });
     await bench.ack(await bench.claimOne());
     await bench.store.remove({ ids: [id] }, { actor: 'olga' });
     expect(await add(bench, { key: 'a' })).toMatchObject({ outcome: 'created' });
   },
 
-  async 'what a call does stands in the answer to its repetition'(bench) {
+  async 'a repeated request returns the original dedupe outcomes'(bench) {
     const jobs = [{ ...JOB, dedupe: { key: 'a' } }, JOB, { ...JOB, dedupe: { key: 'a' }, payload: 'other' }];
     const first = await bench.store.enqueue(jobs, { requestId: 'one' });
     expect(first.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate']);
@@ -263,7 +263,7 @@ export const dedupeRules: Rules = {
     expect(await bench.store.enqueue(jobs, { requestId: 'one' })).toEqual(first);
   },
 
-  async 'keys and windows survive an end of the store'(bench) {
+  async 'keys and windows survive a crash'(bench) {
     const by = { actor: 'olga' };
     const live = await add(bench, { key: 'live' });
     await bench.store.reprioritise({ ids: [live.id] }, 9, by);

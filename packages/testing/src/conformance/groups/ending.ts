@@ -7,11 +7,11 @@ const BY = { actor: 'olga' };
 const MISSING = { state: 'missing' };
 
 function waitForEnd(bench: Bench, id: string, queue = JOB.queue, signal?: AbortSignal): Promise<JobEnd> {
-  return bench.store.waitForEnd?.(queue, id, signal) ?? bench.skip('has no waitForEnd');
+  return bench.store.waitForEnd?.(queue, id, signal) ?? bench.skip('does not support waitForEnd');
 }
 
 export const endingRules: Rules = {
-  async 'gives every caller the result, during the wait and after it'(bench) {
+  async 'returns the result to callers that wait before and after completion'(bench) {
     const job = await bench.leased();
     const waits = [waitForEnd(bench, job.id), waitForEnd(bench, job.id)];
     await bench.ack(job, '"sent"');
@@ -36,7 +36,7 @@ export const endingRules: Rules = {
     expect(await wait).toEqual({ state: 'dead', lastError: FAILURE });
   },
 
-  async 'reports a job that its handler or an operator cancels, or that expires'(bench) {
+  async 'reports a job that expires or is cancelled by its handler or an operator'(bench) {
     for (const ending of ['cancel', 60_000] as const) {
       const job = await bench.leased();
       const wait = waitForEnd(bench, job.id);
@@ -50,7 +50,7 @@ export const endingRules: Rules = {
     expect(await wait).toEqual({ state: 'cancelled' });
   },
 
-  async 'reports a job as missing that is unknown, removed or in another queue'(bench) {
+  async 'reports missing for a job that is unknown, removed or in another queue'(bench) {
     const id = await bench.add();
     expect(await waitForEnd(bench, 'nonsense')).toEqual(MISSING);
     expect(await waitForEnd(bench, id, 'print')).toEqual(MISSING);
@@ -59,7 +59,7 @@ export const endingRules: Rules = {
     expect(await wait).toEqual(MISSING);
   },
 
-  async 'gives results that retention does not keep, and then lets it delete them'(bench) {
+  async 'returns results before retention deletes their jobs'(bench) {
     bench.needsRetention();
     const queue = 'keeps two';
     await bench.enqueue(...Array.from({ length: 10 }, () => ({ queue })));
@@ -70,7 +70,7 @@ export const endingRules: Rules = {
     await bench.eventually(async () => expect((await bench.store.queues())[0]?.counts.completed).toBe(2), 10_000);
   },
 
-  async 'rejects with the reason of its signal, which leaves other waits alone'(bench) {
+  async 'rejects with the reason of its signal without affecting other waits'(bench) {
     const job = await bench.leased();
     const controller = new AbortController();
     const [aborted, other] = [waitForEnd(bench, job.id, JOB.queue, controller.signal), waitForEnd(bench, job.id)];

@@ -3,7 +3,7 @@ import { JOB, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 export const enqueueRules: Rules = {
-  async 'answers an id and a state for each job, in input order'({ store }) {
+  async 'returns an id and state for each job, in input order'({ store }) {
     const answers = await store.enqueue([
       { ...JOB, payload: 'a' },
       { ...JOB, payload: 'b', delayMs: 60_000 },
@@ -15,12 +15,12 @@ export const enqueueRules: Rules = {
     expect(payloads).toEqual(['a', 'b', 'c']);
   },
 
-  async 'answers nothing for no jobs'({ store }) {
+  async 'accepts an empty list'({ store }) {
     expect(await store.enqueue([])).toEqual([]);
     expect(await store.queues()).toEqual([]);
   },
 
-  async 'fills in what a job does not say'(bench) {
+  async 'applies defaults'(bench) {
     const [answer] = await bench.store.enqueue([{ queue: 'mail', name: 'send', payload: 'hello' }]);
     const job = await bench.job(present(answer).id);
     expect(job).toMatchObject({
@@ -39,13 +39,13 @@ export const enqueueRules: Rules = {
     expect(job).not.toHaveProperty('lastError');
   },
 
-  async 'keeps what a job says'(bench) {
+  async 'stores the given options'(bench) {
     const job = await bench.job(await bench.add({ priority: 7, maxAttempts: 3 }));
     expect(job).toMatchObject({ priority: 7, maxAttempts: 3 });
     expect(await bench.job(await bench.add({ maxAttempts: null }))).toMatchObject({ maxAttempts: null });
   },
 
-  async 'schedules by delay and by wall-clock time, in whole milliseconds rounded up'(bench) {
+  async 'schedules by delayMs, rounded up, or by runAtMs'(bench) {
     const first = await bench.job(await bench.add({ delayMs: 60_000.2 }));
     expect(first.state).toBe('scheduled');
     expect(first.runAtMs).toBe(first.enqueuedAtMs + 60_001);
@@ -55,7 +55,7 @@ export const enqueueRules: Rules = {
     expect((await bench.job(present(second).id)).runAtMs).toBe(runAtMs);
   },
 
-  async 'takes a time that has passed for now'(bench) {
+  async 'treats a time in the past as now'(bench) {
     const [answer] = await bench.enqueue({ runAtMs: 0 });
     expect(present(answer).state).toBe('ready');
     const job = await bench.job(present(answer).id);
@@ -63,7 +63,7 @@ export const enqueueRules: Rules = {
     expect((await bench.enqueue({ delayMs: 0 }))[0]?.state).toBe('ready');
   },
 
-  async 'takes as many jobs in one call as it says'(bench) {
+  async 'accepts up to enqueueJobsMax jobs in one call'(bench) {
     const { enqueueJobsMax } = bench.store.capabilities;
     const answers = await bench.enqueue(...Array.from({ length: enqueueJobsMax }, () => ({})));
     expect(new Set(answers.map(({ id }) => id)).size).toBe(enqueueJobsMax);
@@ -71,7 +71,7 @@ export const enqueueRules: Rules = {
     expect(queue?.counts.ready).toBe(enqueueJobsMax);
   },
 
-  async 'never gives an id twice, however many call at once'(bench) {
+  async 'issues unique ids to concurrent calls'(bench) {
     const answers = await Promise.all(Array.from({ length: 100 }, () => bench.enqueue({}, {})));
     expect(new Set(answers.flat().map(({ id }) => id)).size).toBe(200);
   },

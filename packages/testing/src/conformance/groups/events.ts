@@ -3,10 +3,10 @@ import { type Bench, CLAIM, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 const BY = { actor: 'olga' };
-/** A database takes seconds to cancel thousands of jobs, and the contract sets no limit for that. */
+/** A database can take seconds to cancel thousands of jobs, and the contract sets no limit. */
 const BULK_MS = 30_000;
 
-/** Kinds of what was seen, without the counts of enqueued jobs, which come when the store likes. */
+/** Returns the kinds of the events except `enqueued`, whose timing is up to the store. */
 function kindsOf(seen: readonly { readonly kind: string }[]): string[] {
   return seen.map(({ kind }) => kind).filter((kind) => kind !== 'enqueued');
 }
@@ -27,7 +27,7 @@ async function liveThrough(bench: Bench): Promise<void> {
 const LIFE = ['completed', 'retried', 'dead', 'redriven', 'cancelled', 'removed', 'paused', 'resumed'];
 
 export const eventRules: Rules = {
-  async 'tell what happens, in order, under cursors that grow'(bench) {
+  async 'report changes in order, with increasing cursors'(bench) {
     const { seen, stop, ended } = bench.listen();
     await liveThrough(bench);
     await bench.eventually(async () => expect(kindsOf(seen)).toEqual(LIFE));
@@ -45,7 +45,7 @@ export const eventRules: Rules = {
     await ended;
   },
 
-  async 'count the jobs that come'(bench) {
+  async 'count enqueued jobs per queue'(bench) {
     const { seen, stop, ended } = bench.listen({ kinds: ['enqueued'] });
     await bench.enqueue({}, {}, { queue: 'other' });
     await bench.enqueue({});
@@ -61,7 +61,7 @@ export const eventRules: Rules = {
     await ended;
   },
 
-  async 'tell of a lease that ran out, and what followed'(bench) {
+  async 'report an expired lease, then the retry'(bench) {
     const { seen, stop, ended } = bench.listen();
     const { id } = await bench.leased({}, { leaseMs: 500 });
     await bench.time.advance(600);
@@ -71,7 +71,7 @@ export const eventRules: Rules = {
     await ended;
   },
 
-  async 'go on behind a cursor, for who comes back'(bench) {
+  async 'resume from a cursor'(bench) {
     const first = bench.listen({ kinds: ['completed'] });
     await bench.ack(await bench.leased());
     await bench.eventually(async () => expect(first.seen).toHaveLength(1));
@@ -85,7 +85,7 @@ export const eventRules: Rules = {
     await again.ended;
   },
 
-  async 'tell several listeners the same'(bench) {
+  async 'reach every subscriber'(bench) {
     const listeners = [bench.listen({ kinds: ['dead'] }), bench.listen({ kinds: ['dead'] })];
     await bench.dead();
     for (const { seen } of listeners) await bench.eventually(async () => expect(kindsOf(seen)).toEqual(['dead']));
@@ -95,7 +95,7 @@ export const eventRules: Rules = {
     }
   },
 
-  async 'tell a gap where more happened than is remembered'(bench) {
+  async 'report a gap if the buffer has overflowed'(bench) {
     const first = bench.listen({ kinds: ['paused'] });
     await bench.store.pause('mail', BY);
     await bench.eventually(async () => expect(first.seen).toHaveLength(1));
@@ -115,7 +115,7 @@ export const eventRules: Rules = {
     await again.ended;
   },
 
-  async 'let a listener leave while it waits'(bench) {
+  async 'let a subscriber stop while it is waiting'(bench) {
     const events = bench.events()[Symbol.asyncIterator]();
     const next = events.next();
     await bench.time.settle();
@@ -124,7 +124,7 @@ export const eventRules: Rules = {
     expect(await events.next()).toEqual({ done: true, value: undefined });
   },
 
-  async 'refuse a cursor or a kind that is none'(bench) {
+  async 'reject an invalid cursor or kind'(bench) {
     const events = bench.listen();
     expect(() => bench.store.events?.({ after: 'yesterday' })).toThrow(
       expect.objectContaining({ code: 'CURSOR_INVALID' }),

@@ -4,21 +4,21 @@ import type { Rules } from '../rules.js';
 
 const LEASE_MS = 500;
 
-/** Lets the lease of a job run out without anybody asking for jobs. */
+/** Waits for the job's lease to expire, without making a claim. */
 async function runOut(bench: Bench, id: string, leaseMs: number = LEASE_MS): Promise<void> {
   await bench.time.advance(leaseMs);
   await bench.eventually(async () => expect(await bench.state(id)).not.toBe('leased'));
 }
 
 export const expiryRules: Rules = {
-  async 'leaves a lease alone until its time is over'(bench) {
+  async 'does not happen before the deadline'(bench) {
     const job = await bench.leased({}, { leaseMs: 1000 });
     await bench.time.advance(1000 - bench.time.graceMs);
     expect(await bench.state(job.id)).toBe('leased');
     expect(await bench.store.leaseExpiries()).toEqual([]);
   },
 
-  async 'ends a lease that nobody extends, by itself, and counts the attempt'(bench) {
+  async 'happens automatically and counts the attempt'(bench) {
     const { id } = await bench.leased({}, { leaseMs: LEASE_MS, worker: 'worker-7' });
     await runOut(bench, id);
     const job = await bench.job(id);
@@ -28,13 +28,13 @@ export const expiryRules: Rules = {
     ]);
     expect(job.lastError?.message).toContain('worker-7');
     expect(job).not.toHaveProperty('lease');
-    // The backoff of the job holds, as for a failure.
+    // The job's backoff applies, as for any failure.
     expect(job.runAtMs - job.updatedAtMs).toBe(1000);
     await bench.time.advance(1000);
     await bench.eventually(async () => expect(await bench.claim()).toMatchObject([{ id, attempt: 2 }]));
   },
 
-  async 'makes the old token worthless'(bench) {
+  async 'makes the token stale'(bench) {
     const ref = refOf(await bench.leased({}, { leaseMs: LEASE_MS }));
     await runOut(bench, ref.id);
     expect(await bench.ack(ref)).toBe('stale');
@@ -52,7 +52,7 @@ export const expiryRules: Rules = {
     expect([expiry?.id, expiry?.then]).toEqual([id, 'dead']);
   },
 
-  async 'is told, the latest first'(bench) {
+  async 'is listed by leaseExpiries, most recent first'(bench) {
     const first = await bench.leased({ queue: 'a', name: 'x' }, { leaseMs: LEASE_MS, worker: 'one' });
     await runOut(bench, first.id);
     const second = await bench.leased({ queue: 'b', name: 'y' }, { leaseMs: LEASE_MS, worker: 'two' });
@@ -69,14 +69,14 @@ export const expiryRules: Rules = {
     expect((await bench.store.metrics()).totals).toMatchObject({ leaseExpiries: 2, failed: 2, dead: 0 });
   },
 
-  async 'ends each of many leases at its own time'(bench) {
+  async 'follows the deadline of each lease'(bench) {
     const [short, long] = [await bench.leased({}, { leaseMs: 500 }), await bench.leased({}, { leaseMs: 60_000 })];
     await runOut(bench, short.id);
     expect(await bench.state(long.id)).toBe('leased');
     expect(await bench.ack(long)).toBe('ok');
   },
 
-  async 'does not come for a lease that is extended in time'(bench) {
+  async 'does not happen if the lease is extended in time'(bench) {
     const job = await bench.leased({}, { leaseMs: 2000 });
     for (let third = 0; third < 6; third++) {
       await bench.time.advance(600);
@@ -86,7 +86,7 @@ export const expiryRules: Rules = {
     expect(await bench.ack(job)).toBe('ok');
   },
 
-  async 'is moved by no change of the wall clock'(bench) {
+  async 'is unaffected by changes to the wall clock'(bench) {
     const { clock } = bench;
     const job = await bench.leased({}, { leaseMs: 10_000 });
     clock.setWall(86_400_000);

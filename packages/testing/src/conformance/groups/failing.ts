@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { type Bench, FAILURE, refOf } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** How long a job waits after each of its attempts failed. It is then made to wait no longer. */
+/** Fails a job `attempts` times and returns the delay before each retry. */
 async function delaysOf(bench: Bench, backoff: Backoff, attempts: number): Promise<number[]> {
   const delays: number[] = [];
   let job = await bench.leased({ backoff, maxAttempts: null });
@@ -12,7 +12,7 @@ async function delaysOf(bench: Bench, backoff: Backoff, attempts: number): Promi
     await bench.fail(job);
     const { state, runAtMs, updatedAtMs, attempts: counted, attemptLog } = await bench.job(job.id);
     expect(counted).toBe(attempt);
-    // One that waits no longer than it takes to look has become ready already.
+    // With a very short delay, the job may already be ready.
     expect(state === 'scheduled' || runAtMs === updatedAtMs).toBe(true);
     const waitsMs = runAtMs - (attemptLog.at(-1)?.endedAtMs ?? Number.NaN);
     delays.push(waitsMs);
@@ -24,17 +24,17 @@ async function delaysOf(bench: Bench, backoff: Backoff, attempts: number): Promi
 }
 
 export const failingRules: Rules = {
-  async 'waits as long as a fixed backoff says'(bench) {
+  async 'waits for the delay of a fixed backoff'(bench) {
     expect(await delaysOf(bench, { kind: 'fixed', baseMs: 70, maxMs: 1000, jitter: 'none' }, 3)).toEqual([70, 70, 70]);
     expect(await delaysOf(bench, { kind: 'fixed', baseMs: 70, maxMs: 30, jitter: 'none' }, 2)).toEqual([30, 30]);
   },
 
-  async 'waits twice as long after each failure where the backoff is exponential, up to its maximum'(bench) {
+  async 'doubles an exponential backoff up to its maximum'(bench) {
     const backoff = { kind: 'exponential', baseMs: 20, maxMs: 100, jitter: 'none' } as const;
     expect(await delaysOf(bench, backoff, 5)).toEqual([20, 40, 80, 100, 100]);
   },
 
-  async 'draws the wait from the whole range with full jitter'(bench) {
+  async 'waits between 0 and the backoff with full jitter'(bench) {
     const backoff = { kind: 'exponential', baseMs: 40, maxMs: 100, jitter: 'full' } as const;
     const delays = await delaysOf(bench, backoff, 4);
     for (const [index, maxMs] of [40, 80, 100, 100].entries()) {
@@ -44,7 +44,7 @@ export const failingRules: Rules = {
     }
   },
 
-  async 'waits between the base and three times the step before with decorrelated jitter'(bench) {
+  async 'waits between the base and three times the previous step with decorrelated jitter'(bench) {
     const backoff = { kind: 'exponential', baseMs: 20, maxMs: 100, jitter: 'decorrelated' } as const;
     for (const [index, delayMs] of (await delaysOf(bench, backoff, 4)).entries()) {
       expect(delayMs).toBeGreaterThanOrEqual(20);
@@ -53,12 +53,12 @@ export const failingRules: Rules = {
     }
   },
 
-  async 'waits as an exponential one where its backoff is a function that nobody was asked for'(bench) {
+  async 'falls back to exponential for a named backoff'(bench) {
     const backoff = { kind: 'named', name: 'webhook', baseMs: 20, maxMs: 30, jitter: 'none' } as const;
     expect(await delaysOf(bench, backoff, 3)).toEqual([20, 30, 30]);
   },
 
-  async 'tells the worker which function of its own says how long to wait, in each attempt'(bench) {
+  async 'passes the name of its backoff to the worker on every attempt'(bench) {
     const first = await bench.leased({ backoff: { kind: 'named', name: 'веб-хук' }, headers: { a: 'b' } });
     expect(first).toMatchObject({ backoffName: 'веб-хук', name: 'send', headers: { a: 'b' } });
     await bench.fail(first, 7);
@@ -68,7 +68,7 @@ export const failingRules: Rules = {
     expect(await bench.leased()).not.toHaveProperty('backoffName');
   },
 
-  async 'keeps kinds apart that differ in the name of their backoff alone'(bench) {
+  async 'keeps its backoff name among otherwise identical jobs'(bench) {
     const names = ['a', 'b', 'a', undefined];
     await bench.enqueue(
       ...names.map((name) => (name === undefined ? {} : { backoff: { kind: 'named' as const, name } })),
@@ -76,7 +76,7 @@ export const failingRules: Rules = {
     expect((await bench.claim()).map(({ backoffName }) => backoffName)).toEqual(names);
   },
 
-  async 'is not handed out before its wait is over'(bench) {
+  async 'cannot be claimed until its backoff has elapsed'(bench) {
     const job = await bench.leased({ backoff: { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' } });
     await bench.fail(job);
     expect(await bench.state(job.id)).toBe('scheduled');
@@ -86,14 +86,14 @@ export const failingRules: Rules = {
     await bench.eventually(async () => expect(await bench.claim()).toMatchObject([{ id: job.id, attempt: 2 }]));
   },
 
-  async 'is tried again when the worker says, whatever the backoff is'(bench) {
+  async 'uses retryInMs instead of its backoff'(bench) {
     const job = await bench.leased();
     await bench.fail(job, 300.5);
     const { runAtMs, updatedAtMs } = await bench.job(job.id);
     expect(runAtMs - updatedAtMs).toBe(301);
   },
 
-  async 'can be tried again at once'(bench) {
+  async 'can be retried immediately'(bench) {
     const job = await bench.leased();
     await bench.fail(job, 0);
     await bench.eventually(async () => expect(await bench.claim()).toMatchObject([{ id: job.id, attempt: 2 }]));
@@ -105,7 +105,7 @@ export const failingRules: Rules = {
     await bench.eventually(async () => expect(await bench.state(first.id)).toBe('ready'));
     const second = await bench.claimOne();
     expect(second.attempt).toBe(2);
-    // A wait that the worker asks for gives no further attempt.
+    // retryInMs does not grant an extra attempt.
     await bench.fail(second, 0, { class: 'RangeError', message: 'too far' });
     const job = await bench.job(first.id);
     expect(job).toMatchObject({ state: 'dead', attempts: 2 });
@@ -114,7 +114,7 @@ export const failingRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'is dead at once when there is one attempt, or when its worker says so'(bench) {
+  async 'is dead immediately if it has one attempt or the worker says so'(bench) {
     const single = await bench.leased({ maxAttempts: 1 });
     await bench.fail(single);
     expect(await bench.state(single.id)).toBe('dead');
@@ -123,7 +123,7 @@ export const failingRules: Rules = {
     expect(await bench.job(hopeless.id)).toMatchObject({ state: 'dead', attempts: 1 });
   },
 
-  async 'never gives up where attempts are without end'(bench) {
+  async 'is retried indefinitely if maxAttempts is null'(bench) {
     let job = await bench.leased({ maxAttempts: null });
     for (let attempt = 1; attempt <= 12; attempt++) {
       await bench.fail(job, 0);
@@ -149,7 +149,7 @@ export const failingRules: Rules = {
     expect(lastError).toEqual(FAILURE);
   },
 
-  async 'is cancelled when its handler says so: no failure, and the reason is kept'(bench) {
+  async 'can be cancelled by its handler, which records the reason but no failure'(bench) {
     const ref = refOf(await bench.leased({ maxAttempts: 1 }));
     const error = { class: 'CancelJob', message: 'the order was withdrawn' };
     expect(await bench.fail(ref, 'cancel', error)).toBe('ok');
@@ -167,7 +167,7 @@ export const failingRules: Rules = {
     expect((await bench.store.metrics()).totals).toMatchObject({ failed: 0, dead: 0 });
   },
 
-  async 'shows the first line of the last error while it waits, and no error before and after'(bench) {
+  async 'shows the first line of its last error only while it waits for a retry'(bench) {
     const job = await bench.leased();
     expect(await bench.job(job.id)).not.toHaveProperty('lastError');
     await bench.fail(job, 60_000, { class: 'E', message: 'one\ntwo' });
@@ -179,7 +179,7 @@ export const failingRules: Rules = {
     expect(await bench.job(again.id)).not.toHaveProperty('lastError');
   },
 
-  async 'cuts texts of an error that are too long, and refuses none'(bench) {
+  async 'has an oversized error truncated, not rejected'(bench) {
     const long = 'é'.repeat(20_000);
     const job = await bench.leased();
     expect(await bench.fail(job, 'dead', { class: long, message: long, ...{ stack: long } })).toBe('ok');

@@ -19,7 +19,7 @@ async function nestedIds(bench: Bench): Promise<{ whole: string; short: string; 
   return { whole: ids.includes(short) ? short : last, short, longer };
 }
 
-/** Rules for the optional browsing capabilities. Each is skipped for a store that does not declare its capability. */
+/** Tests of the optional browsing capabilities. Each is skipped unless the store declares its capability. */
 export const findingRules: Rules = {
   async 'returns a full first page of old jobs, whatever scanMax is'(bench) {
     bench.needs('fillsPages');
@@ -33,7 +33,7 @@ export const findingRules: Rules = {
     expect(await firstPage({ id: present(old[0]) })).toEqual([old[0]]);
   },
 
-  async 'matches only that job for a whole id, and a prefix where there is no such job'(bench) {
+  async 'matches the id of an existing job exactly, and any other id as a prefix'(bench) {
     bench.needs('fillsPages');
     const { whole, short, longer } = await nestedIds(bench);
     expect(await found(bench, { id: whole })).toEqual([whole]);
@@ -45,7 +45,7 @@ export const findingRules: Rules = {
 
   async 'does not widen a selection by id when its job is deleted'(bench) {
     bench.needs('fillsPages');
-    const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('makes no plans');
+    const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('does not support plan');
     const all = { state: 'ready', id: (await nestedIds(bench)).whole } as const;
     const { asOf, matched } = await plan({ all });
     expect(matched).toEqual({ value: 1, relation: 'exact' });
@@ -53,7 +53,7 @@ export const findingRules: Rules = {
     expect(await bench.store.remove({ all, asOf, limit: 100 }, BY)).toMatchObject({ done: 0 });
   },
 
-  async 'finds a text in the name, the payload and the last error'(bench) {
+  async 'finds text in the name, the payload and the last error'(bench) {
     bench.needs('searchesText');
     const failed = await bench.leased();
     await bench.fail(failed, 'dead', { class: 'HookError', message: 'rejected\nno Receipt' });
@@ -67,7 +67,7 @@ export const findingRules: Rules = {
     expect(await found(bench, { text: '%' })).toEqual([]);
   },
 
-  async 'finds a text through JSON escapes and decomposed accents'(bench) {
+  async 'finds text despite JSON escapes and decomposed accents'(bench) {
     bench.needs('searchesText');
     const escaped = await bench.add({ payload: String.raw`{"order":"471\u0031"}` });
     const composed = await bench.add({ payload: '{"to":"Ren\u00e9e"}' });
@@ -79,9 +79,9 @@ export const findingRules: Rules = {
     }
   },
 
-  async 'plans and acts on the jobs that a text finds, and no others'(bench) {
+  async 'plans and acts on exactly the jobs that a text search finds'(bench) {
     bench.needs('searchesText');
-    const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('makes no plans');
+    const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('does not support plan');
     const wanted = await bench.add({ payload: '"order-7"' });
     const other = await bench.add();
     const all = { state: 'ready', text: 'order-7' } as const;

@@ -5,14 +5,14 @@ import type { Rules } from '../rules.js';
 const HEADERS = { traceparent: '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01', empty: '', ключ: 'значение' };
 
 export const headerRules: Rules = {
-  async 'hands headers and a timeout to the worker, and shows them'(bench) {
+  async 'are returned by claim and job'(bench) {
     const job = await bench.leased({ headers: HEADERS, timeoutMs: 30_000.5 });
     expect(job).toMatchObject({ timeoutMs: 30_001 });
     expect(job.headers).toEqual(HEADERS);
     expect(await bench.job(job.id)).toMatchObject({ headers: HEADERS, timeoutMs: 30_001 });
   },
 
-  async 'gives nothing to a job that has none'(bench) {
+  async 'are omitted for a job that has none'(bench) {
     const job = await bench.leased({ headers: {} });
     for (const shown of [job, await bench.job(job.id)]) {
       expect(shown).not.toHaveProperty('headers');
@@ -20,7 +20,7 @@ export const headerRules: Rules = {
     }
   },
 
-  async 'gives each job of a call its own'(bench) {
+  async 'are kept separately for each job of a call'(bench) {
     await bench.enqueue({ headers: { a: '1' } }, {}, { timeoutMs: 5 }, { headers: { a: '2' }, timeoutMs: 6 });
     const jobs = await bench.claim();
     expect(jobs.map(({ headers, timeoutMs }) => [headers?.a, timeoutMs])).toEqual([
@@ -31,7 +31,7 @@ export const headerRules: Rules = {
     ]);
   },
 
-  async 'keeps them as they are, whatever they are called, up to the limit'(bench) {
+  async 'preserve any header name, up to the size limit'(bench) {
     const name = 'n'.repeat(STORE_LIMITS.headerNameBytesMax);
     const long = { [name]: 'v'.repeat(STORE_LIMITS.headersBytesMax - name.length) };
     const odd = Object.fromEntries([
@@ -46,19 +46,19 @@ export const headerRules: Rules = {
     }
   },
 
-  async 'a later attempt gets them again'(bench) {
+  async 'are returned again for later attempts'(bench) {
     const first = await bench.leased({ headers: HEADERS, timeoutMs: 7 });
     await bench.release(first);
     expect(await bench.claimOne()).toMatchObject({ id: first.id, headers: HEADERS, timeoutMs: 7 });
   },
 
-  async 'a clone has those of the other job'(bench) {
+  async 'are copied to a clone'(bench) {
     const id = await bench.add({ headers: HEADERS, timeoutMs: 7 });
     const cloned = await bench.store.clone(id, { actor: 'olga' });
     expect(await bench.job(cloned?.id ?? '')).toMatchObject({ headers: HEADERS, timeoutMs: 7 });
   },
 
-  async 'survive an end of the store'(bench) {
+  async 'survive a crash'(bench) {
     const id = await bench.add({ headers: HEADERS, timeoutMs: 7 });
     await bench.reopen('killed');
     expect(await bench.claimOne()).toMatchObject({ id, headers: HEADERS, timeoutMs: 7 });

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { type Bench, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** Names that code, SQL, patterns, collations or terminals may trip over. All of them are different names. */
+/** Distinct names that may confuse code, SQL, patterns, collations or terminals. */
 const NAMES = [
   'mail',
   'Mail',
@@ -86,7 +86,7 @@ export const hostileValueRules: Rules = {
     }
   },
 
-  async 'keeps names of jobs apart that differ in anything'(bench) {
+  async 'distinguishes job names that differ in any way'(bench) {
     await bench.enqueue(...NAMES.map((name) => ({ name, payload: name })));
     for (const name of NAMES) {
       expect((await bench.store.browse({ name }, { limit: 10 })).rows, name).toMatchObject([{ name }]);
@@ -95,13 +95,13 @@ export const hostileValueRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'keeps every text as it was'(bench) {
+  async 'stores any string unchanged'(bench) {
     for (const text of TEXTS) {
       expect(await throughStore(bench, text), JSON.stringify(text.slice(0, 20))).toEqual([text, text, text]);
     }
   },
 
-  async 'keeps bytes as bytes'(bench) {
+  async 'returns binary payloads as bytes'(bench) {
     for (const bytes of [new Uint8Array(0), everyByte, new TextEncoder().encode('{"a":1}')]) {
       for (const kept of await throughStore(bench, bytes)) {
         expect(kept).toBeInstanceOf(Uint8Array);
@@ -110,7 +110,7 @@ export const hostileValueRules: Rules = {
     }
   },
 
-  async 'keeps the part of a buffer that it was given, and leaves the buffer whole'(bench) {
+  async 'copies a subarray and leaves its buffer intact'(bench) {
     const whole = Uint8Array.from({ length: 64 }, (_, index) => index);
     const part = whole.subarray(10, 20);
     const id = await bench.add({ payload: part });
@@ -121,7 +121,7 @@ export const hostileValueRules: Rules = {
     expect([...kept]).toEqual([10, 11, 12, 13, 14, 15, 16, 17, 18, 19]);
   },
 
-  async 'keeps the largest numbers'(bench) {
+  async 'stores the largest allowed numbers'(bench) {
     const { priorityMax, maxAttemptsMax, delayMsMax, runAtMsMax, backoffMsMax } = STORE_LIMITS;
     const backoff = { kind: 'fixed', baseMs: backoffMsMax, maxMs: backoffMsMax, jitter: 'none' } as const;
     const largest = { priority: priorityMax, maxAttempts: maxAttemptsMax, backoff };
@@ -135,7 +135,7 @@ export const hostileValueRules: Rules = {
     expect((await bench.job(await bench.add({ runAtMs: runAtMsMax }))).runAtMs).toBe(runAtMsMax);
   },
 
-  async 'keeps who did what, whatever they are called'(bench) {
+  async 'stores unusual actor and worker names unchanged'(bench) {
     for (const text of ["olga'); --", '😀', 'a\u0000b', 'x'.repeat(255)]) {
       const id = await bench.dead();
       await bench.store.redrive({ ids: [id] }, { actor: text, reason: text });
@@ -146,7 +146,7 @@ export const hostileValueRules: Rules = {
     }
   },
 
-  async 'records an error whose texts no encoding can hold'(bench) {
+  async 'records an error that contains lone surrogates'(bench) {
     const job = await bench.leased();
     const error = { class: '\ud800', message: 'a\udfffb\u0000' };
     expect(await bench.fail(job, 'dead', error)).toBe('ok');
@@ -154,7 +154,7 @@ export const hostileValueRules: Rules = {
     expect(kept).toMatchObject({ class: '\ufffd', message: 'a\ufffdb\u0000' });
   },
 
-  async 'looks at a job when it is called, not later'(bench) {
+  async 'ignores changes to its arguments after the call'(bench) {
     const job = { queue: 'mail', name: 'send', payload: 'before', priority: 1 };
     const jobs = [job];
     const enqueued = bench.store.enqueue(jobs);

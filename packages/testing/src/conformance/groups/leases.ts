@@ -3,7 +3,7 @@ import { present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
 export const leaseRules: Rules = {
-  async 'give tokens of which a later one is greater as text'(bench) {
+  async 'have tokens that increase as strings'(bench) {
     const tokens: string[] = [];
     for (let round = 0; round < 12; round++) {
       await bench.enqueue({}, {});
@@ -17,7 +17,7 @@ export const leaseRules: Rules = {
     expect(tokens.toSorted()).toEqual(tokens);
   },
 
-  async 'are listed with who holds them, those that end first at the head'(bench) {
+  async 'are listed with their worker, earliest deadline first'(bench) {
     await bench.enqueue({ payload: 'a' }, { payload: 'b' }, { payload: 'c' });
     const [first] = await bench.claim({ limit: 1, leaseMs: 60_000, worker: 'slow' });
     const [second] = await bench.claim({ limit: 1, leaseMs: 10_000, worker: 'quick' });
@@ -30,7 +30,7 @@ export const leaseRules: Rules = {
     expect((await bench.store.leases(2)).map(({ worker }) => worker)).toEqual(['quick', 'usual']);
   },
 
-  async 'count down to their end'(bench) {
+  async 'report their remaining time'(bench) {
     const { id } = await bench.leased({}, { leaseMs: 10_000 });
     await bench.time.advance(1000);
     const [row] = await bench.store.leases(1);
@@ -39,7 +39,7 @@ export const leaseRules: Rules = {
     expect(Math.abs(((await bench.job(id)).lease?.remainingMs ?? 0) - 9000)).toBeLessThan(10 * bench.time.graceMs);
   },
 
-  async 'leave the list when they end'(bench) {
+  async 'are no longer listed once settled'(bench) {
     await bench.enqueue({}, {}, {}, {});
     const [one, two, three, four] = await bench.claim();
     await bench.ack(present(one));
@@ -48,7 +48,7 @@ export const leaseRules: Rules = {
     expect((await bench.store.leases(10)).map(({ id }) => id)).toEqual([present(four).id]);
   },
 
-  async 'last longer when they are extended, counted from then'(bench) {
+  async 'last leaseMs from the time of an extension'(bench) {
     const job = await bench.leased({}, { leaseMs: 1000 });
     await bench.time.advance(1000 - 2 * bench.time.graceMs);
     expect(await bench.extend(job, 2000)).toBe('ok');
@@ -56,7 +56,7 @@ export const leaseRules: Rules = {
     expect(await bench.ack(job)).toBe('ok');
   },
 
-  async 'may be made shorter by an extension'(bench) {
+  async 'can be shortened by an extension'(bench) {
     const job = await bench.leased({}, { leaseMs: 60_000 });
     expect(await bench.extend(job, 500)).toBe('ok');
     await bench.time.advance(500);
@@ -64,7 +64,7 @@ export const leaseRules: Rules = {
     expect(await bench.ack(job)).toBe('stale');
   },
 
-  async 'show how often they were extended'(bench) {
+  async 'count their extensions'(bench) {
     const job = await bench.leased();
     await bench.extend(job, 5000);
     await bench.extend(job, 7000.5);

@@ -10,7 +10,7 @@ function line(text: string, atMs = AT_MS) {
   return { atMs, text };
 }
 
-/** The lines `from` to `to - 1`. */
+/** Returns lines numbered `from` to `to - 1`. */
 function numbered(from: number, to: number) {
   return Array.from({ length: to - from }, (_, index) => line(`line ${from + index}`, AT_MS + from + index));
 }
@@ -28,7 +28,7 @@ async function attempts(bench: Bench, id: string) {
 }
 
 export const notingRules: Rules = {
-  async 'shows progress and lines while the job runs, and changes nothing else'(bench) {
+  async 'expose progress and log lines while the job runs, and change nothing else'(bench) {
     const job = await bench.leased();
     const before = await bench.job(job.id);
     await bench.time.advance(10);
@@ -41,7 +41,7 @@ export const notingRules: Rules = {
     expect(await bench.store.leases(1)).toMatchObject([{ id: job.id, progress: '0.25', extensions: 0 }]);
   },
 
-  async 'shows nothing of a job that told nothing'(bench) {
+  async 'add no fields if they are empty'(bench) {
     const job = await bench.leased();
     await note(bench, job, {});
     const shown = await bench.job(job.id);
@@ -50,7 +50,7 @@ export const notingRules: Rules = {
     }
   },
 
-  async 'replaces progress, keeps what a note does not mention, and appends lines'(bench) {
+  async 'replace progress, append lines and keep omitted fields'(bench) {
     const job = await bench.leased();
     await note(bench, job, { progress: '{"step":"read"}' });
     await note(bench, job, { lines: [line('a')] });
@@ -61,7 +61,7 @@ export const notingRules: Rules = {
     ]);
   },
 
-  async 'keeps them beside the attempt that told them, however it ended'(bench) {
+  async 'stay with their attempt, however it ends'(bench) {
     const job = await bench.leased({ backoff: { kind: 'fixed', baseMs: 0 } });
     await note(bench, job, { progress: '1', lines: [line('one')] });
     await bench.fail(job, 0);
@@ -82,7 +82,7 @@ export const notingRules: Rules = {
     ]);
   },
 
-  async 'are refused with a token that is not the live one'(bench) {
+  async 'are not recorded without the active token'(bench) {
     const first = await bench.leased();
     await bench.release(first);
     expect(await note(bench, first, { progress: '1' })).toBe('stale');
@@ -97,7 +97,7 @@ export const notingRules: Rules = {
     expect(await note(bench, { id: 'unknown', token: done.token }, { progress: '1' })).toBe('missing');
   },
 
-  async 'answers each of many, in order'(bench) {
+  async 'return one result per item, in order'(bench) {
     await bench.enqueue({}, {}, {});
     const [one, two, three] = (await bench.claim()).map(refOf) as [LeaseRef, LeaseRef, LeaseRef];
     await bench.ack(two);
@@ -111,7 +111,7 @@ export const notingRules: Rules = {
     expect(await bench.note([])).toEqual([]);
   },
 
-  async 'keeps the last lines of a job and counts the others'(bench) {
+  async 'retain the newest lines of a job and count the dropped ones'(bench) {
     const max = STORE_LIMITS.logLinesMax;
     const first = await bench.leased({ backoff: { kind: 'fixed', baseMs: 0 } });
     await note(bench, first, { lines: numbered(0, 30) });
@@ -129,7 +129,7 @@ export const notingRules: Rules = {
     ]);
   },
 
-  async 'keeps no more bytes of lines than the limit, and cuts a long line'(bench) {
+  async 'enforce the byte limits per line and per job'(bench) {
     const job = await bench.leased();
     const bytes = STORE_LIMITS.logLineBytesMax;
     const long = 'ü'.repeat(bytes);
@@ -143,14 +143,14 @@ export const notingRules: Rules = {
     ]);
   },
 
-  async 'keeps odd texts as they are'(bench) {
+  async 'store unusual strings unchanged'(bench) {
     const job = await bench.leased();
     const odd = ['', 'two\nlines', '\u0000', 'привет 🙂', '"quoted"'];
     await note(bench, job, { progress: '{"text":"привет 🙂"}', lines: odd.map((text) => line(text)) });
     expect(await attempts(bench, job.id)).toMatchObject([{ progress: '{"text":"привет 🙂"}', lines: odd }]);
   },
 
-  async 'refuses what no store can keep, and then notes nothing of the call'(bench) {
+  async 'are rejected as a whole if one item is invalid'(bench) {
     const job = await bench.leased();
     const ref = refOf(job);
     const bad = [
@@ -169,7 +169,7 @@ export const notingRules: Rules = {
     expect((await bench.job(job.id)).progress).toBeUndefined();
   },
 
-  async 'survive an end of the store'(bench) {
+  async 'survive a restart'(bench) {
     const job = await bench.leased({ maxAttempts: 2, backoff: { kind: 'fixed', baseMs: 0 } });
     await note(bench, job, { progress: '0.5', lines: [line('before')] });
     await bench.release(job);

@@ -5,7 +5,7 @@ import type { Rules } from '../rules.js';
 const BY = { actor: 'olga', reason: 'the printer is out' };
 
 export const pausingRules: Rules = {
-  async 'no job of a paused queue is claimed, those of others are'(bench) {
+  async 'yields no jobs, while other queues do'(bench) {
     const [mail, print] = await bench.enqueue({ queue: 'mail' }, { queue: 'print' });
     const pause = await bench.store.pause('print', BY);
     expect(pause).toEqual({ sinceMs: expect.any(Number), ...BY });
@@ -18,7 +18,7 @@ export const pausingRules: Rules = {
     ]);
   },
 
-  async 'leased jobs go on, and jobs come and become due'(bench) {
+  async 'lets leased jobs finish and scheduled jobs become ready'(bench) {
     const leased = await bench.leased();
     await bench.store.pause('mail', BY);
     const scheduled = await bench.add({ delayMs: 200 });
@@ -29,7 +29,7 @@ export const pausingRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'ends with resume, and waiting claims get jobs at once'(bench) {
+  async 'serves waiting claims as soon as it is resumed'(bench) {
     await bench.store.pause('mail', BY);
     const id = await bench.add();
     const waiting = bench.claim({ waitMs: 10_000 });
@@ -40,7 +40,7 @@ export const pausingRules: Rules = {
     expect((await bench.store.queues())[0]).not.toHaveProperty('paused');
   },
 
-  async 'ends by itself when its time is over'(bench) {
+  async 'resumes automatically after forMs'(bench) {
     const id = await bench.add();
     const pause = await bench.store.pause('mail', BY, { forMs: 1000 });
     expect(present(pause.untilMs) - pause.sinceMs).toBe(1000);
@@ -53,7 +53,7 @@ export const pausingRules: Rules = {
     expect(await bench.store.resume('mail', BY)).toBe(false);
   },
 
-  async 'a second pause replaces end, actor and reason, and keeps since when'(bench) {
+  async 'can be paused again, which replaces the end, actor and reason but not the start'(bench) {
     const { sinceMs } = await bench.store.pause('mail', BY, { forMs: 60_000 });
     await bench.time.advance(100);
     const again = await bench.store.pause('mail', { actor: 'piet' });
@@ -61,7 +61,7 @@ export const pausingRules: Rules = {
     expect((await bench.store.queues())[0]?.paused).toEqual(again);
   },
 
-  async 'a queue that never held a job can be paused, and is listed then'(bench) {
+  async 'need not have held a job, and is listed'(bench) {
     await bench.store.pause('new', BY);
     const [queue] = await bench.store.queues();
     expect(queue).toMatchObject({ name: 'new', paused: BY, counts: { ready: 0, scheduled: 0 } });
@@ -71,7 +71,7 @@ export const pausingRules: Rules = {
     expect(await bench.claim({ queues: ['new'] })).toHaveLength(1);
   },
 
-  async 'resume says whether there was a pause'(bench) {
+  async 'resume returns false if there is no pause'(bench) {
     expect(await bench.store.resume('mail', BY)).toBe(false);
   },
 };

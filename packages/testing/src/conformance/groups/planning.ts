@@ -7,11 +7,11 @@ import type { Rules } from '../rules.js';
 const BY = { actor: 'olga', reason: 'the printer is back' };
 
 async function planned(bench: Bench, jobs: PlanRequest, scanMax?: number): Promise<SelectionPlan> {
-  const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('plans nothing');
+  const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('does not support plan');
   return plan(jobs, scanMax === undefined ? {} : { scanMax });
 }
 
-/** Works off a planned act piece by piece. `between` is called after each. */
+/** Runs a planned redrive in batches. Calls `between` after each batch. */
 async function redriven(
   bench: Bench,
   all: JobFilter & { readonly state: JobState },
@@ -41,7 +41,7 @@ async function deadJobs(bench: Bench, count: number, queue = 'mail'): Promise<st
 }
 
 export const planningRules: Rules = {
-  async 'counts what an act would meet, by state and queue'(bench) {
+  async 'counts the matching jobs by state and queue'(bench) {
     const dead = await deadJobs(bench, 2);
     await bench.dead({ queue: 'print' });
     const leased = await bench.leased({ queue: 'print' });
@@ -74,14 +74,14 @@ export const planningRules: Rules = {
     });
   },
 
-  async 'says so where it has not looked at all'(bench) {
+  async 'reports a lower bound if scanMax stops the scan'(bench) {
     await bench.enqueue(...Array.from({ length: 9 }, () => ({})));
     const { matched } = await planned(bench, { all: { enqueuedFromMs: 0 } }, 4);
     expect(matched.relation).toBe('atLeast');
     expect(matched.value).toBeLessThanOrEqual(4);
   },
 
-  async 'does exactly what was planned, in pieces of any size'(bench) {
+  async 'affects exactly the planned jobs for any batch size'(bench) {
     for (const limit of [1, 4, 1000]) {
       const ids = await deadJobs(bench, 9);
       const { asOf, matched } = await planned(bench, { all: { state: 'dead' } });
@@ -93,11 +93,11 @@ export const planningRules: Rules = {
     }
   },
 
-  async 'never touches a job that came into the state after the plan'(bench) {
+  async 'excludes jobs that entered the state later'(bench) {
     const ids = await deadJobs(bench, 6);
     const { asOf } = await planned(bench, { all: { state: 'dead' } });
     const late = await bench.dead();
-    // One of the plan goes, comes back, and is another matter then.
+    // A planned job that leaves the state and returns to it is no longer part of the plan.
     const back = ids[2]!;
     await bench.store.redrive({ ids: [back] }, BY);
     await bench.fail(await bench.claimOne(), 'dead');
@@ -112,7 +112,7 @@ export const planningRules: Rules = {
     expect(await bench.state(back)).toBe('dead');
   },
 
-  async 'leaves alone what was enqueued, became due or was replaced after the plan'(bench) {
+  async 'excludes jobs that were enqueued, became due or were replaced later'(bench) {
     const before = await bench.add();
     const due = await bench.add({ delayMs: 1000 });
     const replaced = await bench.add({ dedupe: { key: 'k' } });
@@ -126,7 +126,7 @@ export const planningRules: Rules = {
     for (const id of [due, replaced, after]) expect(await bench.state(id)).toBe('ready');
   },
 
-  async 'skips named jobs that have changed since the plan, also into the state that they had'(bench) {
+  async 'skips listed jobs that have changed, even back to the same state'(bench) {
     const [same, again] = [await bench.dead(), await bench.dead()];
     const { asOf } = await planned(bench, { ids: [same, again] });
     await bench.store.redrive({ ids: [again] }, BY);
@@ -142,7 +142,7 @@ export const planningRules: Rules = {
     expect(await bench.state(again)).toBe('dead');
   },
 
-  async 'takes a running job for unchanged that has only told of its progress'(bench) {
+  async 'does not treat a progress update as a change'(bench) {
     const { id, token } = await bench.leased();
     const due = await bench.add({ delayMs: 20 });
     await bench.eventually(async () => expect(await bench.state(due)).toBe('ready'));
@@ -151,7 +151,7 @@ export const planningRules: Rules = {
     expect(await bench.store.cancel({ all: { state: 'leased' }, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
   },
 
-  async 'holds across a restart'(bench) {
+  async 'remains valid across a restart'(bench) {
     const ids = await deadJobs(bench, 3);
     const { asOf } = await planned(bench, { all: { state: 'dead' } });
     await bench.reopen('killed');
@@ -161,7 +161,7 @@ export const planningRules: Rules = {
     for (const id of ids) expect(await bench.state(id)).toBe('ready');
   },
 
-  async 'takes any filter for a piece'(bench) {
+  async 'accepts a search filter for a batch'(bench) {
     const leased = await bench.leased();
     await bench.fail(leased, 'dead', { class: 'RangeError', message: 'far' });
     const other = await bench.dead();
@@ -172,7 +172,7 @@ export const planningRules: Rules = {
     expect(await bench.state(other)).toBe('dead');
   },
 
-  async 'refuses a plan and a cursor that it did not give out'(bench) {
+  async 'rejects an invalid asOf, cursor or limit'(bench) {
     await bench.dead();
     const { asOf } = await planned(bench, { all: { state: 'dead' } });
     const all = { state: 'dead' } as const;

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { type Bench, refOf } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** One of many who claim and ack until nothing is left. */
+/** Claims and acks jobs until none is left. */
 async function workThrough(bench: Bench, worker: string, taken: string[]): Promise<void> {
   for (;;) {
     const jobs = await bench.claim({ worker, limit: 7, leaseMs: 60_000 });
@@ -14,7 +14,7 @@ async function workThrough(bench: Bench, worker: string, taken: string[]): Promi
 }
 
 export const racingRules: Rules = {
-  async 'hands each job to one of sixteen who claim at once'(bench) {
+  async 'gives each job to exactly one of sixteen workers'(bench) {
     const ids = (await bench.enqueue(...Array.from({ length: 500 }, () => ({})))).map(({ id }) => id);
     const taken: string[] = [];
     await Promise.all(Array.from({ length: 16 }, (_, worker) => workThrough(bench, `worker-${worker}`, taken)));
@@ -22,7 +22,7 @@ export const racingRules: Rules = {
     expect((await bench.store.metrics()).totals).toMatchObject({ claimed: 500, completed: 500, failed: 0 });
   },
 
-  async 'gives each enqueued job to one of the claims that wait, while they come'(bench) {
+  async 'gives each job to exactly one waiting claim during concurrent enqueues'(bench) {
     const claims = Array.from({ length: 8 }, (_, worker) =>
       bench.claim({ limit: 5, waitMs: 2000, leaseMs: 60_000, worker: `worker-${worker}` }),
     );
@@ -39,7 +39,7 @@ export const racingRules: Rules = {
     );
   },
 
-  async 'lets one of all who settle a lease at once win'(bench) {
+  async 'lets exactly one concurrent call settle a lease'(bench) {
     for (let round = 0; round < 10; round++) {
       const job = await bench.leased();
       const answers = await Promise.all([bench.fail(job, 'dead'), bench.release(job, 60_000), bench.fail(job, 'dead')]);
@@ -51,7 +51,7 @@ export const racingRules: Rules = {
     }
   },
 
-  async 'completes a job once, and fails it not as well'(bench) {
+  async 'applies either an ack or a concurrent fail, never both'(bench) {
     const job = await bench.leased();
     const [acked, failed, ackedAgain] = await Promise.all([bench.ack(job, 'a'), bench.fail(job), bench.ack(job, 'b')]);
     expect(acked).toBe(ackedAgain);
@@ -60,7 +60,7 @@ export const racingRules: Rules = {
     expect(attemptLog).toMatchObject([{ outcome: acked === 'ok' ? 'completed' : 'failed' }]);
   },
 
-  async 'redrives a job once when two ask for it'(bench) {
+  async 'redrives a job once despite concurrent requests'(bench) {
     const ids: string[] = [];
     for (let count = 0; count < 5; count++) ids.push(await bench.dead());
     const outcomes = await Promise.all([
@@ -72,7 +72,7 @@ export const racingRules: Rules = {
     for (const id of ids) expect((await bench.job(id)).acts).toHaveLength(1);
   },
 
-  async 'keeps its counts right under all of it'(bench) {
+  async 'keeps the queue counts correct'(bench) {
     await Promise.all(
       Array.from({ length: 20 }, async (_, index) => {
         await bench.enqueue({}, { maxAttempts: 1 });

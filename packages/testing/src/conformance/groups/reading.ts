@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { type Bench, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** Jobs of two queues in all states that they can have. */
+/** Fills two queues with jobs in a variety of states. */
 async function variousJobs(bench: Bench): Promise<void> {
   for (const queue of ['print', 'mail']) {
     await bench.dead({ queue });
@@ -20,21 +20,21 @@ function sum(series: readonly number[]): number {
 }
 
 export const readingRules: Rules = {
-  async 'knows no job under a foreign id'({ store }) {
+  async 'job returns undefined for an unknown id'({ store }) {
     for (const id of ['', 'unknown', '1', 'zzzzz-1', '\u0000', "' or 1=1 --", 'é'.repeat(300)]) {
       expect(await store.job(id), id.slice(0, 9)).toBeUndefined();
     }
   },
 
-  async 'lists queues by name'(bench) {
+  async 'queues are sorted by name'(bench) {
     await bench.enqueue({ queue: 'b' }, { queue: 'B' }, { queue: 'a' }, { queue: 'ä' }, { queue: 'b' });
     expect((await bench.store.queues()).map(({ name }) => name)).toEqual(['B', 'a', 'b', 'ä']);
   },
 
-  async 'shows the queues that are asked for, each once, as among all of them'(bench) {
+  async 'queues returns the requested queues once each, as in the full list'(bench) {
     await variousJobs(bench);
     await bench.store.pause('quiet', { actor: 'olga' });
-    // Between two looks a step of the throughput may begin.
+    // Sum the throughput, because a new interval may start between two reads.
     const shown = async (names?: readonly string[]) =>
       (await bench.store.queues(names)).map(({ throughput, ...queue }) => ({
         ...queue,
@@ -48,7 +48,7 @@ export const readingRules: Rules = {
     expect(await shown([])).toEqual([]);
   },
 
-  async 'counts jobs by state as a recount does'(bench) {
+  async 'queue counts agree with the listed jobs'(bench) {
     await variousJobs(bench);
     const { rows } = await bench.store.browse({}, { limit: 200 });
     const queues = await bench.store.queues();
@@ -62,12 +62,12 @@ export const readingRules: Rules = {
     }
   },
 
-  async 'goes on listing a queue whose jobs are all done'(bench) {
+  async 'a queue stays listed when all its jobs are finished'(bench) {
     await bench.ack(await bench.leased());
     expect(await bench.store.queues()).toMatchObject([{ name: 'mail', counts: { ready: 0, completed: 1 } }]);
   },
 
-  async 'says since when the longest-waiting ready job waits'(bench) {
+  async 'oldestReadyAtMs is the due time of the longest-waiting ready job'(bench) {
     const first = await bench.job(await bench.add({ priority: 9 }));
     await bench.time.advance(100);
     await bench.enqueue({}, { delayMs: 60_000 });
@@ -76,7 +76,7 @@ export const readingRules: Rules = {
     expect((await bench.store.queues())[0]).not.toHaveProperty('oldestReadyAtMs');
   },
 
-  async 'adds up what a queue has done in its throughput'(bench) {
+  async 'throughput counts enqueued, completed and failed jobs'(bench) {
     await variousJobs(bench);
     for (const { throughput } of await bench.store.queues()) {
       const { fromMs, stepMs, enqueued, completed, failed } = throughput;
@@ -88,7 +88,7 @@ export const readingRules: Rules = {
     }
   },
 
-  async 'totals what was done since it was opened'(bench) {
+  async 'metrics report totals since the store was opened'(bench) {
     await variousJobs(bench);
     const { totals, ...metrics } = await bench.store.metrics();
     expect(totals).toMatchObject({ enqueued: 16, claimed: 10, completed: 2, failed: 4, dead: 2, leaseExpiries: 0 });
@@ -98,7 +98,7 @@ export const readingRules: Rules = {
     for (const { commits, records } of metrics.commits) expect(records).toBeGreaterThanOrEqual(commits);
   },
 
-  async 'says what keeps the bytes'({ store }) {
+  async 'storage describes the store'({ store }) {
     const { kind, storeId, location, segments, bytes, recovery } = await store.storage();
     expect(kind).toBe(store.capabilities.kind);
     expect(storeId).not.toBe('');
@@ -108,11 +108,11 @@ export const readingRules: Rules = {
     expect(recovery).toMatchObject({ kind: 'new', leasesEnded: { retried: 0, dead: 0 } });
   },
 
-  async 'is well while it is open'({ store }) {
+  async 'health reports an open store'({ store }) {
     expect(store.health()).toEqual({ status: 'open', reopened: 0 });
   },
 
-  async 'gives answers that nobody can change the store by'(bench) {
+  async 'modifying a result does not change the store'(bench) {
     const [answer] = await bench.enqueue({ payload: Uint8Array.of(1, 2, 3) });
     const { id } = present(answer);
     const detail = await bench.job(id);

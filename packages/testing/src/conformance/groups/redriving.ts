@@ -4,7 +4,7 @@ import type { Rules } from '../rules.js';
 const BY = { actor: 'olga' };
 
 export const redrivingRules: Rules = {
-  async 'makes a dead job ready with its attempts at 0, and notes who did it'(bench) {
+  async 'makes a dead job ready with 0 attempts and records the actor'(bench) {
     const id = await bench.dead({ maxAttempts: 2 });
     const outcome = await bench.store.redrive({ ids: [id] }, { actor: 'olga', reason: 'the printer is back' });
     expect(outcome).toEqual({ matched: 1, done: 1, skipped: {} });
@@ -14,7 +14,7 @@ export const redrivingRules: Rules = {
     expect(job).not.toHaveProperty('lastError');
   },
 
-  async 'keeps the attempts of before in the history'(bench) {
+  async 'keeps earlier attempts in the history'(bench) {
     const id = await bench.dead();
     await bench.store.redrive({ ids: [id] }, BY);
     await bench.claimOne();
@@ -27,7 +27,7 @@ export const redrivingRules: Rules = {
     expect(acts[0]).not.toHaveProperty('reason');
   },
 
-  async 'gives a job all of its attempts again'(bench) {
+  async 'gives the job maxAttempts new attempts'(bench) {
     const id = await bench.dead({ maxAttempts: 2 });
     await bench.store.redrive({ ids: [id] }, BY);
     for (const wanted of ['ready', 'dead']) {
@@ -36,7 +36,7 @@ export const redrivingRules: Rules = {
     }
   },
 
-  async 'skips what is not dead, and counts it by its state'(bench) {
+  async 'skips jobs that are not dead and counts them by state'(bench) {
     const dead = await bench.dead();
     const completed = await bench.leased();
     await bench.ack(completed);
@@ -44,7 +44,7 @@ export const redrivingRules: Rules = {
     const ready = await bench.add();
     const scheduled = await bench.add({ delayMs: 60_000 });
     const ids = [ready, dead, 'unknown', leased.id, scheduled, completed.id, dead, 'zzzzz-1'];
-    // A job that is named twice counts once.
+    // A duplicate id counts once.
     expect(await bench.store.redrive({ ids }, BY)).toEqual({
       matched: 7,
       done: 1,
@@ -55,7 +55,7 @@ export const redrivingRules: Rules = {
     expect((await bench.job(completed.id)).acts).toEqual([]);
   },
 
-  async 'takes all dead jobs of one queue, or of all'(bench) {
+  async 'can select all dead jobs, optionally of one queue'(bench) {
     const mail = [await bench.dead({ queue: 'mail' }), await bench.dead({ queue: 'mail' })];
     const print = await bench.dead({ queue: 'print' });
     const untouched = await bench.add({ queue: 'mail' });
@@ -73,7 +73,7 @@ export const redrivingRules: Rules = {
     expect((await bench.job(untouched)).acts).toEqual([]);
   },
 
-  async 'does nothing for no ids'(bench) {
+  async 'does nothing for an empty list of ids'(bench) {
     const id = await bench.dead();
     expect(await bench.store.redrive({ ids: [] }, BY)).toEqual({ matched: 0, done: 0, skipped: {} });
     expect(await bench.state(id)).toBe('dead');

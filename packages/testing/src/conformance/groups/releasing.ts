@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Rules } from '../rules.js';
 
 export const releasingRules: Rules = {
-  async 'hands a job back at once and does not count the attempt'(bench) {
+  async 'makes the job ready without counting the attempt'(bench) {
     const job = await bench.leased();
     expect(await bench.release(job)).toBe('ok');
     expect(await bench.job(job.id)).toMatchObject({ state: 'ready', attempts: 0 });
@@ -11,7 +11,7 @@ export const releasingRules: Rules = {
     expect(again.token).not.toBe(job.token);
   },
 
-  async 'never makes a job dead, also on its last attempt'(bench) {
+  async 'never makes a job dead, even on its last attempt'(bench) {
     const job = await bench.leased({ maxAttempts: 1 });
     for (let round = 0; round < 3; round++) {
       const { id, token } = round === 0 ? job : await bench.claimOne();
@@ -20,7 +20,7 @@ export const releasingRules: Rules = {
     expect(await bench.state(job.id)).toBe('ready');
   },
 
-  async 'lets a job wait where it says so'(bench) {
+  async 'schedules the job if delayMs is given'(bench) {
     const job = await bench.leased();
     await bench.release(job, 1000.5);
     const { state, runAtMs, updatedAtMs } = await bench.job(job.id);
@@ -32,7 +32,7 @@ export const releasingRules: Rules = {
     await bench.eventually(async () => expect(await bench.claim()).toMatchObject([{ id: job.id, attempt: 1 }]));
   },
 
-  async 'keeps the attempts that were counted before'(bench) {
+  async 'keeps earlier attempts counted'(bench) {
     const first = await bench.leased();
     await bench.fail(first, 0);
     await bench.eventually(async () => expect(await bench.state(first.id)).toBe('ready'));
@@ -40,7 +40,7 @@ export const releasingRules: Rules = {
     expect(await bench.job(first.id)).toMatchObject({ state: 'ready', attempts: 1 });
   },
 
-  async 'stands in the history'(bench) {
+  async 'appears in the history'(bench) {
     const job = await bench.leased({}, { worker: 'one' });
     await bench.release(job);
     await bench.claimOne({ worker: 'two' });

@@ -4,14 +4,14 @@ import type { Rules } from '../rules.js';
 
 const WAYS = ['closed', 'killed'] as const;
 
-/** What may be read of all jobs; a lease may have ended. */
+/** Reads the details of every job. */
 async function allJobs(bench: Bench) {
   const { rows } = await bench.store.browse({}, { limit: 200 });
   return Promise.all(rows.map(({ id }) => bench.job(id)));
 }
 
 export const reopeningRules: Rules = {
-  async 'finds every job that was answered, as it was'(bench) {
+  async 'restores every acknowledged job unchanged'(bench) {
     for (const way of WAYS) {
       await bench.dead({ queue: way, payload: 'a', priority: 3 });
       await bench.ack(await bench.leased({ queue: way, payload: 'b' }), 'result');
@@ -27,7 +27,7 @@ export const reopeningRules: Rules = {
     }
   },
 
-  async 'finds the acts of operators'(bench) {
+  async 'restores operator actions'(bench) {
     const id = await bench.dead();
     await bench.store.redrive({ ids: [id] }, { actor: 'olga', reason: 'why not' });
     const { acts, attemptLog } = await bench.job(id);
@@ -35,7 +35,7 @@ export const reopeningRules: Rules = {
     expect(await bench.job(id)).toMatchObject({ state: 'ready', attempts: 0, acts, attemptLog });
   },
 
-  async 'finds cancelled jobs, clones, priorities and pauses, and no removed job'(bench) {
+  async 'restores cancellations, clones, priorities, pauses and removals'(bench) {
     const by = { actor: 'olga', reason: 'why not' };
     const [cancelled, moved, removed] = await bench.enqueue({}, {}, {});
     await bench.store.cancel({ ids: [cancelled?.id ?? ''] }, by);
@@ -65,7 +65,7 @@ export const reopeningRules: Rules = {
     expect((await bench.claim()).map(({ payload }) => payload)).toEqual(['2', '3', '1', '4']);
   },
 
-  async 'never gives an id or a token again, and tokens go on growing'(bench) {
+  async 'never reuses an id or token, and tokens keep increasing'(bench) {
     const ids = new Set<string>();
     const tokens: string[] = [];
     for (const way of [...WAYS, ...WAYS]) {
@@ -82,12 +82,12 @@ export const reopeningRules: Rules = {
     expect(tokens.toSorted()).toEqual(tokens);
   },
 
-  async 'gives a leased job to somebody else, and lets no old token do harm'(bench) {
+  async 'makes a leased job claimable again and its old token harmless'(bench) {
     for (const way of WAYS) {
       const ref = refOf(await bench.leased({}, { leaseMs: 500 }));
       await bench.reopen(way);
       const answer = await bench.ack(ref);
-      // Where leases outlive the process that holds them, the ack is good; then nobody else gets the job.
+      // In a store whose leases outlive the process, the ack succeeds and the job does not run again.
       if (answer === 'ok') {
         expect(await bench.state(ref.id)).toBe('completed');
         continue;
@@ -125,7 +125,7 @@ export const reopeningRules: Rules = {
     await bench.eventually(async () => expect(await bench.claim()).toMatchObject([{ id }]));
   },
 
-  async 'says how it found what it opened'(bench) {
+  async 'reports whether the shutdown was clean'(bench) {
     await bench.add();
     await bench.reopen('closed');
     expect((await bench.store.storage()).recovery.kind).toBe('clean');

@@ -10,14 +10,14 @@ const JOBS = [
 ];
 
 export const requestRules: Rules = {
-  async 'a repeated request stores nothing and is answered as the first'({ store }) {
+  async 'a repeated request stores nothing and returns the original result'({ store }) {
     const first = await store.enqueue(JOBS, { requestId: 'one' });
     expect(first.map(({ state }) => state)).toEqual(['ready', 'scheduled']);
     expect(await store.enqueue(structuredClone(JOBS), { requestId: 'one' })).toEqual(first);
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(2);
   },
 
-  async 'requests that are made at once are answered alike'(bench) {
+  async 'concurrent repeats return the same result'(bench) {
     const { store } = bench;
     const again = () => store.enqueue(JOBS, { requestId: 'one' });
     const [plain, first, ...others] = await Promise.all([bench.enqueue({}), again(), again(), again()]);
@@ -26,7 +26,7 @@ export const requestRules: Rules = {
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(3);
   },
 
-  async 'the answer stays what it was, whatever became of the jobs'(bench) {
+  async 'a repeat returns the original result even after the jobs are completed or removed'(bench) {
     const first = await bench.store.enqueue([JOB], { requestId: 'one' });
     await bench.ack(await bench.claimOne());
     expect(await bench.store.enqueue([JOB], { requestId: 'one' })).toEqual(first);
@@ -35,7 +35,7 @@ export const requestRules: Rules = {
     expect((await bench.store.browse({}, { limit: 10 })).rows).toEqual([]);
   },
 
-  async 'other jobs under the same id are refused, and nothing is stored'({ store }) {
+  async 'reusing an id for different jobs is rejected and stores nothing'({ store }) {
     const first = await store.enqueue(JOBS, { requestId: 'one' });
     for (const others of [[JOBS[0]], [...JOBS, JOB], [{ ...JOBS[0], payload: 'c' }, JOBS[1]], JOBS.toReversed()]) {
       const refused = store.enqueue(untyped(others), { requestId: 'one' });
@@ -50,7 +50,7 @@ export const requestRules: Rules = {
     expect(await store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);
   },
 
-  async 'ids that differ in anything are different requests'({ store }) {
+  async 'ids are compared exactly'({ store }) {
     for (const requestId of ['one', 'One', 'one ', 'one\0', 'öne', 'o\u0308ne']) {
       await store.enqueue([JOB], { requestId });
     }
@@ -64,7 +64,7 @@ export const requestRules: Rules = {
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(3);
   },
 
-  async 'an id that cannot be kept is refused by name'({ store }) {
+  async 'an invalid id is rejected'({ store }) {
     const long = 'i'.repeat(STORE_LIMITS.requestIdBytesMax);
     expect(await store.enqueue([JOB], { requestId: long })).toHaveLength(1);
     for (const requestId of ['', `${long}i`, '\ud800', 7, null]) {
@@ -75,12 +75,12 @@ export const requestRules: Rules = {
     expect((await store.browse({}, { limit: 10 })).rows).toHaveLength(1);
   },
 
-  async 'a refused call leaves its id free'({ store }) {
+  async 'a rejected call does not use up its id'({ store }) {
     await expect(store.enqueue([untyped({ ...JOB, priority: -1 })], { requestId: 'one' })).rejects.toThrow();
     expect(await store.enqueue([JOB], { requestId: 'one' })).toHaveLength(1);
   },
 
-  async 'an id is free again after a day'(bench) {
+  async 'an id can be reused after a day'(bench) {
     const { clock } = bench;
     const [first] = await bench.store.enqueue([JOB], { requestId: 'one' });
     clock.setWall(STORE_LIMITS.requestKeptMs - 1);
@@ -91,7 +91,7 @@ export const requestRules: Rules = {
     expect(await bench.store.enqueue([{ ...JOB, payload: 'new' }], { requestId: 'one' })).toEqual([second]);
   },
 
-  async 'a repeat is known after an end of the store, of whatever kind'(bench) {
+  async 'a repeat is recognized after a crash or a clean restart'(bench) {
     const first = await bench.store.enqueue(JOBS, { requestId: 'one' });
     await bench.reopen('killed');
     expect(await bench.store.enqueue(JOBS, { requestId: 'one' })).toEqual(first);

@@ -5,7 +5,7 @@ import type { Rules } from '../rules.js';
 
 const BY = { actor: 'olga' };
 
-/** A job that came to its end. @returns its id */
+/** Creates a finished job and returns its id. */
 type End = (bench: Bench, job: Partial<NewJob>) => Promise<string>;
 
 const ENDS: Readonly<Record<'completed' | 'cancelled' | 'dead', End>> = {
@@ -30,7 +30,7 @@ async function knownOf(bench: Bench, ids: readonly string[]): Promise<boolean[]>
 }
 
 export const retentionRules: Rules = {
-  async 'keeps the last jobs that ended, of each state and queue so many'(bench) {
+  async 'retains the newest jobs up to the count limit of each queue and state'(bench) {
     bench.needsRetention();
     for (const [state, end] of ALL) {
       const ids: string[] = [];
@@ -43,7 +43,7 @@ export const retentionRules: Rules = {
     expect(await bench.state(other)).toBe('dead');
   },
 
-  async 'says until when a job is kept, and forgets it then, by itself'(bench) {
+  async 'reports keptUntilMs and deletes the job then'(bench) {
     bench.needsRetention();
     const ids: string[] = [];
     for (const [state, end] of ALL) {
@@ -58,7 +58,7 @@ export const retentionRules: Rules = {
     await bench.eventually(async () => expect(await knownOf(bench, ids)).toEqual([false, false, false]));
   },
 
-  async 'of a waiting job nobody says until when it is kept'(bench) {
+  async 'does not apply to unfinished jobs'(bench) {
     bench.needsRetention();
     const id = await bench.add({ queue: 'keeps a second' });
     expect(await bench.job(id)).not.toHaveProperty('keptUntilMs');
@@ -68,7 +68,7 @@ export const retentionRules: Rules = {
     expect(await bench.job(id)).not.toHaveProperty('keptUntilMs');
   },
 
-  async 'keeps so many bytes of payloads and results'(bench) {
+  async 'enforces the byte limit on payloads and results'(bench) {
     bench.needsRetention();
     for (const [state, end] of ALL) {
       const ids: string[] = [];
@@ -82,7 +82,7 @@ export const retentionRules: Rules = {
     await bench.eventually(async () => expect(await bench.state(job.id)).toBeUndefined());
   },
 
-  async 'a dead job that was redriven is not forgotten, and counts anew when it dies again'(bench) {
+  async 'retains a redriven job, and restarts its age if it dies again'(bench) {
     bench.needsRetention();
     const queue = 'keeps a second';
     const id = await bench.dead({ queue });
@@ -96,7 +96,7 @@ export const retentionRules: Rules = {
     await bench.eventually(async () => expect(await bench.state(id)).toBeUndefined());
   },
 
-  async 'what was forgotten stays so, and what is due while nobody has the store open is forgotten then'(bench) {
+  async 'keeps jobs deleted across a restart, and deletes those that aged out in between'(bench) {
     bench.needsRetention();
     for (const how of ['closed', 'killed'] as const) {
       const gone = await bench.dead({ queue: 'keeps a second' });

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { type Bench, present } from '../bench.js';
 import type { Rules } from '../rules.js';
 
-/** All ids that a search finds, oldest first, and how many jobs it looked at. */
+/** Runs a search to its end. Returns the matching ids, oldest first, and the number of jobs scanned. */
 async function search(bench: Bench, filter: JobFilter, scanMax = 1000, limit = 3) {
   const ids: string[] = [];
   let scanned = 0;
@@ -31,7 +31,7 @@ async function deadOf(bench: Bench, error: { class: string; message: string }, q
 }
 
 export const searchingRules: Rules = {
-  async 'finds a job by its id, or by how it begins'(bench) {
+  async 'finds jobs by id or id prefix'(bench) {
     const ids = (await bench.enqueue({}, {}, {})).map(({ id }) => id);
     const [first] = ids;
     expect(await found(bench, { id: present(first) })).toEqual([first]);
@@ -39,7 +39,7 @@ export const searchingRules: Rules = {
     expect(await found(bench, { id: 'nothing like it' })).toEqual([]);
   },
 
-  async 'finds dead jobs and those that wait for a retry by class and text of their last error'(bench) {
+  async 'finds dead and retrying jobs by the class and text of their last error'(bench) {
     const typed = await deadOf(bench, { class: 'TypeError', message: 'Mailbox 7 is full' });
     const ranged = await deadOf(bench, { class: 'RangeError', message: 'too far' });
     const retrying = await bench.leased();
@@ -83,7 +83,7 @@ export const searchingRules: Rules = {
     expect(await by('user.constructor', '42')).toEqual([]);
   },
 
-  async 'looks at so many jobs and goes on there, and finds each once'(bench) {
+  async 'scans at most scanMax jobs per page and finds each match once'(bench) {
     const ids: string[] = [];
     for (let n = 0; n < 24; n++) ids.push(await bench.add({ payload: JSON.stringify({ odd: n % 3 === 0 }) }));
     const wanted = ids.filter((_, n) => n % 3 === 0);
@@ -100,7 +100,7 @@ export const searchingRules: Rules = {
     expect(whole.scan).toEqual({ scanned: 24, exhausted: true });
   },
 
-  async 'neither skips nor repeats what did not change while others come and go'(bench) {
+  async 'neither skips nor repeats unchanged jobs during concurrent changes'(bench) {
     const ids = (await bench.enqueue(...Array.from({ length: 20 }, () => ({})))).map(({ id }) => id);
     const moving = new Set((await bench.claim({ limit: 6 })).map(({ id }) => id));
     const seen: string[] = [];
@@ -120,7 +120,7 @@ export const searchingRules: Rules = {
     expect(still(seen)).toEqual(still(ids));
   },
 
-  async 'shows and finds jobs of its own queues only by name'(bench) {
+  async 'includes internal queues only if the filter names them'(bench) {
     const own = await bench.add({ queue: 'holdfast.notes' });
     const other = await bench.add();
     const rows = (await bench.store.browse({}, { limit: 10 })).rows.map(({ id }) => id);
@@ -133,7 +133,7 @@ export const searchingRules: Rules = {
     expect(await bench.state(own)).toBe('ready');
   },
 
-  async 'says how many are handed out before a job'(bench) {
+  async 'reports how many jobs are ahead of a ready job'(bench) {
     const last = await bench.add({ priority: 9 });
     await bench.add({ queue: 'print' });
     await bench.enqueue({ priority: 1, name: 'bounce' }, { priority: 9 }, { priority: 0 });
@@ -143,9 +143,9 @@ export const searchingRules: Rules = {
     expect(await bench.job((await bench.leased({ queue: 'video' })).id)).not.toHaveProperty('ahead');
   },
 
-  async 'knows who claims'(bench) {
+  async 'lists the workers that have claimed'(bench) {
     const workers = bench.store.workers?.bind(bench.store);
-    if (workers === undefined) return bench.skip('does not know its workers');
+    if (workers === undefined) return bench.skip('does not support workers');
     await bench.leased({}, { worker: 'w2', limit: 1 });
     await bench.claim({ queues: ['print'], worker: 'w1', limit: 7, names: ['a', 'b'] });
     const seen = await workers();
@@ -158,7 +158,7 @@ export const searchingRules: Rules = {
 
   async 'reports the free slots of a worker as its concurrency minus its running jobs'(bench) {
     const workers = bench.store.workers?.bind(bench.store);
-    if (workers === undefined) return bench.skip('does not know its workers');
+    if (workers === undefined) return bench.skip('does not support workers');
     await bench.enqueue({}, {}, {});
     const worker = { worker: 'w1', concurrency: 3 };
     const first = await bench.claim({ ...worker, limit: 2 });

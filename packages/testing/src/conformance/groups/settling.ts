@@ -5,10 +5,10 @@ import type { Rules } from '../rules.js';
 
 type Settle = (bench: Bench, refs: readonly LeaseRef[]) => Promise<SettleResult[]>;
 
-/** Every call that speaks of a lease, in a form that leaves no doubt that it was applied. */
+/** Each call that takes a lease, with arguments whose effect is easy to detect. */
 const settleCalls: Readonly<Record<string, Settle>> = {
   ack: ({ store }, refs) => store.ack(refs),
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
   fail: ({ store }, refs) => store.fail(refs.map((ref) => ({ ...ref, error: FAILURE, then: 'dead' as const }))),
   release: ({ store }, refs) => store.release(refs),
   extend: ({ store }, refs) => store.extend(refs.map((ref) => ({ ...ref, leaseMs: 60_000 }))),
@@ -16,9 +16,9 @@ const settleCalls: Readonly<Record<string, Settle>> = {
 
 const UNKNOWN = ['unknown', '', '1', 'zzzzz-1', "'; drop table jobs; --", '\u0000', 'é'.repeat(300)];
 
-/** How a lease can end; afterwards its token is worth nothing. */
+/** Ways to end a lease. Each makes its token stale. */
 const endings: Readonly<Record<string, (bench: Bench, ref: LeaseRef) => Promise<unknown>>> = {
-  // Long enough that the job does not come back while the others are looked at.
+  // A long delay keeps the job from becoming ready during the test.
   fail: (bench, ref) => bench.fail(ref, 60_000),
   death: (bench, ref) => bench.fail(ref, 'dead'),
   release: (bench, ref) => bench.release(ref),
@@ -34,7 +34,7 @@ async function settleWith(bench: Bench, call: string, refs: readonly LeaseRef[])
 }
 
 export const settlingRules: Rules = {
-  async 'answers missing for jobs that it does not know, whatever their ids look like'(bench) {
+  async 'returns missing for any unknown id'(bench) {
     for (const call of Object.keys(settleCalls)) {
       const answers = await settleWith(
         bench,
@@ -45,7 +45,7 @@ export const settlingRules: Rules = {
     }
   },
 
-  async 'answers stale for every token but that of the live lease, and changes nothing'(bench) {
+  async 'returns stale and changes nothing for a wrong token'(bench) {
     const { id, token } = await bench.leased({}, { leaseMs: 60_000 });
     const before = (await bench.job(id)).attemptLog;
     for (const call of Object.keys(settleCalls)) {
@@ -59,7 +59,7 @@ export const settlingRules: Rules = {
     expect(await bench.ack({ id, token })).toBe('ok');
   },
 
-  async 'answers stale for a lease that has ended, however it did'(bench) {
+  async 'returns stale for a lease that has ended'(bench) {
     for (const [how, end] of Object.entries(endings)) {
       const ref = refOf(await bench.leased());
       await end(bench, ref);
@@ -72,7 +72,7 @@ export const settlingRules: Rules = {
     }
   },
 
-  async 'answers stale to all but the same ack once a job is completed'(bench) {
+  async 'returns stale for a completed job, except to a repeat of its ack'(bench) {
     const ref = refOf(await bench.leased());
     await bench.ack(ref);
     for (const call of ['fail', 'release', 'extend'])
@@ -81,7 +81,7 @@ export const settlingRules: Rules = {
     expect(await bench.state(ref.id)).toBe('completed');
   },
 
-  async 'answers ok to a repeated ack, and keeps the first result'(bench) {
+  async 'returns ok for a repeated ack and keeps the first result'(bench) {
     const ref = refOf(await bench.leased());
     expect(await bench.ack(ref, 'first')).toBe('ok');
     const { updatedAtMs } = await bench.job(ref.id);
@@ -92,7 +92,7 @@ export const settlingRules: Rules = {
     expect((await bench.store.metrics()).totals.completed).toBe(1);
   },
 
-  async 'answers ok twice to an ack that stands twice in a call, and completes once'(bench) {
+  async 'returns ok for both copies of an ack in one call, and completes the job once'(bench) {
     const ref = refOf(await bench.leased());
     expect(
       await bench.store.ack([
@@ -112,7 +112,7 @@ export const settlingRules: Rules = {
     }
   },
 
-  async 'answers each item of a mixed call, in input order'(bench) {
+  async 'returns one result per item, in input order'(bench) {
     for (const call of Object.keys(settleCalls)) {
       await bench.enqueue({}, {}, {});
       const [one, two, three] = (await bench.claim()).map(refOf);
@@ -125,11 +125,11 @@ export const settlingRules: Rules = {
     }
   },
 
-  async 'answers nothing for no items'(bench) {
+  async 'accepts an empty list'(bench) {
     for (const call of Object.keys(settleCalls)) expect(await settleWith(bench, call, []), call).toEqual([]);
   },
 
-  async 'keeps a result as it was, text or bytes or none'(bench) {
+  async 'stores a string, binary or absent result unchanged'(bench) {
     await bench.enqueue({}, {}, {});
     const [one, two, three] = (await bench.claim()).map(refOf);
     const bytes = Uint8Array.of(0, 255, 128);
@@ -140,7 +140,7 @@ export const settlingRules: Rules = {
     expect(await bench.job(present(three).id)).not.toHaveProperty('result');
   },
 
-  async 'keeps that a result was lost, apart from one that is empty and from none'(bench) {
+  async 'distinguishes a lost result from an empty or absent one'(bench) {
     await bench.enqueue({}, {}, {}, {});
     const refs = (await bench.claim()).map(refOf);
     const [empty, lost, none, alone] = refs;
@@ -156,7 +156,7 @@ export const settlingRules: Rules = {
     ]);
   },
 
-  async 'notes when and by whom an attempt was completed'(bench) {
+  async 'records the worker and end time of a completed attempt'(bench) {
     const job = await bench.leased({}, { worker: 'worker-7' });
     await bench.time.advance(100);
     await bench.ack(job);

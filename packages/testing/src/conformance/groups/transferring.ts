@@ -6,7 +6,7 @@ import type { Rules } from '../rules.js';
 const BY = { actor: 'olga', reason: 'mail is slow today' };
 
 function transfer(bench: Bench, selection: Selection, queue: string, by: ActionOrigin = BY) {
-  const call = bench.store.transfer?.bind(bench.store) ?? bench.skip('moves no job to another queue');
+  const call = bench.store.transfer?.bind(bench.store) ?? bench.skip('does not support transfer');
   return call(selection, queue, by);
 }
 
@@ -15,7 +15,7 @@ async function countsOf(bench: Bench, name: string) {
 }
 
 export const transferringRules: Rules = {
-  async 'takes jobs that wait to a queue that need not be there, as they are, and shows who did it'(bench) {
+  async 'moves waiting jobs unchanged to a new queue and records the actor'(bench) {
     const ready = await bench.add({ payload: 'first', priority: 3, name: 'send' });
     const later = await bench.add({ delayMs: 60_000 });
     const before = await bench.job(ready);
@@ -31,7 +31,7 @@ export const transferringRules: Rules = {
     expect(await bench.claim({ queues: ['bulk'] })).toMatchObject([{ id: ready, queue: 'bulk', payload: 'first' }]);
   },
 
-  async 'leaves alone what is leased or over, and what is there already'(bench) {
+  async 'skips jobs that are leased, finished or already in the target queue'(bench) {
     const leased = await bench.leased();
     const dead = await bench.dead();
     const there = await bench.add({ queue: 'bulk' });
@@ -41,7 +41,7 @@ export const transferringRules: Rules = {
     expect(await bench.ack(refOf(leased))).toBe('ok');
   },
 
-  async 'takes all jobs in one state'(bench) {
+  async 'can select all jobs in a state'(bench) {
     await bench.enqueue({}, {}, { delayMs: 60_000 });
     const outcome = await transfer(bench, { all: { state: 'ready', queue: 'mail' } }, 'bulk');
     expect(outcome).toEqual({ matched: 2, done: 2, skipped: {} });
@@ -49,7 +49,7 @@ export const transferringRules: Rules = {
     expect(await countsOf(bench, 'mail')).toMatchObject({ ready: 0, scheduled: 1 });
   },
 
-  async 'keeps their place: by priority, then by age, among those that are there'(bench) {
+  async 'orders jobs in the target queue by priority, then age'(bench) {
     const old = await bench.add();
     await bench.time.advance(5);
     const there = await bench.add({ queue: 'bulk' });
@@ -59,7 +59,7 @@ export const transferringRules: Rules = {
     expect((await bench.claim({ queues: ['bulk'] })).map(({ id }) => id)).toEqual([first, old, there]);
   },
 
-  async 'wakes a claim that waits there'(bench) {
+  async 'wakes a claim that is waiting on the target queue'(bench) {
     const id = await bench.add();
     const waiting = bench.claim({ queues: ['bulk'], waitMs: 10_000 });
     await bench.time.settle();
@@ -67,7 +67,7 @@ export const transferringRules: Rules = {
     expect(await waiting).toMatchObject([{ id, attempt: 1 }]);
   },
 
-  async 'keeps the attempts of a job that waits for a retry'(bench) {
+  async 'keeps the attempts of a retrying job'(bench) {
     const job = await bench.leased();
     await bench.fail(job, 60_000);
     const { attemptLog } = await bench.job(job.id);
@@ -80,7 +80,7 @@ export const transferringRules: Rules = {
     ]);
   },
 
-  async 'lets the pause of the queue count that the job is in'(bench) {
+  async 'applies the pause of the target queue, not the source'(bench) {
     const id = await bench.add();
     await bench.store.pause('mail', BY);
     await transfer(bench, { ids: [id] }, 'bulk');
@@ -91,7 +91,7 @@ export const transferringRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'gives up the key of a job, in both queues'(bench) {
+  async 'releases the dedupe key without taking it in the target queue'(bench) {
     const enqueue = async (queue: string) =>
       (await bench.store.enqueue([{ ...JOB, queue, dedupe: { key: 'cart', forMs: 60_000 } }]))[0];
     const moved = await enqueue('mail');
@@ -104,7 +104,7 @@ export const transferringRules: Rules = {
     expect(await enqueue('mail')).toMatchObject({ id: inMail?.id, outcome: 'duplicate' });
   },
 
-  async 'holds when the store is opened anew'(bench) {
+  async 'survives a crash'(bench) {
     const [moved, back] = [await bench.add(), await bench.add()];
     await transfer(bench, { ids: [moved, back] }, 'bulk');
     await transfer(bench, { ids: [back] }, 'mail');
@@ -116,7 +116,7 @@ export const transferringRules: Rules = {
     expect(await bench.claim({ queues: ['bulk'] })).toMatchObject([{ id: moved }]);
   },
 
-  async 'refuses a queue that is none'(bench) {
+  async 'rejects an invalid queue name'(bench) {
     for (const queue of ['', 'q'.repeat(101)]) {
       const error = await transfer(bench, { ids: [] }, queue).catch((thrown: unknown) => thrown);
       expect(error).toBeInstanceOf(InvalidArgumentError);

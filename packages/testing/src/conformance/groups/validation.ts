@@ -12,7 +12,7 @@ import type { Rules } from '../rules.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 
-/** What makes a job impossible to store, with the field that the error has to name. */
+/** Invalid jobs, each with the field that the error must name. */
 const badJobs: readonly (readonly [string, unknown])[] = [
   ['job', null],
   ['job', 'send'],
@@ -75,7 +75,7 @@ const badJobs: readonly (readonly [string, unknown])[] = [
   ['backoff.name', { backoff: { kind: 'named', name: 'n'.repeat(101) } }],
 ];
 
-/** What makes a claim impossible, with the argument that the error has to name. */
+/** Invalid claims, each with the argument that the error must name. */
 const badClaims: readonly (readonly [string, unknown])[] = [
   ['claim.queues', { queues: [] }],
   ['claim.queues', { queues: 'mail' }],
@@ -95,7 +95,7 @@ const badClaims: readonly (readonly [string, unknown])[] = [
   ['claim.signal', { signal: { aborted: false } }],
 ];
 
-/** Calls of operators that cannot be answered. */
+/** Invalid queries and actions, each with the argument that the error must name. */
 const badReads: readonly (readonly [string, (store: JobStore) => Promise<unknown>])[] = [
   ['id', (store) => store.job(untyped(7))],
   ['page.limit', (store) => store.browse({}, { limit: 0 })],
@@ -124,7 +124,7 @@ const badReads: readonly (readonly [string, (store: JobStore) => Promise<unknown
 ];
 
 async function refused(call: () => Promise<unknown>): Promise<unknown> {
-  // A refusal is a rejected promise: nobody has to catch twice.
+  // Deliberately not in a try block: a store must reject the promise, not throw synchronously.
   const answer = call();
   return answer.then(
     () => undefined,
@@ -133,7 +133,7 @@ async function refused(call: () => Promise<unknown>): Promise<unknown> {
 }
 
 export const validationRules: Rules = {
-  async 'refuses a job that cannot be stored, names it and its field, and stores none of its call'({ store }) {
+  async 'rejects an invalid job, names its index and field, and stores nothing'({ store }) {
     for (const [field, change] of badJobs) {
       const bad = typeof change === 'object' && change !== null ? { ...JOB, ...change } : change;
       const error = await refused(() => store.enqueue([JOB, untyped<NewJob>(bad), JOB]));
@@ -144,7 +144,7 @@ export const validationRules: Rules = {
     expect((await store.browse({}, { limit: 1 })).total.value).toBe(0);
   },
 
-  async 'refuses a payload above its limit and takes one of exactly that size'({ store }) {
+  async 'accepts a payload at the size limit and rejects a larger one'({ store }) {
     const { payloadBytesMax } = store.capabilities;
     for (const payload of ['x'.repeat(payloadBytesMax + 1), new Uint8Array(payloadBytesMax + 1)]) {
       const error = await refused(() => store.enqueue([{ ...JOB, payload }]));
@@ -154,7 +154,7 @@ export const validationRules: Rules = {
     expect((await store.job(answer?.id ?? ''))?.payloadBytes).toBe(payloadBytesMax);
   },
 
-  async 'refuses more jobs in a call than it says, and what is no list'({ store }) {
+  async 'rejects too many jobs, and an argument that is not an array'({ store }) {
     const jobs = Array.from({ length: store.capabilities.enqueueJobsMax + 1 }, () => JOB);
     const tooMany = await refused(() => store.enqueue(jobs));
     expect(tooMany).toMatchObject({ code: 'INVALID_ARGUMENT', argument: 'enqueue.jobs.length' });
@@ -162,7 +162,7 @@ export const validationRules: Rules = {
     expect(noList).toMatchObject({ code: 'INVALID_ARGUMENT', argument: 'enqueue.jobs' });
   },
 
-  async 'refuses a claim that can never work'({ store }) {
+  async 'rejects an invalid claim'({ store }) {
     for (const [argument, change] of badClaims) {
       const error = await refused(() => store.claim(untyped<ClaimRequest>({ ...CLAIM, ...untyped<object>(change) })));
       expect(error, argument).toBeInstanceOf(InvalidArgumentError);
@@ -170,7 +170,7 @@ export const validationRules: Rules = {
     }
   },
 
-  async 'refuses a settling call for one impossible item, and settles none of it'(bench) {
+  async 'rejects a whole settle call if one item is invalid'(bench) {
     const { store } = bench;
     const ref = refOf(await bench.leased());
     const bad: readonly (readonly [string, () => Promise<unknown>])[] = [
@@ -199,7 +199,7 @@ export const validationRules: Rules = {
     expect(await bench.ack(ref)).toBe('ok');
   },
 
-  async 'refuses a transaction that is none, or that it can take no part in'(bench) {
+  async 'rejects an invalid or unsupported transaction'(bench) {
     const transaction = untyped<never>({});
     const refused = { code: 'INVALID_ARGUMENT', outcome: 'rejected' };
     const enqueued = bench.store.enqueue([JOB], { transaction });
@@ -211,7 +211,7 @@ export const validationRules: Rules = {
     expect((await bench.store.browse({}, { limit: 10 })).rows).toHaveLength(1);
   },
 
-  async 'refuses a question that has no answer'({ store }) {
+  async 'rejects invalid queries and actions'({ store }) {
     for (const [argument, call] of badReads) {
       const error = await refused(() => call(store));
       expect(error, argument).toMatchObject({ code: 'INVALID_ARGUMENT', outcome: 'rejected', argument });
@@ -220,6 +220,6 @@ export const validationRules: Rules = {
 };
 
 function failOf(ref: { id: string; token: string }, ending: 'dead' | { readonly retryInMs: number }) {
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
   return { ...ref, error: { class: 'E', message: 'm' }, then: ending };
 }

@@ -5,7 +5,7 @@ import type { Rules } from '../rules.js';
 
 const WAIT_MS = 10_000;
 
-/** A claim that is under way, and whether it was answered. */
+/** Starts a claim that has to wait, and tracks whether it has resolved. */
 async function waitingClaim(bench: Bench, request: Parameters<Bench['claim']>[0] = {}) {
   const waiting: { answered: boolean; answer: Promise<LeasedJob[]> } = {
     answered: false,
@@ -18,7 +18,7 @@ async function waitingClaim(bench: Bench, request: Parameters<Bench['claim']>[0]
   return waiting;
 }
 
-/** Something that makes the one job of the queue ready while a claim waits for it. */
+/** Starts a waiting claim, calls `makeReady`, and returns the job that the claim receives. */
 async function wokenBy(bench: Bench, makeReady: () => Promise<unknown>, advanceMs = 0): Promise<LeasedJob> {
   const waiting = await waitingClaim(bench);
   await makeReady();
@@ -30,12 +30,12 @@ async function wokenBy(bench: Bench, makeReady: () => Promise<unknown>, advanceM
 }
 
 export const waitingRules: Rules = {
-  async 'is not needed when something is ready'(bench) {
+  async 'returns immediately if a job is ready'(bench) {
     const id = await bench.add();
     expect(await bench.claim({ waitMs: WAIT_MS })).toMatchObject([{ id }]);
   },
 
-  async 'ends with nothing after its time, not before'(bench) {
+  async 'returns an empty list after waitMs, not before'(bench) {
     const waiting = await waitingClaim(bench, { waitMs: 1000 });
     await bench.time.advance(1000 - bench.time.graceMs);
     expect(waiting.answered).toBe(false);
@@ -44,38 +44,38 @@ export const waitingRules: Rules = {
     expect(await waiting.answer).toEqual([]);
   },
 
-  async 'ends with a job that is enqueued'(bench) {
+  async 'receives a newly enqueued job'(bench) {
     const job = await wokenBy(bench, () => bench.enqueue({ payload: 'late' }));
     expect(job).toMatchObject({ payload: 'late', attempt: 1 });
   },
 
-  async 'ends with a job that becomes due'(bench) {
+  async 'receives a job that becomes due'(bench) {
     await bench.add({ delayMs: 800 });
     await wokenBy(bench, async () => {}, 800);
   },
 
-  async 'ends with a job that is handed back'(bench) {
+  async 'receives a released job'(bench) {
     const leased = await bench.leased();
     expect(await wokenBy(bench, () => bench.release(leased))).toMatchObject({ id: leased.id, attempt: 1 });
   },
 
-  async 'ends with a job that is tried again'(bench) {
+  async 'receives a retried job'(bench) {
     const leased = await bench.leased();
     expect(await wokenBy(bench, () => bench.fail(leased, 400), 400)).toMatchObject({ id: leased.id, attempt: 2 });
   },
 
-  async 'ends with a job whose lease ran out'(bench) {
+  async 'receives a job whose lease expired'(bench) {
     const backoff = { kind: 'fixed', baseMs: 0, maxMs: 0, jitter: 'none' } as const;
     const leased = await bench.leased({ backoff }, { leaseMs: 500 });
     expect(await wokenBy(bench, async () => {}, 500)).toMatchObject({ id: leased.id, attempt: 2 });
   },
 
-  async 'ends with a job that is redriven'(bench) {
+  async 'receives a redriven job'(bench) {
     const id = await bench.dead();
     expect(await wokenBy(bench, () => bench.store.redrive({ ids: [id] }, { actor: 'olga' }))).toMatchObject({ id });
   },
 
-  async 'goes on past jobs of other queues and names'(bench) {
+  async 'ignores jobs of other queues and names'(bench) {
     const waiting = await waitingClaim(bench, { names: ['send'] });
     await bench.enqueue({ queue: 'print' }, { name: 'bounce' });
     await bench.time.settle();
@@ -84,7 +84,7 @@ export const waitingRules: Rules = {
     expect(await waiting.answer).toMatchObject([{ id }]);
   },
 
-  async 'gives each of many who wait a job of their own'(bench) {
+  async 'never receives the same job as another waiting claim'(bench) {
     const waiting = await Promise.all(Array.from({ length: 5 }, () => waitingClaim(bench, { limit: 1 })));
     await bench.enqueue({}, {}, {}, {}, {});
     const jobs = (await Promise.all(waiting.map(({ answer }) => answer))).flat();
@@ -92,7 +92,7 @@ export const waitingRules: Rules = {
     expect(await bench.claim()).toEqual([]);
   },
 
-  async 'takes no more than its limit, and leaves the rest'(bench) {
+  async 'takes at most limit jobs'(bench) {
     const waiting = await waitingClaim(bench, { limit: 2 });
     await bench.enqueue({}, {}, {});
     const got = (await waiting.answer).length;
@@ -101,7 +101,7 @@ export const waitingRules: Rules = {
     expect(await bench.claim()).toHaveLength(3 - got);
   },
 
-  async 'ends with nothing when it is aborted'(bench) {
+  async 'returns an empty list when it is aborted'(bench) {
     const controller = new AbortController();
     const waiting = await waitingClaim(bench, { signal: controller.signal });
     controller.abort();
@@ -111,13 +111,13 @@ export const waitingRules: Rules = {
     expect(await bench.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
   },
 
-  async 'does not begin when it is aborted before'(bench) {
+  async 'leases nothing if its signal is already aborted'(bench) {
     const id = await bench.add();
     expect(await bench.claim({ waitMs: WAIT_MS, signal: AbortSignal.abort() })).toEqual([]);
     expect(await bench.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
   },
 
-  async 'loses no job when a job and the abort come together'(bench) {
+  async 'loses no job if an enqueue races with the abort'(bench) {
     const controller = new AbortController();
     const waiting = await waitingClaim(bench, { signal: controller.signal });
     const enqueued = bench.add();
@@ -131,7 +131,7 @@ export const waitingRules: Rules = {
     }
   },
 
-  async 'hands back uncounted what an aborted claim had leased'(bench) {
+  async 'releases the jobs that it had leased when aborted, without counting an attempt'(bench) {
     const id = await bench.add();
     const controller = new AbortController();
     const claiming = bench.claim({ signal: controller.signal });
@@ -140,7 +140,7 @@ export const waitingRules: Rules = {
     await bench.eventually(async () => expect(await bench.job(id)).toMatchObject({ state: 'ready', attempts: 0 }));
   },
 
-  async 'ends with nothing when the store is closed'(bench) {
+  async 'returns an empty list when the store is closed'(bench) {
     const waiting = await waitingClaim(bench);
     await bench.store.close();
     expect(await waiting.answer).toEqual([]);

@@ -1,0 +1,84 @@
+/** The status of queues, leases and workers, as a store reports it. */
+
+import type { JobId, JobState, LeaseToken, WorkerName } from './job.js';
+
+export interface QueueSummary {
+  readonly name: string;
+  readonly counts: Readonly<Record<JobState, number>>;
+  /** How many of the scheduled jobs are waiting for a retry. */
+  readonly retrying: number;
+  /** When the longest-waiting ready job became ready. Absent if none is ready. */
+  readonly oldestReadyAtMs?: number;
+  /**
+   * Job counts per interval of `stepMs`, starting at `fromMs`. For the time before it was opened, a log store counts
+   * only records that survived compaction.
+   */
+  readonly throughput: QueueThroughput;
+  /** Present while the queue is paused. */
+  readonly paused?: QueuePause;
+}
+
+/** The details of a queue's pause. */
+export interface QueuePause {
+  /** When the pause began. Pausing again does not change it. */
+  readonly sinceMs: number;
+  /** When the queue resumes automatically. Absent for an indefinite pause. */
+  readonly untilMs?: number;
+  readonly actor: string;
+  readonly reason?: string;
+}
+
+export interface QueueThroughput {
+  readonly fromMs: number;
+  readonly stepMs: number;
+  readonly enqueued: readonly number[];
+  readonly completed: readonly number[];
+  /** Attempts that failed, lost their lease or were interrupted by a crash. */
+  readonly failed: readonly number[];
+}
+
+export interface LeaseRow {
+  readonly id: JobId;
+  readonly queue: string;
+  readonly name: string;
+  readonly worker: WorkerName;
+  readonly attempt: number;
+  readonly maxAttempts: number | null;
+  readonly token: LeaseToken;
+  readonly leasedAtMs: number;
+  readonly leaseMs: number;
+  /** The time left on the lease when the row was read. Negative if the lease is overdue. */
+  readonly remainingMs: number;
+  readonly extensions: number;
+  /** The latest progress reported by the handler, as JSON. */
+  readonly progress?: string;
+}
+
+export interface LeaseExpiry {
+  readonly id: JobId;
+  readonly queue: string;
+  readonly name: string;
+  readonly worker: WorkerName;
+  readonly attempt: number;
+  readonly atMs: number;
+  /** How long after its deadline the store expired the lease. */
+  readonly lateMs: number;
+  readonly then: 'scheduled' | 'dead';
+}
+
+/** A worker that recently claimed jobs or holds leases. */
+export interface WorkerSummary {
+  readonly name: WorkerName;
+  /** The queues that it claimed from in the last few minutes. */
+  readonly queues: readonly string[];
+  /** The job names that it claims. Absent if it claims all names. */
+  readonly names?: readonly string[];
+  /** The number of jobs that it has leased. */
+  readonly busy: number;
+  /** Its concurrency minus `busy`, at least 0. */
+  readonly free: number;
+  /** Whether one of its claims is currently waiting for jobs. */
+  readonly waiting: boolean;
+  /** When it last claimed a job, or extended or settled a lease. */
+  readonly lastSeenAtMs: number;
+}

@@ -1,0 +1,24 @@
+/** A `viewer` can read, an `operator` can also act on jobs and queues, and an `admin` can do everything. */
+export type AdminRole = 'viewer' | 'operator' | 'admin';
+
+/** Every response includes the server's time, so that ages and countdowns do not depend on the browser's clock. */
+export interface ServerTime {
+  readonly serverTimeMs: number;
+}
+
+/**
+ * The body of every error response: RFC 9457 problem details, with a stable code and a request id that also appears in
+ * the server's log.
+ */
+export interface Problem {
+  readonly type: string;
+  readonly title: string;
+  readonly status: number;
+  readonly detail: string;
+  readonly code: string;
+  readonly requestId: string;
+  /** The invalid query parameter or body field of a 400 response, such as `limit` or `ids.3`. */
+  readonly field?: string;
+  /** How long to wait before retrying, in a 429 response. */
+  readonly retryAfterMs?: number;
+}
