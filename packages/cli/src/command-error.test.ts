@@ -49,6 +49,6 @@ describe('toCommandError', () => {
   it('does not ask to look at the URL of a database that had answered', () => {
     const lost = toCommandError(new MoveInterruptedError('db:5432/app', 'It is gone.', driverError('ECONNREFUSED')));
     expect(lost).toMatchObject({ exitCode: 3, message: 'db:5432/app was lost while it was moved. It is gone.' });
-    expect(lost?.nextStep).toMatch(/^Move again once it answers/);
+    expect(lost?.nextStep).toMatch(/^Run the move again when the store is reachable/);
   });
 });

@@ -332,7 +332,7 @@ export class StoreRun<Transaction> {
 
   #tellCancelled(leases: readonly LeaseKey[]): void {
     const refs = leases.map(({ number, token }) => ({ id: this.#names.id(number), token: tokenText(token) }));
-    if (refs.length > 0) this.#cancelled.tell(refs);
+    if (refs.length > 0) this.#cancelled.emit(refs);
   }
 
   #leasedJob(row: ClaimRow, leaseMs: number): LeasedJob {

@@ -350,7 +350,7 @@ export class LogStoreClient implements LogStore {
 
   #readNotice(notice: EngineNotice): { readonly full: string | undefined } | undefined {
     if ('full' in notice) return notice;
-    this.#cancelled.tell(readLeases(notice.cancelled, this.#storeTag));
+    this.#cancelled.emit(readLeases(notice.cancelled, this.#storeTag));
     return undefined;
   }
 

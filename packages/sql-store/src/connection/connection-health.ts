@@ -20,7 +20,7 @@ export class ConnectionHealth {
   readonly reached = (error: unknown): void => {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
     this.#problem = error === undefined ? undefined : this.#detailOf(error);
-    if (error !== undefined) this.failures.tell(error);
+    if (error !== undefined) this.failures.emit(error);
   };
 
   /**

@@ -14,7 +14,7 @@ export class HealthReport {
 
   change(next: Omit<StoreHealth, 'reopened'> & { readonly reopened?: number }): void {
     this.#health = { reopened: this.#health.reopened, ...next };
-    this.#listeners.tell(this.#health);
+    this.#listeners.emit(this.#health);
   }
 
   /** @returns how to stop listening */
