@@ -54,7 +54,7 @@ describe('imports between packages', () => {
     ['packages/core/test/model/model.test.ts', `import fastCheck from 'fast-check';`],
     ['packages/core/src/limits.ts', `import { STORE_LIMITS } from '@holdfast/contract/rules';`],
     ['packages/core/test/sim/seeded-random.ts', `export { SeededRandom } from '@holdfast/testing';`],
-    ['packages/testing/src/conformance/bench.ts', `import { expect } from 'vitest';`],
+    ['packages/testing/src/conformance/fixture.ts', `import { expect } from 'vitest';`],
     ['packages/nestjs/src/testing/test-overrides.ts', `import { memoryStore } from '@holdfast/testing';`],
     ['packages/contract/vitest.config.ts', `import { defineConfig } from 'vitest/config';`],
     ['apps/dashboard/src/app.tsx', `import type { JobState } from '@holdfast/contract';`],

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '../errors.js';
 import type { Attempt, JobDetail, JobEnd, JobId, Payload } from '../job.js';
-import { checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
+import { checkText } from './validation/calls.js';
 
 export const MISSING: JobEnd = { state: 'missing' };
 

@@ -1,24 +1,6 @@
 /** For store authors: the validation, limits and calculations that all stores share. No I/O. */
-export {
-  type CheckedClone,
-  type CheckedPause,
-  checkedClone,
-  checkedPause,
-  checkedPriority,
-  checkedTarget,
-} from './act-checks.js';
+
 export { backoffMs } from './backoff.js';
-export {
-  type CheckedClaim,
-  checkedActor,
-  checkedClaim,
-  checkedMs,
-  checkedQueueNames,
-  checkInteger,
-  checkItems,
-  checkKeys,
-  checkText,
-} from './call-checks.js';
 export * from './deprecated.js';
 export { checkEndWait, completedEnd, EndWaiters, endOfJob, type JobOutcome, MISSING } from './end-waiters.js';
 export { codesLine, codesOfStack, codesSuffix, type ErrorCode, isErrorCode } from './error-codes.js';
@@ -37,6 +19,31 @@ export {
 } from './histogram-buckets.js';
 export { type IdMatch, type IdRange, idRanges } from './id-ranges.js';
 export { formatId, formatToken, makeToken, parseId, parseToken, storeTag } from './identity.js';
+export { leaseExpiredError, processEndedError } from './lease-errors.js';
+export { STORE_LIMITS } from './limits.js';
+export { Listeners } from './listeners.js';
+export { boundsOf, checkedRetention, DEFAULT_RETENTION, keptUntilMs, retentionOf } from './retention.js';
+export { type SearchedJob, TextSearch } from './text-search.js';
+export { cutBytes, cutText } from './truncate.js';
+export {
+  type CheckedClone,
+  type CheckedPause,
+  checkedClone,
+  checkedPause,
+  checkedPriority,
+  checkedTarget,
+} from './validation/actions.js';
+export {
+  type CheckedClaim,
+  checkedActor,
+  checkedClaim,
+  checkedMs,
+  checkedQueueNames,
+  checkInteger,
+  checkItems,
+  checkKeys,
+  checkText,
+} from './validation/calls.js';
 export {
   type CheckedDedupe,
   checkEnqueue,
@@ -51,21 +58,15 @@ export {
   DEFAULT_PRIORITY,
   type JobExtras,
   type JobShape,
-} from './job-checks.js';
-export { leaseExpiredError, processEndedError } from './lease-errors.js';
-export { STORE_LIMITS } from './limits.js';
-export { Listeners } from './listeners.js';
-export { type CheckedNote, checkedNote, LineAllowance } from './note-rules.js';
-export { checkedRequestId, rejectTransaction, requestFingerprint } from './request-rules.js';
-export { boundsOf, checkedRetention, DEFAULT_RETENTION, keptUntilMs, retentionOf } from './retention.js';
+} from './validation/jobs.js';
+export { type CheckedNote, checkedNote, LineAllowance } from './validation/notes.js';
+export { checkedRequestId, rejectTransaction, requestFingerprint } from './validation/requests.js';
 export {
   checkedDeadGroupFilter,
   checkedFilter,
   checkedPage,
   checkedPlanned,
   checkedSelection,
-} from './selection-checks.js';
-export { checkAck, checkedThen, checkLease, checkResult, shortened } from './settle-checks.js';
-export { isDetached, payloadBytes, payloadProblem, textProblem } from './text-problem.js';
-export { type SearchedJob, TextSearch } from './text-search.js';
-export { cutBytes, cutText } from './truncate.js';
+} from './validation/selections.js';
+export { checkAck, checkedThen, checkLease, checkResult, shortened } from './validation/settling.js';
+export { isDetached, payloadBytes, payloadProblem, textProblem } from './validation/text.js';

@@ -6,8 +6,8 @@ import type {
   RetentionBounds,
   RetentionOptions,
 } from '../retention.js';
-import { checkInteger, checkKeys, checkText } from './call-checks.js';
 import { STORE_LIMITS as LIMITS } from './limits.js';
+import { checkInteger, checkKeys, checkText } from './validation/calls.js';
 
 const HOUR_MS = 3_600_000;
 const STATES = ['completed', 'cancelled', 'dead'] as const;

@@ -1,5 +1,5 @@
 import { exerciseJobStore } from '@holdfast/testing/conformance';
-import { LogStoreHarness } from './log-store-rig.js';
+import { LogStoreHarness } from './log-store-harness.js';
 
 exerciseJobStore({
   name: 'the log store in one thread',

@@ -11,7 +11,7 @@ import {
 } from '@holdfast/contract';
 import { type MemoryStore, memoryStore, SeededRandom, settled, VirtualClock } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { LogStoreHarness } from './log-store-rig.js';
+import { LogStoreHarness } from './log-store-harness.js';
 import type { Operation } from './twin-operations.js';
 
 /** Both stores draw the same, in whatever order they ask. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { JobError, JobStore, LeaseRef, LogLine, NewJob, Payload } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { LIMITS } from '../../src/limits.js';
-import { LogStoreHarness } from '../conformance/log-store-rig.js';
+import { LogStoreHarness } from '../conformance/log-store-harness.js';
 import { chooseSeed, SeededRandom } from '../sim/seeded-random.js';
 import { EdgeSizes } from './edge-sizes.js';
 

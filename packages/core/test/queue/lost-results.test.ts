@@ -3,7 +3,7 @@ import { settled } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { Queue } from '../../src/queue/producer/queue.js';
 import { Worker } from '../../src/queue/worker/worker.js';
-import { LogStoreHarness } from '../conformance/log-store-rig.js';
+import { LogStoreHarness } from '../conformance/log-store-harness.js';
 
 const RESERVE_BYTES = 128 * 1024;
 

@@ -1,6 +1,6 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { describe, it } from 'vitest';
-import { BENCH_RETENTION, Bench } from './bench.js';
+import { BENCH_RETENTION, Bench } from './fixture.js';
 import { groups } from './groups/index.js';
 import type { OpenedStore } from './opened-store.js';
 import { type Skip, skippedTests } from './skips.js';

@@ -1,4 +1,4 @@
-import type { Bench } from './bench.js';
+import type { Bench } from './fixture.js';
 
 /** The tests of one group, by title. */
 export type Rules = Readonly<Record<string, (bench: Bench) => Promise<void>>>;

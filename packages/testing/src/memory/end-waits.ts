@@ -1,7 +1,7 @@
 import { type JobEnd, type JobId, StoreClosedError, type StoreEventData } from '@holdfast/contract';
 import { EndWaiters, endOfJob } from '@holdfast/contract/rules';
-import type { JobBook } from './job-book.js';
-import type { MemoryJob } from './memory-job.js';
+import type { JobBook } from './jobs/job-table.js';
+import type { MemoryJob } from './jobs/memory-job.js';
 
 /** The pending `waitForEnd` calls. */
 export class EndWaits {

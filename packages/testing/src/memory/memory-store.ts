@@ -76,19 +76,19 @@ import {
   STORE_LIMITS,
   shortened,
 } from '@holdfast/contract/rules';
-import { actOnSelected } from './act-on-selected.js';
-import { browsePage } from './browse-page.js';
-import { deadGroupList } from './dead-group-list.js';
-import type { JobAct } from './job-act.js';
-import { JobBook } from './job-book.js';
-import { jobsAhead } from './job-facts.js';
-import { toDetail, toLeaseRow } from './job-rows.js';
+import { actOnSelected } from './jobs/apply-action.js';
+import type { JobAct } from './jobs/job-action.js';
+import { jobsAhead } from './jobs/job-fields.js';
+import { JobBook } from './jobs/job-table.js';
+import { checkNewJobs } from './jobs/new-job.js';
+import { RequestBook } from './jobs/request-table.js';
 import type { MemoryStoreOptions } from './memory-store-options.js';
-import { checkNewJobs } from './new-job.js';
-import { queueSummaries } from './queue-summaries.js';
-import { metricsOf, storageOf } from './reports.js';
-import { RequestBook } from './request-book.js';
-import { planOf, selectedJobs } from './selected-jobs.js';
+import { browsePage } from './queries/browse-page.js';
+import { deadGroupList } from './queries/dead-groups.js';
+import { toDetail, toLeaseRow } from './queries/job-rows.js';
+import { queueSummaries } from './queries/queue-summaries.js';
+import { metricsOf, storageOf } from './queries/reports.js';
+import { planOf, selectedJobs } from './queries/selected-jobs.js';
 import { StoreRun } from './store-run.js';
 
 const TAG_BYTES = 4;

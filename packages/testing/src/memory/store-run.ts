@@ -10,12 +10,12 @@ import type {
 } from '@holdfast/contract';
 import { type CheckedClaim, leaseExpiredError, processEndedError, STORE_LIMITS } from '@holdfast/contract/rules';
 import { EndWaits } from './end-waits.js';
-import { EventBook } from './event-book.js';
-import type { JobBook } from './job-book.js';
-import { factsOf } from './job-facts.js';
-import type { Moment } from './memory-job.js';
+import { EventBook } from './event-feed.js';
+import { factsOf } from './jobs/job-fields.js';
+import type { JobBook } from './jobs/job-table.js';
+import type { Moment } from './jobs/memory-job.js';
 import { type WaitingClaim, WaitingClaims } from './waiting-claims.js';
-import { WorkerBook } from './worker-book.js';
+import { WorkerBook } from './worker-registry.js';
 
 /** Timers for wall-clock times are capped at this, so that a clock change is noticed. */
 const WALL_WAIT_MS_MAX = 60_000;

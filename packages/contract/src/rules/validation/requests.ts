@@ -1,0 +1,91 @@
+import { createHash, hash } from 'node:crypto';
+import { InvalidArgumentError } from '../../errors.js';
+import type { NewJob } from '../../job.js';
+import type { AckOptions, EnqueueOptions } from '../../job-store.js';
+import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { checkText } from './calls.js';
+import { checkedDedupe, checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY } from './jobs.js';
+
+const FINGERPRINT_HEX = 32;
+
+/** Trace headers differ each time a call is retried, so they are not part of its fingerprint. */
+const TRACE_HEADER =
+  /^(traceparent|tracestate|baggage|b3|x-b3-.+|uber-trace-id|uberctx-.+|x-amzn-trace-id|sentry-trace)$/i;
+
+/**
+ * Rejects the `transaction` option. For stores that do not share a database with the application.
+ * @throws InvalidArgumentError
+ */
+export function rejectTransaction(call: 'enqueue' | 'ack', options: AckOptions<unknown> | undefined): void {
+  if (options?.transaction === undefined) return;
+  throw new InvalidArgumentError(
+    `${call}.transaction`,
+    options.transaction,
+    'omitted, because this store does not support transactions',
+    'Use postgresStore or mysqlStore on the same database, or write the job to an outbox table.',
+  );
+}
+
+/** @throws InvalidArgumentError */
+export function checkedRequestId(options: EnqueueOptions<unknown> | undefined): string | undefined {
+  if (options === undefined) return undefined;
+  if (typeof options !== 'object' || options === null) {
+    throw new InvalidArgumentError('enqueue.options', options, 'an object such as { requestId }');
+  }
+  const { requestId } = options;
+  if (requestId !== undefined) checkText('enqueue.requestId', requestId, LIMITS.requestIdBytesMax);
+  return requestId;
+}
+
+/**
+ * Hashes the validated jobs of an enqueue call to 16 bytes, in hexadecimal. An omitted option hashes like its default,
+ * and trace headers are ignored.
+ *
+ * Fingerprints are persisted, so a new job option must not change the hash of jobs that do not use it.
+ */
+export function requestFingerprint(jobs: readonly NewJob[]): string {
+  const [first] = jobs;
+  // Fast path for one job with a string payload: creating and collecting a Hash object costs more than the hashing.
+  if (jobs.length === 1 && typeof first?.payload === 'string') {
+    return hash('sha256', headOf(first, 0) + first.payload).slice(0, FINGERPRINT_HEX);
+  }
+  const all = createHash('sha256');
+  for (const [index, job] of jobs.entries()) all.update(headOf(job, index)).update(job.payload);
+  return all.digest('hex').slice(0, FINGERPRINT_HEX);
+}
+
+/** The prefix that is hashed before a job's payload. */
+function headOf(job: NewJob, index: number): string {
+  const { payload } = job;
+  const terms = JSON.stringify(termsOf(job, index));
+  const kind = typeof payload === 'string' ? 'text' : 'bytes';
+  return `${Buffer.byteLength(terms)} ${Buffer.byteLength(payload)} ${kind} ${terms}`;
+}
+
+/** The key order is part of the hash. `JSON.stringify` omits undefined values. */
+function termsOf(job: NewJob, index: number) {
+  const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
+  const { delayMs, runAtMs, expiresInMs, timeoutMs, headers = {} } = job;
+  const dedupe = job.dedupe === undefined ? undefined : checkedDedupe(job.dedupe, index);
+  const { backoff } = checkedShape(
+    { queue, name, priority, maxAttempts, backoff: job.backoff ?? DEFAULT_BACKOFF },
+    index,
+  );
+  const { kind, baseMs, maxMs, jitter, name: backoffName } = backoff;
+  const waits = [kind, baseMs, maxMs, jitter, ...(backoffName === undefined ? [] : [backoffName])];
+  const asked = Object.entries(headers).filter(([header]) => !TRACE_HEADER.test(header));
+  const pairs = asked.sort(([one], [other]) => (one < other ? -1 : 1));
+  return {
+    queue,
+    name,
+    priority,
+    maxAttempts,
+    backoff: waits,
+    delayMs,
+    runAtMs,
+    expiresInMs,
+    timeoutMs,
+    headers: pairs.length === 0 ? undefined : pairs,
+    dedupe: dedupe === undefined ? undefined : [dedupe.key, dedupe.onConflict, dedupe.forMs],
+  };
+}

@@ -1,0 +1,158 @@
+import type { DeadGroupFilter } from '../../dead-group.js';
+import { InvalidArgumentError } from '../../errors.js';
+import { JOB_STATES } from '../../job.js';
+import type {
+  JobFilter,
+  NamedJobs,
+  PageRequest,
+  PayloadField,
+  PlannedBatch,
+  PlanRequest,
+  Selection,
+} from '../../job-selection.js';
+import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { checkInteger, checkItems, checkText } from './calls.js';
+
+/**
+ * Validation of filters, pages and selections. Each function throws an InvalidArgumentError that names the argument.
+ */
+
+const TEXTS = {
+  queue: LIMITS.queueNameBytesMax,
+  name: LIMITS.jobNameBytesMax,
+  id: LIMITS.searchTextBytesMax,
+  errorClass: LIMITS.errorClassBytesMax,
+  errorText: LIMITS.searchTextBytesMax,
+  errorFingerprint: LIMITS.searchTextBytesMax,
+  text: LIMITS.searchTextBytesMax,
+} as const;
+
+const TIMES = ['enqueuedFromMs', 'enqueuedBeforeMs', 'updatedFromMs', 'updatedBeforeMs'] as const;
+
+export function checkedPage(page: PageRequest): PageRequest {
+  checkInteger('page.limit', page.limit, 1, LIMITS.pageRowsMax);
+  if (page.cursor !== undefined && typeof page.cursor !== 'string') {
+    throw new InvalidArgumentError('page.cursor', page.cursor, 'a page cursor');
+  }
+  if (page.scanMax !== undefined) checkInteger('page.scanMax', page.scanMax, 1, LIMITS.pageScanMax);
+  if (page.withPayload !== undefined && typeof page.withPayload !== 'boolean') {
+    throw new InvalidArgumentError('page.withPayload', page.withPayload, 'true or false');
+  }
+  return {
+    limit: page.limit,
+    ...(page.cursor === undefined ? {} : { cursor: page.cursor }),
+    ...(page.scanMax === undefined ? {} : { scanMax: page.scanMax }),
+    ...(page.withPayload === true ? { withPayload: true } : {}),
+  };
+}
+
+/** @param argument The name of the filter in error messages. */
+export function checkedFilter(filter: JobFilter, argument = 'filter'): JobFilter {
+  const given = Object.entries(filter).filter(([, value]) => value !== undefined);
+  for (const [field, value] of given) checkField(`${argument}.${field}`, field, value);
+  const { payload } = filter;
+  return {
+    ...Object.fromEntries(given),
+    ...(payload === undefined ? {} : { payload: { path: payload.path, value: payload.value } }),
+  };
+}
+
+function checkField(argument: string, field: string, value: unknown): void {
+  if (Object.hasOwn(TEXTS, field)) checkText(argument, value as string, TEXTS[field as keyof typeof TEXTS]);
+  else if ((TIMES as readonly string[]).includes(field)) checkInteger(argument, value as number, 0, LIMITS.runAtMsMax);
+  else if (field === 'state') checkState(argument, value);
+  else if (field === 'attemptsMin') checkInteger(argument, value as number, 0, LIMITS.maxAttemptsMax);
+  else if (field === 'payload') checkPayloadField(argument, value as PayloadField);
+  // Ignoring an unknown field would list or change more jobs than intended.
+  else throw new InvalidArgumentError(argument, value, 'omitted, because there is no such filter field');
+}
+
+function checkState(argument: string, value: unknown): void {
+  if (!JOB_STATES.some((state) => state === value)) {
+    throw new InvalidArgumentError(argument, value, `one of ${JOB_STATES.join(', ')}`);
+  }
+}
+
+function checkPayloadField(argument: string, field: PayloadField): void {
+  if (typeof field !== 'object' || field === null) throw new InvalidArgumentError(argument, field, '{ path, value }');
+  checkText(`${argument}.path`, field.path, LIMITS.searchTextBytesMax);
+  if (field.value !== '') checkText(`${argument}.value`, field.value, LIMITS.searchTextBytesMax);
+}
+
+export function checkedSelection(selection: Selection): Selection {
+  if (typeof selection !== 'object' || selection === null) {
+    throw new InvalidArgumentError('selection', selection, '{ ids } or { all }');
+  }
+  if ('ids' in selection) return checkedNamed(selection);
+  const { all } = selection;
+  if (typeof all !== 'object' || all === null) {
+    throw new InvalidArgumentError('selection', selection, '{ ids } or { all }');
+  }
+  if ('asOf' in selection) return checkedPiece(selection);
+  const { state, queue, name, ...more } = checkedFilter(all, 'selection.all');
+  for (const [field, value] of Object.entries(more)) {
+    throw new InvalidArgumentError(
+      `selection.all.${field}`,
+      value,
+      'omitted, unless the selection has the asOf of a plan',
+    );
+  }
+  return {
+    all: {
+      state: stateOf(state),
+      ...(queue === undefined ? {} : { queue }),
+      ...(name === undefined ? {} : { name }),
+    },
+  };
+}
+
+function checkedNamed({ ids, asOf }: NamedJobs): NamedJobs {
+  if (asOf === undefined) return { ids: checkedIds(ids) };
+  checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
+  return { ids: checkedIds(ids), asOf };
+}
+
+function checkedPiece({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch {
+  const { state, ...more } = checkedFilter(all, 'selection.all');
+  checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
+  checkInteger('selection.limit', limit, 1, LIMITS.pieceJobsMax);
+  if (cursor !== undefined) checkText('selection.cursor', cursor, LIMITS.searchTextBytesMax);
+  return { all: { state: stateOf(state), ...more }, asOf, limit, ...(cursor === undefined ? {} : { cursor }) };
+}
+
+function stateOf(state: JobFilter['state']) {
+  if (state !== undefined) return state;
+  throw new InvalidArgumentError('selection.all.state', state, `one of ${JOB_STATES.join(', ')}`);
+}
+
+function checkedIds(ids: readonly string[]): string[] {
+  checkItems('selection.ids', ids);
+  for (const [index, id] of ids.entries()) {
+    if (typeof id !== 'string') throw new InvalidArgumentError(`selection.ids[${index}]`, id, 'a job id');
+  }
+  return [...ids];
+}
+
+/** Validates the argument of `plan`: job ids or a filter. */
+export function checkedPlanned(planned: PlanRequest): PlanRequest {
+  if (typeof planned !== 'object' || planned === null) {
+    throw new InvalidArgumentError('plan', planned, '{ ids } or { all }');
+  }
+  return 'ids' in planned ? { ids: checkedIds(planned.ids) } : { all: checkedFilter(planned.all, 'plan.all') };
+}
+
+export function checkedDeadGroupFilter(filter: DeadGroupFilter): DeadGroupFilter {
+  const { queue, name, errorClass, text, firstDeadFromMs, ...more } = filter;
+  for (const [field, value] of Object.entries(more)) checkField(`filter.${field}`, 'unknown', value);
+  if (text !== undefined) checkText('filter.text', text, LIMITS.searchTextBytesMax);
+  if (firstDeadFromMs !== undefined) checkInteger('filter.firstDeadFromMs', firstDeadFromMs, 0, LIMITS.runAtMsMax);
+  return {
+    ...checkedFilter({
+      ...(queue === undefined ? {} : { queue }),
+      ...(name === undefined ? {} : { name }),
+      ...(errorClass === undefined ? {} : { errorClass }),
+    }),
+    ...(text === undefined ? {} : { text }),
+    ...(firstDeadFromMs === undefined ? {} : { firstDeadFromMs }),
+  };
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { STORE_LIMITS } from '../limits.js';
+import { checkedClone } from './actions.js';
+import { checkedNote } from './notes.js';
+import { checkResult } from './settling.js';
+
+const LEASE = { id: 'a-1', token: 't' };
+const TEXT = 'a string of at most \\d+ bytes in UTF-8 without lone surrogates';
+
+it.each([
+  ['ack\\[2\\].result', () => checkResult(2, { result: 'half \ud83d' })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: 'x'.repeat(STORE_LIMITS.resultBytesMax + 1) })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: new Uint8Array(STORE_LIMITS.resultBytesMax + 1) })],
+  ['ack\\[2\\].result', () => checkResult(2, { result: 7 as never })],
+  ['note\\[1\\].progress', () => checkedNote(1, { ...LEASE, progress: JSON.stringify('x'.repeat(2000)) })],
+  ['clone.payload', () => checkedClone('a-1', { actor: 'olga' }, 'x'.repeat(STORE_LIMITS.payloadBytesMax + 1))],
+])('explains why a value cannot be stored: %s', (argument, check) => {
+  expect(check).toThrow(new RegExp(`^${argument} is (".*"|7|an object of class Uint8Array), but must be ${TEXT}`));
+});
+
+it('accepts results up to the size limit', () => {
+  const { resultBytesMax } = STORE_LIMITS;
+  for (const result of [undefined, '', '€', 'x'.repeat(resultBytesMax), new Uint8Array(resultBytesMax)]) {
+    expect(() => checkResult(0, result === undefined ? {} : { result })).not.toThrow();
+  }
+});

@@ -1,0 +1,65 @@
+import { describedValue } from '../../described-value.js';
+import { InvalidArgumentError } from '../../errors.js';
+import type { JobError } from '../../job.js';
+import type { AckItem, FailItem, LeaseRef } from '../../job-store.js';
+import { STORE_LIMITS as LIMITS } from '../limits.js';
+import { cutText } from '../truncate.js';
+import { checkedMs, checkItems } from './calls.js';
+import { bytesBeyond, isDetached, storablePayload, textProblem } from './text.js';
+
+/** Checks the limits on the number of items and the total size of the results in one ack call. */
+export function checkAck(items: readonly AckItem[]): void {
+  checkItems('ack', items);
+  if (items.length === 1) return;
+  const bytes = bytesBeyond(items, (item) => item?.result, LIMITS.settleBytesMax);
+  if (bytes !== undefined) {
+    throw new InvalidArgumentError(
+      'The total size in bytes of the results in one ack',
+      bytes,
+      `at most ${LIMITS.settleBytesMax}`,
+    );
+  }
+}
+
+export function checkLease(argument: string, index: number, item: LeaseRef): void {
+  if (typeof item?.id !== 'string') throw new InvalidArgumentError(`${argument}[${index}].id`, item?.id, 'a job id');
+  if (typeof item.token !== 'string') {
+    throw new InvalidArgumentError(`${argument}[${index}].token`, item.token, 'a lease token');
+  }
+}
+
+export function checkResult(index: number, { result, resultLost }: Omit<AckItem, keyof LeaseRef>): void {
+  if (resultLost !== undefined && (resultLost !== true || result !== undefined)) {
+    throw new InvalidArgumentError(
+      `ack[${index}].resultLost`,
+      resultLost,
+      'true or omitted, and omitted if there is a result',
+    );
+  }
+  if (result === undefined) return;
+  if (typeof result === 'string' && textProblem(result, LIMITS.resultBytesMax) === undefined) return;
+  if (result instanceof Uint8Array && result.length <= LIMITS.resultBytesMax && !isDetached(result)) return;
+  throw new InvalidArgumentError(`ack[${index}].result`, result, storablePayload(LIMITS.resultBytesMax));
+}
+
+/** Truncates an error to the storable size. A failure must always be recorded, so errors are never rejected. */
+export function shortened(error: JobError): JobError {
+  const stack = error?.stack;
+  return {
+    class: cutText(textOf(error?.class), LIMITS.errorClassBytesMax),
+    message: cutText(textOf(error?.message), LIMITS.errorMessageBytesMax),
+    ...(stack === undefined || stack === '' ? {} : { stack: cutText(textOf(stack), LIMITS.errorStackBytesMax) }),
+  };
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : describedValue(value);
+}
+
+export function checkedThen(then: FailItem['then'], index: number): FailItem['then'] {
+  if (then === 'backoff' || then === 'dead' || then === 'cancel') return then;
+  if (typeof then !== 'object' || then === null) {
+    throw new InvalidArgumentError(`fail[${index}].then`, then, 'backoff, dead, cancel or { retryInMs }');
+  }
+  return { retryInMs: checkedMs(`fail[${index}].then.retryInMs`, then.retryInMs, 0, LIMITS.delayMsMax) };
+}

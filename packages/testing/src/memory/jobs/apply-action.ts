@@ -1,0 +1,31 @@
+import { type ActionOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
+import type { SelectedJobs } from '../queries/selected-jobs.js';
+import type { JobAct } from './job-action.js';
+import type { MemoryJob } from './memory-job.js';
+
+/** Applies an action to the jobs whose state allows it, and counts the others as skipped. */
+export function actOnSelected(
+  { jobs, next, changeMax }: SelectedJobs,
+  wanted: JobAct,
+  act: (job: MemoryJob) => void,
+): ActionOutcome {
+  const skipped: Partial<Record<JobState | 'missing', number>> = {};
+  const skip = (why: JobState | 'missing') => {
+    skipped[why] = (skipped[why] ?? 0) + 1;
+  };
+  let done = 0;
+  for (const job of jobs) {
+    if (job === undefined) skip('missing');
+    else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
+    else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isThere(job, wanted)) skip(job.state);
+    else {
+      act(job);
+      done++;
+    }
+  }
+  return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
+}
+
+function isThere({ shape }: MemoryJob, act: JobAct): boolean {
+  return act.kind === 'transfer' && shape.queue === act.queue;
+}

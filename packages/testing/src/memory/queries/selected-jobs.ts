@@ -1,0 +1,85 @@
+import {
+  InvalidArgumentError,
+  type JobFilter,
+  type JobState,
+  type PlannedBatch,
+  type PlanRequest,
+  type Selection,
+  type SelectionPlan,
+} from '@holdfast/contract';
+import { STORE_LIMITS } from '@holdfast/contract/rules';
+import type { JobBook } from '../jobs/job-table.js';
+import type { MemoryJob } from '../jobs/memory-job.js';
+import { findJobs } from './browse-page.js';
+import { jobMatches } from './job-matches.js';
+
+const AS_OF = /^change-(\d+)$/;
+const WHOLE_ID = /-[1-9]\d*$/;
+const SAMPLES_MAX = 5;
+
+export interface SelectedJobs {
+  /** `undefined` stands for an unknown id. */
+  readonly jobs: readonly (MemoryJob | undefined)[];
+  /** Jobs with a greater `changeNumber` are skipped. */
+  readonly changeMax?: number;
+  /** The cursor of the next batch, if there is one. */
+  readonly next?: string;
+}
+
+/**
+ * Resolves a selection. Ids keep their given order, a state selection is oldest first, and a planned batch is newest
+ * first.
+ */
+export function selectedJobs(book: JobBook, selection: Selection, tag: string): SelectedJobs {
+  if ('ids' in selection) {
+    const jobs = [...new Set(selection.ids)].map((id) => book.find(id));
+    return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(book, selection.asOf) };
+  }
+  if ('asOf' in selection) return pieceOf(book, selection, tag);
+  return { jobs: book.jobs.filter((job) => jobMatches(job, selection.all)) };
+}
+
+/** Counts the jobs that an action would affect. `asOf` encodes the latest change number. */
+export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
+  const newest = 'ids' in planned ? [] : jobsWithId(book, planned.all).toReversed();
+  const looked = 'ids' in planned ? [...new Set(planned.ids)].map((id) => book.find(id)) : newest.slice(0, scanMax);
+  const jobs = 'ids' in planned ? looked : looked.filter((job) => job !== undefined && jobMatches(job, planned.all));
+  const states = tally(jobs.map((job) => job?.state ?? ('missing' as const)));
+  const known = jobs.filter((job) => job !== undefined);
+  const queues = [...tally(known.map(({ shape }) => shape.queue))].map(([queue, count]) => ({ queue, count }));
+  const isWhole = 'ids' in planned || looked.length === newest.length;
+  return {
+    asOf: `change-${book.changes}`,
+    matched: { value: jobs.length, relation: isWhole ? 'exact' : 'atLeast' },
+    states: Object.fromEntries(states) as Partial<Record<JobState | 'missing', number>>,
+    queues: queues
+      .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
+      .slice(0, STORE_LIMITS.planQueuesMax),
+    samples: known.slice(0, SAMPLES_MAX).map(({ id }) => id),
+  };
+}
+
+function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
+  const change = changeAt(book, asOf);
+  const unchanged = jobsWithId(book, all).filter(({ changeNumber }) => changeNumber <= change);
+  const page = { limit, scanMax: Number.POSITIVE_INFINITY, ...(cursor === undefined ? {} : { cursor }) };
+  const { jobs, next } = findJobs(unchanged, all, page, tag);
+  return { jobs, ...(next === undefined ? {} : { next }) };
+}
+
+/** In a plan, a well-formed id is never treated as a prefix. */
+function jobsWithId({ jobs }: JobBook, { id }: JobFilter): readonly MemoryJob[] {
+  return id !== undefined && WHOLE_ID.test(id) ? jobs.filter((job) => job.id === id) : jobs;
+}
+
+function changeAt(book: JobBook, asOf: string): number {
+  const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
+  if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
+  return change;
+}
+
+function tally<Key>(keys: readonly Key[]): Map<Key, number> {
+  const counts = new Map<Key, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}
