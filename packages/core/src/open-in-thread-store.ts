@@ -20,13 +20,13 @@ export interface InThreadStoreOptions {
   /** Default: none. */
   readonly diskReserveBytes?: number;
   readonly retention?: RetentionOptions;
-  /** When the application has caught up; by default after the timers of Node that are overdue. */
+  /** Runs a callback once the application has caught up. Default: after Node's overdue timers. */
   readonly afterOverdueWork?: AfterOverdueWork;
 }
 
 /**
- * The same store as `openLogStore`, engine and all, in the caller's own thread, with time, disk and chance by argument: what
- * happens depends on them alone. For tests: here a long handler stalls the engine too.
+ * Opens the same store as `openLogStore`, but runs the engine on the calling thread with an injected file system, clock
+ * and random source, which makes it deterministic. Meant for tests: a slow handler also stalls the engine.
  */
 export function openInThreadStore(options: InThreadStoreOptions): Promise<LogStore> {
   const { directory, fileSystem, clock, random } = options;
@@ -56,14 +56,14 @@ export function openInThreadStore(options: InThreadStoreOptions): Promise<LogSto
 
 type OpenEngine = ConstructorParameters<typeof EngineHost>[0]['openEngine'];
 
-/** A killed engine cannot be stopped inside one thread: it is cut off from its port, as if nobody heard it any more. */
+/** Starts an engine on the current thread. `kill` cannot stop it there, and only makes the client treat it as gone. */
 export function startEngineInThread(clock: Clock, openEngine: OpenEngine): EngineProcess {
   const [port, hostPort] = openPortPair();
   let end: (how: string) => void = () => {};
   const gone = new Promise<string>((resolve) => {
     end = resolve;
   });
-  const host = new EngineHost({ port: hostPort, clock, openEngine, onEnd: () => end('The engine ended.') });
+  const host = new EngineHost({ port: hostPort, clock, openEngine, onEnd: () => end('The engine stopped.') });
   queueMicrotask(() => host.start());
-  return { port, gone, kill: () => end('The engine was ended.'), hold: () => {} };
+  return { port, gone, kill: () => end('The engine was killed.'), hold: () => {} };
 }

@@ -9,33 +9,36 @@ import { LIMITS } from './limits.js';
 import { systemClock } from './system-clock.js';
 
 export interface LogStoreOptions {
-  /** Where the log lives: made if absent, owned by one process at a time. A path, or a `file:` URL. */
+  /** The log directory, as a path or `file:` URL. It is created if missing, and only one process can have it open. */
   readonly directory: string | URL;
   /**
-   * A segment that has reached this size is followed by a new one. 64 KiB to 1 GiB; default 64 MiB. A log has 2,097,151 segment numbers, and
-   * each open takes one, too: so at most 128 TiB are ever written by default, and 128 GiB with 64 KiB, until `holdfast repair` numbers them anew.
+   * Size at which the log starts a new segment file: 64 KiB to 1 GiB, default 64 MiB. A log has 2,097,151 segment
+   * numbers, and every open uses one. That limits the total ever written to 128 TiB by default (128 GiB with 64 KiB
+   * segments), until `holdfast repair` renumbers the segments.
    */
   readonly segmentBytes?: number;
   /**
-   * Kept back on the disk, in a file, for the time when others have filled it: jobs are ended with its help. New jobs are refused
-   * (`StoreFullError`) earlier, while there is room to work off those that are there. 64 KiB to 1 GiB, or 0 for neither; default 8 MiB.
+   * Size of a reserve file that lets running jobs finish if something else fills the disk. With a reserve, new jobs are
+   * also rejected early (`StoreFullError`), while there is still space to drain the existing ones. 64 KiB to 1 GiB,
+   * default 8 MiB; 0 disables both.
    */
   readonly diskReserveBytes?: number;
   /**
-   * How many jobs that came to an end are kept, and for how long. Default: of each queue the last 1,000 completed and the last 1,000
-   * cancelled ones, for 24 hours at most, and the last 100,000 dead ones for 14 days.
+   * How many finished jobs are kept, and for how long. Default, per queue: the last 1,000 completed and 1,000 cancelled
+   * jobs for up to 24 hours, and the last 100,000 dead jobs for 14 days.
    */
   readonly retention?: RetentionOptions;
   /**
-   * A log that ends with a broken commit is refused (`LogCorruptError`) instead of being cut, for those who would rather look than take it for a torn one: see
-   * `ambiguousTail` of the recovery report. Then a power cut, a kill or a failed write may leave a store that waits for a person. Default false.
+   * If the log ends in a broken commit, throw `LogCorruptError` instead of truncating it as a torn write (see
+   * `ambiguousTail` in the recovery report). The store may then need manual repair after a power failure, a kill or a
+   * failed write. Default: false.
    */
   readonly strictTail?: boolean;
-  /** Opening reads the whole log; one that takes longer is given up. Milliseconds; default 300,000 (5 minutes). */
+  /** Time limit for opening, which reads the whole log. Default: 300,000 ms (5 minutes). */
   readonly openTimeoutMs?: number;
 }
 
-/** Complete because the compiler says so. A misspelt one would be a default that nobody wanted. */
+/** The known option names, so that a misspelt one is rejected. The type keeps the list complete. */
 const OPTIONS: Record<keyof LogStoreOptions, true> = {
   directory: true,
   segmentBytes: true,
@@ -49,30 +52,33 @@ const OPEN_TIMEOUT_MS = 300_000;
 const OPEN_TIMEOUT_MS_MAX = 24 * 3_600_000;
 
 /**
- * Opens the job store of a directory, on a thread of its own. Resolves when the log has been read and the store is ready.
+ * Opens the job store in a directory and runs its engine on a separate thread. Resolves when the log has been replayed.
  *
- * What it promises:
- * - `enqueue` answers after its jobs are on stable storage (`fdatasync` has returned): no crash, kill or power cut loses them.
- * - A job is leased to one claim at a time; an ack with a stale token changes nothing. A job that is not acked comes back.
- * - Acks, failures, releases and started attempts are written before they are answered, so the end of the process loses none of them.
- *   They are on stable storage with the next sync, which begins within 50 ms or after the one under way: a power cut in between runs a
- *   job again.
- * - When the disk is full, new jobs are refused (`StoreFullError`, nothing written), and taken again by itself when there is room:
- *   see `diskReserveBytes`. `health()` says `full` meanwhile. When next to nothing is left, acts are refused too, long errors are cut
- *   short and long results are not kept.
- * - If the engine is lost (its thread ended, the disk failed) calls under way fail with `StoreFailedError`, outcome
- *   `unknown`. The store then opens itself again from the log; calls made meanwhile wait, up to 10 seconds, and are then
- *   rejected. `health()` tells, and `onHealthChange`. Where its directory is gone, empty or another's by then, it stays failed
- *   until that is put back.
+ * Guarantees:
+ * - `enqueue` resolves after its jobs are on stable storage (`fdatasync` has returned). No crash, kill or power failure
+ *   loses them.
+ * - A job is leased to one claim at a time, and an ack with a stale token changes nothing. A job that is not acked is
+ *   delivered again.
+ * - Claims, acks, failures and releases are written before they resolve, so they survive a process crash. They reach
+ *   stable storage with the next sync, which starts within 50 ms or after the running one. A power failure before that
+ *   runs the job again.
+ * - When the disk is full, new jobs are rejected with `StoreFullError` and `health()` reports `full` until there is
+ *   space again (see `diskReserveBytes`). When almost no space is left, operator actions are rejected too, long errors
+ *   are truncated and large results are dropped.
+ * - If the engine is lost (its thread exited or the disk failed), writes in flight fail with `StoreFailedError` and the
+ *   outcome `unknown`. The store then reopens automatically. Calls made meanwhile wait up to 10 seconds and are then
+ *   rejected; see `health()` and `onHealthChange`. If the directory is missing, empty or holds a different store, the
+ *   store stays failed until it is restored.
  *
- * A store keeps its process alive only while a call is under way, a waiting claim included: a worker keeps its process
- * running, a script that only enqueues ends by itself. A process that ends without `close` loses nothing, but jobs leased by then
- * count an attempt, and the next open reads the log with more care.
+ * The store keeps the process alive only while a call is pending, including a waiting claim. So a worker keeps its
+ * process running, and a script that only enqueues exits normally. Exiting without `close` loses nothing, but leased
+ * jobs use up an attempt and the next open runs crash recovery.
  *
- * @throws StoreLockedError (with the pid of the holder) when another process, or this one, has the directory open.
- * @throws LogCorruptError when the log is damaged in a way that no crash explains, or `strictTail` refuses it: no byte was changed.
- * @throws LogVersionError when the log was written by a newer Holdfast or is none.
- * @throws StoreOpenError when the directory cannot be used, or opening took longer than `openTimeoutMs`.
+ * @throws StoreLockedError if this or another process has the directory open. It includes the holder's pid.
+ * @throws LogCorruptError if the log has damage that a crash cannot explain, or `strictTail` rejects it. Nothing is
+ *   modified.
+ * @throws LogVersionError if the log was written by a newer Holdfast, or is not a Holdfast log.
+ * @throws StoreOpenError if the directory is unusable, or opening takes longer than `openTimeoutMs`.
  */
 export async function openLogStore(options: LogStoreOptions): Promise<LogStore> {
   checkKeys('openLogStore', options, Object.keys(OPTIONS));

@@ -10,17 +10,17 @@ import { LogSnapshot } from './log/reading/log-snapshot.js';
 import { systemClock } from './system-clock.js';
 
 export interface LogViewOptions {
-  /** Where the log lives. It is never written to. */
+  /** The log directory. It is never written to. */
   readonly directory: string | URL;
-  /** A sentence for those whose acts are refused: why, and where to act instead. */
+  /** A sentence for `StoreReadOnlyError` that says why the store is read-only and where to make changes instead. */
   readonly because: string;
-  /** The log is looked at this often, and read anew where it has changed. Milliseconds; default 5000. */
+  /** How often to check the log for changes. Default: 5000 ms. */
   readonly everyMs?: number;
-  /** Which finished jobs are shown. Default: as many as a store keeps by default, whatever their age. */
+  /** Which finished jobs to show. Default: as many as a store keeps by default, regardless of age. */
   readonly retention?: RetentionOptions;
 }
 
-/** As many as are kept by default; until when each is kept only the owner knows. */
+/** The default counts without age limits, because only the owner knows its retention settings. */
 const SHOWN: RetentionOptions = { completed: { ageMs: null }, cancelled: { ageMs: null }, dead: { ageMs: null } };
 const EVERY_MS = 5000;
 const EVERY_MS_MIN = 10;
@@ -28,13 +28,13 @@ const EVERY_MS_MAX = 3_600_000;
 const READ_TIMEOUT_MS = 24 * 3_600_000;
 
 /**
- * Shows the jobs of a log that another process may own: takes no lock and writes nothing, so it disturbs nobody. The store answers
- * questions from what it read last (`health().asOfMs`) and refuses everything else with StoreReadOnlyError. Unstable: it may change
+ * Opens a read-only view of a log that another process may own. It takes no lock and writes nothing. Queries are served
+ * from the latest replay (see `health().asOfMs`), and writes fail with `StoreReadOnlyError`. Unstable: this may change
  * in a patch release.
  *
- * Each reading replays the whole log on a thread of its own, whose memory holds the state of all jobs; while the next one is under way
- * there are two of them. A log whose reading takes long is read less often, so that a tenth of the time is spent on it.
- * @throws LogCorruptError, LogVersionError, StoreOpenError, and the error of the operating system where there is no such directory
+ * Each replay reads the whole log on its own thread and holds all jobs in memory, so two copies exist during a refresh.
+ * A large log is refreshed less often, so that at most a tenth of the time goes to replays.
+ * @throws LogCorruptError, LogVersionError, StoreOpenError, or the system error if the directory does not exist
  */
 export async function openLogView({ because, everyMs = EVERY_MS, ...given }: LogViewOptions): Promise<JobStore> {
   const directory = directoryPath(given.directory);

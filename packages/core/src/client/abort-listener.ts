@@ -1,8 +1,9 @@
 /**
- * Listens for the abort of a signal that outlives many calls. @returns how to stop listening
+ * Listens for the abort of a long-lived signal, and returns a function that stops listening.
  *
- * Node links the listeners of a signal, and one that was removed still leads to the next. Those of calls that overlap thus form a chain, which
- * the collector keeps as it does the tables of a Map (see OpenCalls). So a listener that is done lets go of its call, and with that of the answer.
+ * Node keeps listeners in a linked list, and a removed listener still points to the next. Overlapping calls thus form a
+ * chain that the garbage collector retains (compare OpenCalls), so a finished listener drops its callback and with it
+ * the call's result.
  */
 export function listenForAbort(signal: AbortSignal | undefined, onAbort: () => void): () => void {
   let waiting: (() => void) | undefined = onAbort;

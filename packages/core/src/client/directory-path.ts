@@ -2,7 +2,10 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InvalidArgumentError } from '@holdfast/contract';
 
-/** Resolved now: a later `process.chdir` must not make a later step find another place. @throws InvalidArgumentError */
+/**
+ * Returns an absolute path, so that a later `process.chdir` has no effect.
+ * @throws InvalidArgumentError
+ */
 export function directoryPath(given: string | URL): string {
   if (given instanceof URL && given.protocol === 'file:') return fileURLToPath(given);
   if (typeof given === 'string' && given !== '') return resolve(given);

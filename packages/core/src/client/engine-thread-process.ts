@@ -5,12 +5,12 @@ import { ThreadPort } from '../protocol/thread-port.js';
 import { threadEntry } from '../thread-entry.js';
 import type { EngineProcess } from './supervisor/engine-process.js';
 
-/** Starts an engine on a thread of its own. */
+/** Starts an engine on its own thread. */
 export function startEngineThread(options: Omit<EngineThreadData, 'port'>): EngineProcess {
   return startThread('../host/engine-thread.js', options, 'holdfast-engine');
 }
 
-/** Reads a log on a thread of its own, to show it. */
+/** Starts a read-only view of a log on its own thread. */
 export function startViewThread(options: Omit<ViewThreadData, 'port'>): EngineProcess {
   return startThread('../host/view-thread.js', options, 'holdfast-view');
 }
@@ -22,10 +22,11 @@ function startThread(path: string, options: object, name: string): EngineProcess
     workerData: { ...options, port: port2 },
     transferList: [port2],
     name,
-    // What the application preloads (a tracer, a transpiler) is for its own code: here it would only cost time and surprises.
+    // Do not inherit the application's preloads (tracers, transpilers). They would slow the engine or interfere with
+    // it.
     execArgv: [],
   });
-  // The thread itself keeps this process alive while a call is under way; then its answers are heard too.
+  // The port is unreferenced: while calls are pending, the worker itself keeps the process alive.
   const port = new ThreadPort(port1, false);
   return {
     port,
@@ -39,9 +40,9 @@ function goneOf(worker: Worker): Promise<string> {
   return new Promise((resolve) => {
     let how: string | undefined;
     worker.once('error', (error) => {
-      how = `The engine's thread ended with an error: ${error instanceof Error ? error.message : String(error)}.`;
+      how = `The engine thread failed: ${error instanceof Error ? error.message : String(error)}.`;
     });
     // After `exit` the thread's files are closed and its lock is free.
-    worker.once('exit', (code) => resolve(how ?? `The engine's thread ended unexpectedly (code ${code}).`));
+    worker.once('exit', (code) => resolve(how ?? `The engine thread exited unexpectedly (code ${code}).`));
   });
 }

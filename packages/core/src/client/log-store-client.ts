@@ -100,22 +100,22 @@ import { EngineSupervisor } from './supervisor/engine-supervisor.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
 export interface LogStoreClientOptions {
-  /** @param previousStoreTag of the store that this client had open before: the engine opens that one or none. */
+  /** @param previousStoreTag Set when reopening. The engine must open the store with this tag, or fail. */
   startEngine(previousStoreTag: string | undefined): EngineProcess;
   readonly clock: Clock;
   readonly afterOverdueWork: AfterOverdueWork;
-  /** The directory, for messages. */
+  /** The directory, for error messages. */
   readonly location: string;
   readonly openTimeoutMs: number;
 }
 
-/** A small job and what says whose it is. */
+/** Estimated bytes of a small claimed job, including its lease. */
 const CLAIMED_JOB_WEIGHT = 512;
 
-/** A sixth of a lease may be lost on the way; with the third that a worker waits, half of it is left. */
+/** A claim result may be delayed by a sixth of the lease. The worker extends after another third, which leaves half. */
 const LATE_PART = 6;
 
-/** The application's side of a log store: checks what it is given, merges the calls of a turn, answers promises. */
+/** The application's side of a log store. Each method sends one or more of the calls in `STORE_CALLS` to the engine. */
 export class LogStoreClient implements LogStore {
   readonly capabilities = { ...LOG_CAPABILITIES };
   readonly #calls: PortClient<StoreCalls>;
@@ -143,9 +143,9 @@ export class LogStoreClient implements LogStore {
     const storeTag = () => this.#storeTag;
     this.#clock = options.clock;
     this.#calls = new PortClient(options.afterOverdueWork, (busy) => this.#keeper.setBusy(busy));
-    // In this order they cross: what ends or extends a lease goes before everything that may take long.
+    // Batches are sent in this order, so calls that extend or end a lease precede everything that may be slow.
     this.#extends = new MergedCalls(this.#calls, 'extend', new ExtendBatching(storeTag));
-    // Before the ends of their leases.
+    // Notes must arrive before their leases end.
     this.#notes = new MergedCalls(this.#calls, 'note', new NoteBatching(storeTag));
     this.#acks = new MergedCalls(this.#calls, 'ack', new AckBatching(storeTag));
     this.#fails = new MergedCalls(this.#calls, 'fail', new FailBatching(storeTag));
@@ -401,8 +401,8 @@ export class LogStoreClient implements LogStore {
   }
 
   /**
-   * Jobs that lay here for a good part of their lease, because this thread was blocked, get it anew: their worker extends a third
-   * of a lease after it got them, which could be too late. This is sent before the engine is told that this thread runs again.
+   * Extends leases that aged while this thread was blocked, because the worker's first extension, a third of a lease
+   * from now, could be too late. The extension is sent before the pong that lets the engine expire leases.
    */
   #receive(batch: ClaimedBatch | undefined, leaseMs: number): LeasedJob[] {
     const jobs = readClaimed(batch, this.#storeTag, leaseMs);
@@ -411,7 +411,7 @@ export class LogStoreClient implements LogStore {
     return jobs;
   }
 
-  /** For a claim that was aborted too late: nobody will run its jobs. If the store is gone its leases are gone as well. */
+  /** Releases the jobs of a claim that was aborted too late. Errors are ignored: a lost engine has no leases. */
   async #handBack(jobs: readonly LeasedJob[]): Promise<never[]> {
     if (jobs.length > 0) await this.#releases.add(jobs.map(({ id, token }) => ({ id, token }))).catch(() => {});
     return [];

@@ -3,23 +3,24 @@ import type { HealthListener } from './supervisor/health-report.js';
 
 type OptionalCall = 'events' | 'note' | 'onLeasesCancelled' | 'histograms';
 
-/** A JobStore whose engine can be lost and comes back by itself. */
+/** The job store returned by `openLogStore`. If its engine fails, it reopens automatically. */
 export interface LogStore extends Omit<JobStore, OptionalCall>, Required<Pick<JobStore, OptionalCall>> {
   /**
-   * Called with the new health whenever it changes.
-   * @returns how to stop listening
+   * Calls the listener whenever the store's health changes.
+   * @returns A function that removes the listener.
    */
   onHealthChange(listener: HealthListener): () => void;
 
   /**
-   * Makes a backup of the store in a directory that is absent or empty, while all other calls go on. When it is answered, the backup is
-   * durable and holds everything that was answered before the call; it is a log like any other, for `openLogStore` and for
-   * `holdfast verify`. On the same disk it costs almost no room (its files are links); copy it elsewhere to outlive that disk.
+   * Backs up the store into a missing or empty directory, without blocking other calls. When the promise resolves, the
+   * backup is durable and contains everything that completed before the call. It is an ordinary log, usable with
+   * `openLogStore` and `holdfast verify`. On the same disk it consists of hard links and takes almost no space; copy it
+   * elsewhere to survive the loss of that disk.
    *
-   * A store that is opened from it gives out no id or token that this one gives out in its next 1,000 opens. Jobs that were acked
-   * after the snapshot run again there, and those that were enqueued after it are missing.
-   * @throws SnapshotFailedError when it could not be made: nothing that an open takes for a store is left there.
-   * @throws StoreFailedError, StoreClosedError when the store ends meanwhile; the same holds then.
+   * A store opened from the backup never issues an id or token that this store issues during its next 1,000 opens. Jobs
+   * acked after the snapshot run again there, and jobs enqueued after it are missing.
+   * @throws SnapshotFailedError if the backup fails. The directory is not left with anything that opens as a store.
+   * @throws StoreFailedError, StoreClosedError if the store fails or closes meanwhile, with the same guarantee.
    */
   snapshot(directory: string | URL): Promise<SnapshotReport>;
 }

@@ -23,45 +23,50 @@ import {
 import type { LogStoreClient } from './log-store-client.js';
 
 export interface LogViewStoreOptions {
-  /** Reads the log as it is now. */
+  /** Replays the log in its current state. */
   readonly read: () => Promise<LogStoreClient>;
-  /** Differs from before where the log has changed; costs little. */
+  /** Returns a cheap value that changes whenever the log does. */
   readonly fingerprint: () => string;
   readonly clock: Clock;
   readonly everyMs: number;
-  /** For those whose acts are refused. */
+  /** The explanation included in `StoreReadOnlyError`. */
   readonly because: string;
 }
 
-/** What is shown, until a later reading takes its place. */
+/** One replay of the log. It serves queries until a newer one replaces it. */
 interface Reading {
   readonly store: LogStoreClient;
-  /** Of which moment its jobs are. */
+  /** The wall-clock time that the data reflects. */
   asOfMs: number;
-  /** Calls that are under way. */
+  /** Number of calls in flight. */
   calls: number;
   replaced: boolean;
 }
 
-/** The pause after a reading that took long, in times of what it took: a tenth of the time is spent on reading. */
+/**
+ * After a slow replay, pause for this multiple of its duration, so that at most a tenth of the time goes to replays.
+ */
 const PAUSE_PART = 9;
 
 /**
- * The jobs of a log that another process owns, read anew whenever it has changed. A reading stands still: what one call shows is of
- * one moment, and calls that began before the next one end on the one they began with.
+ * A read-only store over a log that another process owns. It replays the log whenever that has changed. Each call sees
+ * one consistent replay, and finishes on it even if a newer one arrives meanwhile.
  */
 export class LogViewStore implements JobStore {
   readonly capabilities: StoreCapabilities;
   readonly #options: LogViewStoreOptions;
   #shown: Reading;
   #fingerprint: string;
-  /** Why the last reading failed, if it did. */
+  /** Why the last replay failed, if it did. */
   #problem: string | undefined;
   #timer: TimerHandle | undefined;
   #reading: Promise<void> | undefined;
   #closed = false;
 
-  /** Resolves when the log was read for the first time. @throws LogCorruptError, LogVersionError, StoreOpenError */
+  /**
+   * Resolves after the first replay.
+   * @throws LogCorruptError, LogVersionError, StoreOpenError
+   */
   static async open(options: LogViewStoreOptions): Promise<LogViewStore> {
     const { clock } = options;
     const [startedMs, asOfMs] = [clock.monotonicMs(), clock.now()];
@@ -170,7 +175,7 @@ export class LogViewStore implements JobStore {
     );
   }
 
-  /** What cannot be read leaves what is shown as it is, and is tried again. */
+  /** If the replay fails, the previous one keeps serving queries until the next attempt. */
   async #read(): Promise<void> {
     const { clock } = this.#options;
     const startedMs = clock.monotonicMs();
@@ -179,7 +184,7 @@ export class LogViewStore implements JobStore {
       this.#problem = undefined;
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      this.#problem = `The log could not be read again, so the jobs are those of before. ${why}`;
+      this.#problem = `The log could not be reread, so the jobs shown may be out of date. ${why}`;
     }
     this.#readLater(clock.monotonicMs() - startedMs);
   }
@@ -197,7 +202,7 @@ export class LogViewStore implements JobStore {
   }
 }
 
-/** One whose thread is lost reads the log again by itself, as it is by then. */
+/** If the replay's thread is lost, the client restarts it on the then-current log, so `asOfMs` must advance. */
 function readingOf(store: LogStoreClient, asOfMs: number, clock: Clock): Reading {
   const reading: Reading = { store, asOfMs, calls: 0, replaced: false };
   let lostAtMs = asOfMs;
@@ -208,7 +213,7 @@ function readingOf(store: LogStoreClient, asOfMs: number, clock: Clock): Reading
   return reading;
 }
 
-/** Nobody waits for its end: one whose thread is lost meanwhile is gone as well. */
+/** Closes a replaced replay in the background. Errors are ignored: they mean that its thread is already gone. */
 function closeIfDone(reading: Reading): void {
   if (reading.replaced && reading.calls === 0) reading.store.close().catch(() => {});
 }

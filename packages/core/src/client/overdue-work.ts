@@ -1,6 +1,6 @@
 /**
- * Calls once every timer that is overdue in this thread has run, with what followed from it: the timer set here is the latest
- * of those due, and `setImmediate` comes after all of them.
+ * Calls back after all overdue timers of this thread, and their microtasks, have run. The timer set here is the last
+ * one due, and `setImmediate` runs after all timers.
  */
 export function afterOverdueWork(call: () => void): void {
   setTimeout(() => setImmediate(call), 0);

@@ -4,21 +4,21 @@ import type { Call, CallNames, CallsMessage, CallTable, HostMessage } from '../p
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
 
-/** Told once how a call went. */
+/** The caller's side of a call in flight. It is settled exactly once. */
 export interface PendingCall {
-  /** What may have become of the call when the other side is lost after it was sent. */
+  /** The outcome to report if the host is lost after the call was sent. */
   readonly outcomeWhenLost: CallOutcome;
-  /** Exactly one of both is given, except that an answer may be `undefined` too. */
+  /** The call succeeded if `error` is `undefined`. The result may be `undefined` too. */
   settled(error: HoldfastError | undefined, answer: unknown): void;
 }
 
-/** Merges what was asked since the last turn into calls. */
+/** Collects the application's calls and turns them into merged calls. */
 export interface CallSource {
-  /** Hands all that was asked so far to `addMerged`. */
+  /** Passes everything collected so far to `addMerged`. */
   handOver(): void;
 }
 
-/** What the other side says besides answers. */
+/** Messages from the host other than results. */
 export interface PortClientEvents {
   opened(greeting: unknown): void;
   refused(error: HoldfastError): void;
@@ -36,30 +36,30 @@ interface WaitingCall<Calls extends CallTable> {
   readonly pending: PendingCall;
 }
 
-/** Splits what has waited for a reopen, so that the other side can answer the first of it early. */
+/** Calls that piled up during a reopen are split into messages of this weight, so that the first can complete early. */
 const MESSAGE_WEIGHT_MAX = 8 * 1024 * 1024;
 const SINGLE_CALL_WEIGHT = 1024;
 
-/** How much may be sent, a millisecond or two of this thread's work, before the event loop has to come round. */
+/** Weight that may be sent before yielding to the event loop: 1 to 2 ms of this thread's work. */
 const ROW_WEIGHT_MAX = 256 * 1024;
-/** What a message costs this thread beside its calls. */
+/** The fixed cost of sending a message, as a weight. */
 const MESSAGE_WEIGHT = 8 * 1024;
 
 /**
- * The calling end of a port. All calls of a turn cross in one message: it is sent by `process.nextTick`, which runs when the
- * running callback and all promise continuations that follow from it have ended. Measured with a thousand calls in flight against
- * `queueMicrotask` and `setImmediate`: the same size of batches as the latter, the short way of the former for a lone call.
+ * The client end of a port. All calls of a turn are sent in one message from `process.nextTick`, which runs after the
+ * current callback and its promise continuations. With a thousand calls in flight this batches as well as
+ * `setImmediate`, and for a lone call it is as fast as `queueMicrotask`.
  *
- * The other side may be lost and replaced: calls that were not sent yet wait for the next `attach`.
+ * The host may be lost and replaced. Unsent calls wait for the next `attach`.
  */
 export class PortClient<Calls extends CallTable> {
   readonly #afterOverdueWork: AfterOverdueWork;
   readonly #onBusyChange: (busy: boolean) => void;
   readonly #sources: CallSource[] = [];
   readonly #sent = new OpenCalls<PendingCall>();
-  /** Sent when there is a port. */
+  /** Calls to send as soon as a host is ready. */
   #waiting: WaitingCall<Calls>[] = [];
-  /** Of this turn; they follow its merged calls. */
+  /** Unmerged calls of this turn. They are sent after its merged calls. */
   #single: WaitingCall<Calls>[] = [];
   #waitingWeight = 0;
   #cancels: number[] = [];
@@ -68,12 +68,12 @@ export class PortClient<Calls extends CallTable> {
   #lastCall = 0;
   #flushDue = false;
   #busy = false;
-  /** Of what was sent since a message was last put off. */
+  /** Weight sent since the client last yielded to the event loop. */
   #rowWeight = 0;
-  /** Each takes up a message that has arrived; the oldest first. */
+  /** Handlers for received messages that were deferred, oldest first. */
   readonly #putOff: (() => void)[] = [];
 
-  /** @param onBusyChange told when the first call comes to be open and when the last one is settled */
+  /** @param onBusyChange Called when the first call becomes pending and when the last one settles. */
   constructor(afterOverdueWork: AfterOverdueWork, onBusyChange: (busy: boolean) => void) {
     this.#afterOverdueWork = afterOverdueWork;
     this.#onBusyChange = onBusyChange;
@@ -83,12 +83,12 @@ export class PortClient<Calls extends CallTable> {
     return this.#busy;
   }
 
-  /** Weight of the calls that were not sent yet. */
+  /** Weight of the unsent calls. */
   get waitingWeight(): number {
     return this.#waitingWeight;
   }
 
-  /** How many they are. */
+  /** Number of unsent calls. */
   get waitingCalls(): number {
     return this.#waiting.length;
   }
@@ -97,7 +97,7 @@ export class PortClient<Calls extends CallTable> {
     this.#sources.push(source);
   }
 
-  /** Takes up a port; calls are sent through it once the other side has said `opened`. */
+  /** Connects to a port. Calls are sent once the host reports `opened`. */
   attach(port: Port, events: PortClientEvents): void {
     this.#port = port;
     this.#ready = false;
@@ -108,7 +108,7 @@ export class PortClient<Calls extends CallTable> {
     });
   }
 
-  /** Takes the messages that have arrived but were not delivered yet: for a far end that is gone. */
+  /** Processes the messages that have arrived but were not delivered yet. Used after the host has exited. */
   drain(port: Port, events: PortClientEvents): void {
     for (const take of this.#putOff.splice(0)) take();
     for (let message = port.receive(); message !== undefined; message = port.receive()) {
@@ -116,7 +116,7 @@ export class PortClient<Calls extends CallTable> {
     }
   }
 
-  /** Lets go of the port. Calls that were sent are settled as lost for the reason given. */
+  /** Closes the port, and fails the calls already sent with their `outcomeWhenLost`. */
   detach(reason: string): void {
     this.#port?.close();
     this.#port = undefined;
@@ -127,7 +127,7 @@ export class PortClient<Calls extends CallTable> {
     this.#updateBusy();
   }
 
-  /** Settles all calls that were not sent yet. */
+  /** Fails all unsent calls. */
   rejectWaiting(error: HoldfastError): void {
     this.#handOver();
     const waiting = this.#takeWaiting();
@@ -135,7 +135,7 @@ export class PortClient<Calls extends CallTable> {
     this.#updateBusy();
   }
 
-  /** Takes up a merged call; for sources, when they hand over. */
+  /** Queues a merged call. Called by sources from `handOver`. */
   addMerged<Name extends CallNames<Calls>>(
     method: Name,
     args: Calls[Name]['args'],
@@ -148,9 +148,9 @@ export class PortClient<Calls extends CallTable> {
   }
 
   /**
-   * Sends a call at the end of this turn, after the merged ones: what it asks about has happened by then.
-   * @param weight bytes, about, of the call and its answer
-   * @returns the number of the call, for `cancel`
+   * Sends a call at the end of this turn, after the merged ones, so that it observes their effects.
+   * @param weight Approximate bytes of the call and its result.
+   * @returns The call number, for `cancel`.
    */
   send<Name extends CallNames<Calls>>(
     method: Name,
@@ -172,8 +172,8 @@ export class PortClient<Calls extends CallTable> {
   }
 
   /**
-   * Asks the other side to answer a call without further waiting.
-   * @returns whether the call was withdrawn before it was sent: then it is not answered at all
+   * Asks the host to complete a waiting call now.
+   * @returns True if the call had not been sent yet. It is then dropped and never settled.
    */
   cancel(call: number): boolean {
     for (const calls of [this.#single, this.#waiting]) {
@@ -189,7 +189,7 @@ export class PortClient<Calls extends CallTable> {
     return false;
   }
 
-  /** Sends at the end of this turn. */
+  /** Schedules a flush for the end of this turn. */
   flushSoon(): void {
     if (this.#flushDue) return;
     this.#flushDue = true;
@@ -199,7 +199,7 @@ export class PortClient<Calls extends CallTable> {
     });
   }
 
-  /** Sends all that was asked so far. */
+  /** Sends all calls made so far. */
   flush(pong?: number): void {
     this.#handOver();
     this.#sendWaiting(pong);
@@ -241,8 +241,8 @@ export class PortClient<Calls extends CallTable> {
   }
 
   /**
-   * Node hands out messages, up to a thousand of them, for as long as there is one. Where each answer leads to the next call there always is, and timers
-   * and requests of the application would wait for that. A message that is put off leads to no call, so the row ends.
+   * Node delivers up to a thousand port messages in a row. If every result triggers another call, that starves the
+   * application's timers and I/O. Deferring a message breaks the chain.
    */
   #takeFairly(port: Port, take: () => void): void {
     if (port.makeWay === undefined || (this.#rowWeight < ROW_WEIGHT_MAX && this.#putOff.length === 0)) {
@@ -262,7 +262,7 @@ export class PortClient<Calls extends CallTable> {
         this.#takeAnswers(message.answers);
         break;
       case 'ping':
-        // The calls made meanwhile go first: an extension that was late must be seen before leases are ended.
+        // Let overdue timers run first: a late extension must reach the engine before the pong lets it expire leases.
         this.#afterOverdueWork(() => {
           if (this.#port === port) this.flush(message.ping);
         });

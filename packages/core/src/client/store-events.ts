@@ -8,7 +8,7 @@ import {
 import type { CheckedEvents, EventsPage } from '@holdfast/contract/rules';
 import type { EngineEvents } from '../engine/engine-calls.js';
 
-/** Asks the engine once. @returns how to give it up */
+/** Sends one long poll to the engine. Returns a function that cancels it. */
 export type PullEvents = (
   request: EngineEvents,
   settled: (error: HoldfastError | undefined, page: EventsPage | undefined) => void,
@@ -16,10 +16,13 @@ export type PullEvents = (
 
 const WAIT_MS = 30_000;
 const BEFORE_ALL = '000000.00000000000';
-/** An engine that is lost comes back; the events of meanwhile are a gap. After so many losses in a row somebody has to know. */
+/**
+ * A lost engine is reopened, and the missed events are reported as a gap. After this many consecutive losses the
+ * iterator throws instead.
+ */
 const LOSSES_MAX = 3;
 
-/** Pulls events a page at a time; the next page is asked for when the last one was taken, so nothing piles up on this side. */
+/** Iterates over store events. The next page is requested only when the last one is consumed, so nothing piles up. */
 export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<StoreEvent> {
   readonly #pull: PullEvents;
   readonly #kinds: CheckedEvents['kinds'];
@@ -29,12 +32,12 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
   #taken = 0;
   #losses = 0;
   #ended = false;
-  /** Why the iteration ended; told once. */
+  /** The error that ended the iteration. It is thrown once. */
   #failure: HoldfastError | undefined;
   #giveUp: (() => void) | undefined;
   #asked: Promise<void>;
 
-  /** Listening begins now. */
+  /** Starts listening immediately. */
   constructor({ after, kinds }: CheckedEvents, signal: EventsRequest['signal'], pull: PullEvents) {
     this.#pull = pull;
     this.#kinds = kinds;
@@ -42,7 +45,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     this.#signal = signal;
     signal?.addEventListener('abort', this.#abort, { once: true });
     if (signal?.aborted) this.#end();
-    // The first call only says from where on, unless there are events already.
+    // The first poll does not wait. It establishes the cursor.
     this.#asked = this.#ended ? Promise.resolve() : this.#ask(0);
   }
 
@@ -50,7 +53,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
     return this;
   }
 
-  /** May be called again before it is answered: calls that wait are served in their order. */
+  /** May be called again before it resolves. Concurrent calls are served in order. */
   async next(): Promise<IteratorResult<StoreEvent>> {
     for (;;) {
       const asked = this.#asked;
@@ -61,7 +64,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
         this.#taken++;
         return { done: false, value: event };
       }
-      // Of those that found nothing the first asks for all: a second question from the same place would bring the same events again.
+      // Only the first waiter polls. A second poll from the same cursor would deliver the same events twice.
       if (this.#asked === asked) this.#asked = this.#ask(WAIT_MS);
     }
   }
@@ -101,7 +104,7 @@ export class StoreEvents implements AsyncIterable<StoreEvent>, AsyncIterator<Sto
           this.#end();
         } else {
           this.#page = [];
-          // Whatever it was that was missed, it is told.
+          // Without a cursor, use one that is too old, so that the next page reports a gap.
           this.#after ??= BEFORE_ALL;
         }
         resolve();

@@ -13,14 +13,14 @@ import type { CheckedDedupe, CheckedEvents, CheckedNote, JobExtras, JobShape } f
 import type { EnqueueResult, PerJobResults } from '../state/records/enqueue-result.js';
 
 /**
- * What is asked of the engine and what it answers, in the engine's own terms: ids and tokens are numbers, defaults are filled
- * in, names are known to be within limits. Whoever speaks for an application (host/) translates.
+ * The argument and result types of the engine. Ids and tokens are numbers, defaults are filled in, and all values have
+ * been validated. `client/` and `host/` translate from and to the public types.
  */
 
-/** Called once, after the call's records are written (enqueue: durable), never inside the call itself. */
+/** Called once, after the call's records are written (for an enqueue: durable). Never called synchronously. */
 export type Done<Answer> = (error: HoldfastError | undefined, answer: Answer | undefined) => void;
 
-/** Callers reuse one object for many jobs; the engine may key caches on it. */
+/** Callers reuse one `JobShape` object for many jobs, and the engine keys caches on its identity. */
 export type { CheckedDedupe, EnqueueResult, JobExtras, JobShape, PerJobResults };
 
 export interface EngineJob {
@@ -31,51 +31,51 @@ export interface EngineJob {
   readonly expiresInMs?: number | undefined;
   readonly extras?: JobExtras | undefined;
   readonly dedupe?: CheckedDedupe | undefined;
-  /** From which job it was cloned, encoded: see enqueue-options.ts. */
+  /** The encoded reference to the job that this one was cloned from. */
   readonly cloneOrigin?: Uint8Array | undefined;
 }
 
 /**
- * The jobs of one call in columns, as they cross from an application: objects and texts of a thousand jobs would be most of what they cost
- * the engine. A column is absent where no job has anything in it. Nothing of it is changed after the call.
+ * The jobs of one call in columnar form. Per-job objects and strings would dominate the engine's cost for a large
+ * batch. A column is absent if no job has a value in it. The caller must not modify the columns after the call.
  */
 export interface EngineJobs {
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
-  /** Milliseconds, NaN where a job gives none. */
+  /** NaN for jobs without a delay. */
   readonly delaysMs?: Float64Array | undefined;
-  /** Epoch milliseconds, NaN where a job gives none. */
+  /** Epoch milliseconds; NaN for jobs without a start time. */
   readonly runAtsMs?: Float64Array | undefined;
-  /** Milliseconds, NaN where a job may wait for ever. */
+  /** NaN for jobs that never expire. */
   readonly expiresInMs?: Float64Array | undefined;
-  /** By place, and these may be shorter than there are jobs, where the others have none. */
+  /** This column and the next two are indexed by job and may omit trailing jobs that have no value. */
   readonly extras?: readonly (JobExtras | undefined)[] | undefined;
   readonly dedupes?: readonly (CheckedDedupe | undefined)[] | undefined;
   readonly cloneOrigins?: readonly (Uint8Array | undefined)[] | undefined;
 }
 
-/** The shapes of many jobs: each distinct one once, in order of first use. */
+/** The distinct shapes of a batch of jobs, in order of first use. */
 export interface ShapeColumn {
   readonly shapes: readonly JobShape[];
-  /** For each job the place of its shape; absent when all jobs have the first. */
+  /** For each job, its index into `shapes`. Absent if all jobs have the first shape. */
   readonly places?: Uint32Array | undefined;
 }
 
 /**
- * Many payloads as four values: all texts joined into one string and all bytes into one buffer, in order, because copying one
- * long string to another thread costs a small part of copying a thousand short ones.
+ * A batch of payloads, with all strings joined into one string and all bytes into one buffer. Copying one long string
+ * to another thread is much cheaper than copying a thousand short ones.
  */
 export interface PayloadColumn {
   readonly text: string;
-  /** UTF-16 units of a text, bytes of a byte payload, 0 for none. */
+  /** Length of each entry: UTF-16 code units for a string, bytes for binary data, 0 for no payload. */
   readonly lengths: Uint32Array;
-  /** As PAYLOAD_KIND numbers them; absent when every entry is a text. */
+  /** Kind of each entry (see protocol/payload-column.ts). Absent if all entries are strings. */
   readonly kinds?: Uint8Array;
-  /** Absent when no entry is of bytes. Moves with the message instead of being copied. */
+  /** Absent if no entry is binary. A large buffer is transferred with the message instead of being copied. */
   readonly bytes?: Uint8Array<ArrayBuffer>;
 }
 
-/** The id under which a call may be repeated, and the fingerprint of its jobs. */
+/** The request id that makes an enqueue idempotent, and the fingerprint of its jobs. */
 export interface EngineRequest {
   readonly id: string;
   readonly fingerprint: string;
@@ -101,7 +101,7 @@ export interface ClaimedJob {
   readonly extras: JobExtras | undefined;
 }
 
-/** A claim that may be waiting. `cancel` ends the wait with an empty answer; it does nothing once the claim was answered. */
+/** A call that may be waiting. `cancel` completes it with an empty result, and does nothing if it has completed. */
 export interface Cancellable {
   cancel(): void;
 }
@@ -140,7 +140,7 @@ export interface EngineNote extends EngineLeaseRef {
 
 export type SettleDone = Done<readonly SettleResult[]>;
 
-/** What an operator does to many jobs. The kinds are named like the events of LIFECYCLE. */
+/** An operator action on a selection of jobs. The kinds are named after the events in `LIFECYCLE`. */
 export type JobAction =
   | { readonly kind: 'redrive' }
   | { readonly kind: 'cancel' | 'remove' | 'runNow' }
@@ -149,12 +149,12 @@ export type JobAction =
 
 export interface EngineClone {
   readonly id: string;
-  /** Without one, that of the cloned job. */
+  /** Defaults to the payload of the original job. */
   readonly payload?: Payload | undefined;
   readonly by: ActionOrigin;
 }
 
-/** `undefined`: the store does not know the job that was to be cloned. */
+/** `id` is `undefined` if the job to clone does not exist. */
 export interface CloneResult {
   readonly id: number | undefined;
 }
@@ -165,24 +165,24 @@ export interface EnginePause {
   readonly by: ActionOrigin;
 }
 
-/** A part of a plan: what one slice of work counts. */
+/** A request for one slice of a plan. */
 export interface EnginePlan {
   readonly planned: PlanRequest;
-  /** From the first part. */
+  /** Taken from the result of the first slice. */
   readonly asOf?: string | undefined;
-  /** From the part before. */
+  /** Taken from the result of the previous slice. */
   readonly cursor?: string | undefined;
   readonly jobsMax: number;
 }
 
 export interface PlanPart extends Pick<SelectionPlan, 'asOf' | 'states' | 'queues' | 'samples'> {
   readonly scanned: number;
-  /** Absent on the last part. */
+  /** Absent on the last slice. */
   readonly next?: string | undefined;
 }
 
-/** What a listener asks for, again and again. */
+/** One long poll for events. */
 export interface EngineEvents extends CheckedEvents {
-  /** How long to wait for a first event. */
+  /** How long to wait for the first event. */
   readonly waitMs: number;
 }

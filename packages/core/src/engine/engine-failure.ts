@@ -1,23 +1,23 @@
 import { HoldfastError, StoreFailedError } from '@holdfast/contract';
 import type { Done } from './engine-calls.js';
 
-/** Why an engine ends, and what the calls are told that may have been applied. */
+/** Returns the error that stops the engine, and the error for pending calls that may have been applied. */
 export function failureOf(cause: unknown): { readonly failure: HoldfastError; readonly unknown: StoreFailedError } {
   const detail = cause instanceof Error ? cause.message : String(cause);
   const what = cause instanceof StoreFailedError ? cause.detail : `The store failed: ${detail}.`;
   const unknown = new StoreFailedError('unknown', what, { cause });
   if (cause instanceof HoldfastError) return { failure: cause, unknown };
-  return { failure: new StoreFailedError('unknown', `The log could not go on: ${detail}.`, { cause }), unknown };
+  return { failure: new StoreFailedError('unknown', `The log failed: ${detail}.`, { cause }), unknown };
 }
 
-/** What a call is told that came too late for the engine. */
+/** The error for a call that the engine did not apply because it had failed. */
 export function notApplied(failure: HoldfastError): StoreFailedError {
-  return new StoreFailedError('rejected', 'The store has failed and is no longer there.', { cause: failure });
+  return new StoreFailedError('rejected', 'The store has failed and no longer accepts calls.', { cause: failure });
 }
 
 /**
- * Makes a call that may break off before it is among those that wait for an answer: then `cutOff` is told, which answers it, and the cause is
- * thrown. Only the first answer is passed on, because the call may be among them already.
+ * Runs a call that may throw before it is registered as pending. If it throws, `cutOff` completes it and the error is
+ * rethrown. Only the first completion reaches `done`, because the call may have been registered already.
  */
 export function callOnce<Answer>(
   done: Done<Answer>,

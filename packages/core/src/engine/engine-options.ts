@@ -7,7 +7,7 @@ export interface EngineOptions {
   readonly log: {
     readonly directory: string;
     readonly segmentBytes: number;
-    /** Kept back on the disk, so that jobs can be ended when it is full; none if absent. */
+    /** Disk space reserved for finishing jobs when the disk is full. Default: none. */
     readonly reserveBytes?: number;
     readonly strictTail?: boolean;
     readonly startPrefetch?: StartPrefetch;
@@ -16,21 +16,26 @@ export interface EngineOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly retention: Retention;
-  /** 32 bits that nobody outside knows, for the hashes of dedupe keys. Nothing that is stored or answered depends on them. */
+  /** A secret 32-bit seed for hashing dedupe keys. It affects neither stored data nor results. */
   readonly keySeed?: number;
-  /** Of the store that was open here before and is opened again: no other is taken for it, and none is made. */
+  /**
+   * Set when reopening: the open fails unless the directory holds the store with this tag, and creates no new store.
+   */
   readonly previousStoreTag?: string | undefined;
-  /** Jobs that one step of compaction writes again at most: for tests, and 0 (no compaction) for measuring. */
+  /** Maximum number of jobs moved per compaction step, for tests. 0 disables compaction, for benchmarks. */
   readonly compactionStepJobs?: number;
-  /** The disk has become full, or has room again: `full` of the engine says which. Perhaps in the middle of a call. */
+  /** Called when the engine's `full` changes, possibly in the middle of a call. */
   onFullChange?(): void;
-  /** An operator's cancel has ended these leases, and that is written. */
+  /** Called after an operator's cancel that ended these leases has been written. */
   onLeasesCancelled?(leases: readonly EngineLeaseRef[]): void;
-  /** Called once when the log failed. Every pending call was answered before, with an unknown outcome if it may be applied. */
+  /**
+   * Called once if the log fails, after all pending calls have been failed. Calls that may have been applied get the
+   * outcome `unknown`.
+   */
   onFatal(error: HoldfastError): void;
   /**
-   * Leases have passed their deadline: whoever speaks for the application finds out whether it is alive and then calls
-   * `expireLeases`. Asked again at most once a second while nobody does.
+   * Called when leases are past their deadline. The host checks that the application is responsive and then calls
+   * `expireLeases`. Until it does, this is repeated at most once per second.
    */
   onLeasesDue(): void;
 }

@@ -29,7 +29,7 @@ import { Snapshots } from './snapshots.js';
 
 export type EngineParts = ReturnType<typeof makeEngineParts>;
 
-/** What an engine is made of, each part with those that it needs. */
+/** Creates the components of an engine and wires them together. */
 export function makeEngineParts(
   options: EngineOptions,
   table: JobTable,

@@ -1,12 +1,11 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import type { Metrics } from './metrics/metrics.js';
 
-/** Node's timers are no more exact. */
+/** The resolution of Node's timers. */
 const LATE_MS = 1;
 
 /**
- * The engine's one timer. It is set again only when something has to happen sooner; a call that turns out to be too early sets the
- * next one.
+ * The engine's single timer. It is rescheduled only to fire sooner. If it fires too early, the callback sets it again.
  */
 export class EngineTimer {
   readonly #clock: Clock;
@@ -14,7 +13,10 @@ export class EngineTimer {
   readonly #call: () => void;
   #timer: TimerHandle | undefined;
   #atMs = Number.POSITIVE_INFINITY;
-  /** From when it counts as late: not before it was set, since work that may be done at once names a time long past. */
+  /**
+   * The time from which lateness is measured. Never earlier than the `setFor` call, because work that is ready
+   * immediately passes a time far in the past.
+   */
   #dueMs = Number.POSITIVE_INFINITY;
 
   constructor(clock: Clock, metrics: Metrics, call: () => void) {
@@ -23,7 +25,7 @@ export class EngineTimer {
     this.#call = call;
   }
 
-  /** Calls at this monotonic time or before; Infinity: not at all. */
+  /** Fires at this monotonic time or earlier. Infinity stops the timer. */
   setFor(atMs: number): void {
     if (this.#timer !== undefined && this.#atMs <= atMs && atMs !== Number.POSITIVE_INFINITY) return;
     const wasDueMs = this.#dueMs;
@@ -35,7 +37,7 @@ export class EngineTimer {
     this.#timer = this.#clock.setTimer(Math.max(0, atMs - nowMs), () => this.#fired(), true);
   }
 
-  /** Calls now if it is late. A thread that always finds another message does not come to its timers. */
+  /** Fires now if the timer is overdue. A thread that always has another message waiting never runs its timers. */
   catchUp(): void {
     if (this.#timer === undefined || this.#clock.monotonicMs() < this.#atMs + LATE_MS) return;
     this.#clock.clearTimer(this.#timer);

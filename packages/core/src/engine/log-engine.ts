@@ -71,12 +71,12 @@ export type { EngineOptions };
 const IGNORED: Cancellable = { cancel: () => {} };
 
 /**
- * The log store itself, in one thread, in callbacks and numbers. What a call decides is applied and appended at once; its answer waits
- * for the write (enqueue: for the disk). Nothing is answered inside a call: `endTurn` does that.
+ * The core of the log store: single-threaded and callback-based. A call is applied to memory and appended to the log
+ * immediately, and completes after the write (for an enqueue: after the sync). Callbacks run only in `endTurn`.
  */
 export class LogEngine {
   /**
-   * Replays the log, ends the leases of the former run, and makes both durable. Synchronous.
+   * Replays the log, fails the leases of the previous run and syncs the result. Synchronous.
    * @throws StoreLockedError, LogCorruptError, LogVersionError, StoreOpenError
    */
   static open(options: EngineOptions): LogEngine {
@@ -100,13 +100,13 @@ export class LogEngine {
       return new LogEngine(options, table, log);
     } catch (error) {
       log.abandon();
-      // The first commit of an open: there is no store yet that could have failed.
+      // The first commit belongs to the open, so report its failure as an open error.
       if (!(error instanceof StoreFailedError)) throw error;
       throw new StoreOpenError(options.log.directory, error.detail, { cause: error });
     }
   }
 
-  /** Marks the ids of this store: see identity.ts. */
+  /** The prefix of this store's job ids (see identity.ts). */
   readonly storeTag: string;
   readonly #options: EngineOptions;
   readonly #table: JobTable;
@@ -116,9 +116,9 @@ export class LogEngine {
   readonly #recovery: RecoveryReport;
   #failure: HoldfastError | undefined;
   #phase: 'open' | 'closing' | 'closed' | 'failed' = 'open';
-  /** Calls that were refused, with the error that they are answered. */
+  /** Calls that will fail at the end of this turn. */
   #refused: { readonly call: Call; readonly error: HoldfastError }[] = [];
-  /** Turns to be ended: more than one when an answer led to calls and their `endTurn`. */
+  /** Number of `endTurn` calls to process. Above 1 if a callback called `endTurn` again. */
   #turns = 0;
   #fatalToTell: HoldfastError | undefined;
   #closed: (() => void)[] = [];
@@ -140,14 +140,14 @@ export class LogEngine {
   }
 
   /**
-   * Stores all jobs or none; durable when answered. The jobs have consecutive ids in input order. A `request` that was made before stores
-   * nothing and is answered as it was.
+   * Stores all jobs or none, and completes when they are durable. The jobs get consecutive ids in input order. A
+   * repeated `request` stores nothing and returns the original result.
    */
   enqueue(jobs: EngineJobs, done: Done<EnqueueResult>, request?: EngineRequest): void {
     this.#run(done, (reply) => this.#parts.enqueues.enqueue(jobs, request, reply));
   }
 
-  /** Leases ready jobs, or waits for some. Answered after the ATTEMPT record is written. */
+  /** Leases ready jobs, or waits for some. Completes after the ATTEMPT record is written. */
   claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
     let pending: Cancellable | undefined;
     this.#run(done, (reply) => {
@@ -176,7 +176,10 @@ export class LogEngine {
     this.#run(done, (reply) => this.#parts.notes.note(items, reply));
   }
 
-  /** What an operator does to jobs; many are worked off over several turns. Durable when answered, as the next three. */
+  /**
+   * Applies an operator action, over several turns if the selection is large. Like `clone`, `pause` and `resume`, it
+   * completes when the change is durable.
+   */
   act(act: JobAction, selection: Selection, by: ActionOrigin, done: Done<ActionOutcome>): void {
     this.#run(done, (reply) => this.#parts.acts.start(act, selection, by, reply));
   }
@@ -193,7 +196,7 @@ export class LogEngine {
     this.#run(done, (reply) => this.#parts.pauses.resume(resume, reply));
   }
 
-  /** Events after a cursor, or waits for some. Answered empty when the wait is over. */
+  /** Returns the events after a cursor, or waits for some. The page is empty if the wait times out. */
   events(request: EngineEvents, done: Done<EventsPage>): Cancellable {
     let pending: Cancellable | undefined;
     this.#run(done, (reply) => {
@@ -202,7 +205,10 @@ export class LogEngine {
     return pending ?? IGNORED;
   }
 
-  /** Responds when the job has ended, or with nothing when cancelled. @throws LogCorruptError, as `job` does */
+  /**
+   * Completes when the job has ended, or without a result when cancelled.
+   * @throws LogCorruptError if a record of the job is corrupt
+   */
   waitForEnd(wait: EngineEndWait, done: Done<JobEnd>): Cancellable {
     this.#assertReadable();
     const job = this.#parts.reads.outcome(wait.id);
@@ -213,7 +219,7 @@ export class LogEngine {
     return pending ?? IGNORED;
   }
 
-  /** Copies the log to another directory, a piece at a time. What the copy's disk says fails this call alone. */
+  /** Copies the log to another directory in chunks. An I/O error at the target fails only this call. */
   snapshot(directory: string, done: Done<SnapshotReport>): void {
     this.#run(done, (reply) => this.#parts.snapshots.start(directory, reply));
   }
@@ -286,19 +292,19 @@ export class LogEngine {
     return storageReport(this.#log, location, kept, this.#recovery, this.#parts.compaction.report());
   }
 
-  /** Why no new jobs are taken at present, or only by turns, beside failure and closing; `undefined` while they are. */
+  /** Why new jobs are being rejected, constantly or intermittently, for lack of space; `undefined` if they are not. */
   get full(): string | undefined {
     return fullDetail(this.#log);
   }
 
-  /** Settles the leases that are still past their deadline, as if their attempts had failed. `endTurn` must follow. */
+  /** Fails the attempts whose leases are still overdue. `endTurn` must follow. */
   expireLeases(): void {
     this.#guard(() => this.#parts.expiries.expire());
   }
 
   /**
-   * Call once after all messages of a turn were given: writes what they decided, starts a sync if somebody waits for one,
-   * then calls the `done` callbacks that are due. The engine calls it itself after its own timers.
+   * Call once after all calls of a turn. Writes their records, starts a sync if one is needed, and runs the `done`
+   * callbacks that are due. The engine also calls this after its own timer.
    */
   endTurn(): void {
     this.#turns++;
@@ -313,14 +319,14 @@ export class LogEngine {
     }
   }
 
-  /** Between two turns: does what its timer is late for, such as compaction and the ends of leases. */
+  /** Call between turns to run overdue timer work, such as compaction and lease expiry. */
   catchUp(): void {
     this.#timer.catchUp();
   }
 
   /**
-   * Takes no more calls, makes everything durable and lets go of the directory. Waiting claims are answered empty. `endTurn` must
-   * follow. Always ends, also after a failure.
+   * Stops accepting calls, syncs the log and releases the directory. Waiting claims return no jobs. `endTurn` must
+   * follow. `done` is always called, even after a failure.
    */
   close(done: () => void): void {
     this.#closed.push(done);
@@ -335,7 +341,7 @@ export class LogEngine {
     });
   }
 
-  /** Runs a call if the engine takes calls; else refuses it. */
+  /** Runs a call, or rejects it if the engine is not open. */
   #run<Answer>(done: Done<Answer>, call: (reply: Done<Answer>) => void): void {
     const failure = this.#failure;
     if (this.#phase !== 'open') this.#refuse(done, failure ? notApplied(failure) : new StoreClosedError());
@@ -346,7 +352,9 @@ export class LogEngine {
     this.#refused.push({ call: { finish: (reason) => done(reason, undefined) }, error });
   }
 
-  /** What goes wrong inside the engine leaves memory and disk apart: it ends the engine, and the next open starts from the disk. */
+  /**
+   * An internal error may leave memory and disk inconsistent, so it stops the engine. The next open replays the log.
+   */
   #guard(step: () => void): void {
     if (this.#phase === 'failed' || this.#phase === 'closed') return;
     try {

@@ -36,26 +36,29 @@ import { letTimePass } from './wall-clock-deadlines.js';
 export interface LogViewOptions extends Omit<FrozenLogOptions, 'monotonicMs'> {
   readonly clock: Clock;
   readonly retention: ConstructorParameters<typeof JobTable>[0];
-  /** As of an engine. */
+  /** See `EngineOptions.keySeed`. */
   readonly keySeed?: number;
-  /** Of the store that was shown before: another one is refused. */
+  /** Set when rereading: the open fails unless the directory holds the store with this tag. */
   readonly previousStoreTag?: string | undefined;
 }
 
 const NOTHING_WAITS: Cancellable = { cancel: () => {} };
 
 /**
- * The jobs of a log that was read, for showing: the answers of an engine without one. It appends nothing, has no timers, and refuses
- * every call that would change something. Time goes on for what the log leaves to the clock: jobs become due, pauses end.
+ * Serves the engine's queries from a replayed log, without writing and without timers. Changes that depend only on the
+ * clock still happen: jobs become due and pauses end.
  */
 export class LogView implements Pick<LogEngine, keyof LogEngine> {
-  /** Replays the log. Synchronous. @throws LogCorruptError, LogVersionError, StoreOpenError */
+  /**
+   * Replays the log. Synchronous.
+   * @throws LogCorruptError, LogVersionError, StoreOpenError
+   */
   static open(options: LogViewOptions): LogView {
     const { clock, directory, fileSystem, previousStoreTag, retention } = options;
     const table = new JobTable(retention, options.keySeed);
     const log = FrozenLog.read({ directory, fileSystem, monotonicMs: () => clock.monotonicMs() }, new Replay(table));
     if (previousStoreTag !== undefined && storeTag(log.storeId) !== previousStoreTag) {
-      throw new StoreOpenError(directory, 'it holds another store than it did before. Start anew to see that one.');
+      throw new StoreOpenError(directory, 'it now holds a different store. Restart to view that store.');
     }
     finishReplay(table, log.idFloor, clock.now());
     return new LogView(options, table, log);
@@ -229,7 +232,7 @@ export class LogView implements Pick<LogEngine, keyof LogEngine> {
     letTimePass(this.#table, this.#options.clock.now());
   }
 
-  /** Extensions are not in the log. */
+  /** Extensions are not logged, so each deadline is computed from the start of its lease. */
   #endLeasesByTheirBeginning(): void {
     const { leases } = this.#table;
     const { clock } = this.#options;

@@ -14,7 +14,7 @@ export interface SnapshotParts {
 
 class SnapshotCall implements Call {
   readonly target: string;
-  /** The segment in which everything is that was answered before the call. */
+  /** The active segment at the time of the call. Everything completed before the call is in it or in an earlier one. */
   readonly segmentNumber: number;
   backup: LogBackup | undefined;
   error: HoldfastError | undefined;
@@ -33,8 +33,8 @@ class SnapshotCall implements Call {
 }
 
 /**
- * Backups of the log while it is written to, one after the other. The segment of the moment is sealed first, so that a
- * backup is made of segments that nobody changes any more; none of their files is removed meanwhile.
+ * Takes online backups, one at a time. The active segment is sealed first, so a backup consists of immutable segments.
+ * No segment file is deleted while a backup runs.
  */
 export class Snapshots {
   readonly #parts: SnapshotParts;
@@ -47,7 +47,7 @@ export class Snapshots {
   start(target: string, done: Done<SnapshotReport>): void {
     const { log, commits, room } = this.#parts;
     const call = new SnapshotCall(target, log.activeSegment, done);
-    // Each one starts a segment, which takes a block of the disk at least.
+    // Every snapshot starts a new segment, which takes at least one disk block.
     if (room.bytesFor('upkeep') < 0) {
       call.error = room.refusal();
       commits.answerWritten(call);
@@ -57,12 +57,12 @@ export class Snapshots {
     this.#sealFirst();
   }
 
-  /** Monotonic time of the next step: now, or Infinity where there is none, or the disk has to seal the segment first. */
+  /** Monotonic time of the next step: now, or Infinity if no snapshot is pending or its segment is not sealed yet. */
   nextMs(): number {
     return this.#isSealed() ? this.#parts.clock.monotonicMs() : Number.POSITIVE_INFINITY;
   }
 
-  /** Copies a piece. What the disk of the copy says ends the snapshot, not the store. */
+  /** Copies one chunk. An I/O error fails the snapshot, not the store. */
   step(): void {
     const call = this.#pending[0];
     if (call === undefined || !this.#isSealed()) return;
@@ -77,7 +77,7 @@ export class Snapshots {
     this.#parts.commits.answerWritten(call);
   }
 
-  /** Gives up all of them, and the calls to the caller. */
+  /** Aborts all snapshots and returns their calls, which the caller must complete. */
   takeAll(): Call[] {
     this.#pending[0]?.backup?.undo();
     this.#parts.log.endBackup();

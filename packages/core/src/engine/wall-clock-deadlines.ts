@@ -1,21 +1,21 @@
 import type { Clock } from '@holdfast/contract';
 import type { JobTable } from '../state/jobs/job-table.js';
 
-/** A wait for the wall clock is cut to this, so that a clock that was set is noticed. */
+/** Waits for a wall-clock time are capped at this, so that clock changes are noticed. */
 const WALL_WAIT_MS_MAX = 60_000;
-/** Nobody waits for jobs to be forgotten, and most stores have some that will be: such a wait wakes an idle store less often. */
+/** The cap for retention deadlines. It is longer because no caller waits for them and most idle stores have one. */
 const FORGET_WAIT_MS_MAX = 3_600_000;
 
-/** Jobs that become due are made ready this many at a time. */
+/** Due jobs are made ready in batches of this size. */
 export const DUE_BATCH = 10_000;
 
-/** Makes ready all jobs that are due and ends all pauses that are over. No record says either, so a replay leaves both undone. */
+/** Makes all due jobs ready and ends expired pauses. Neither is logged, so a replay does not do it. */
 export function letTimePass(table: JobTable, nowMs: number): void {
   for (let moved = DUE_BATCH; moved === DUE_BATCH; ) moved = table.due(nowMs, DUE_BATCH);
   table.pauses.endDue(nowMs);
 }
 
-/** Monotonic time at which to look at the wall clock again; Infinity when nothing waits for a time of it. */
+/** Monotonic time of the next wall-clock deadline or check; Infinity if there is none. */
 export function nextWallMs(table: JobTable, clock: Clock): number {
   const { expiries, pauses, ended, keys } = table;
   const { scheduled } = table.waiting;

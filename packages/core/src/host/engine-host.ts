@@ -10,21 +10,21 @@ import type { EngineGreeting, EngineNotice, StoreCalls } from '../protocol/store
 import { PortServer, type Reply } from './port-server.js';
 import { type HostedEngine, storeCallHandlers } from './store-call-handlers.js';
 
-/** What an engine tells whoever hosts it. */
+/** The callbacks through which an engine notifies its host. */
 export type EngineHooks = Pick<EngineOptions, 'onFatal' | 'onLeasesDue' | 'onFullChange' | 'onLeasesCancelled'>;
 
 export interface EngineHostOptions {
   readonly port: Port;
   readonly clock: Clock;
-  /** Throws what the client is to be told when the store cannot be opened. */
+  /** If this throws, the error is sent to the client. */
   openEngine(hooks: EngineHooks): HostedEngine;
-  /** Nothing will be answered any more: the store was closed, failed, or could not be opened. */
+  /** Called when the host stops serving calls: the store was closed, failed, or could not be opened. */
   onEnd(): void;
 }
 
 /**
- * Runs one engine for the application at the other end of a port. It speaks for that application when leases run out: they
- * are ended only after the application has shown that it is alive, because one whose event loop is blocked cannot extend them.
+ * Runs one engine for the application at the other end of a port. Overdue leases expire only after the application has
+ * responded to a ping, because an application with a blocked event loop cannot extend them.
  */
 export class EngineHost {
   readonly #options: EngineHostOptions;
@@ -39,7 +39,7 @@ export class EngineHost {
     this.#options = options;
   }
 
-  /** Opens the engine, which takes as long as its log is; then says so and answers calls. */
+  /** Opens the engine, which blocks while the log is replayed. Then sends the greeting and serves calls. */
   start(): void {
     try {
       const engine = this.#options.openEngine({
@@ -90,7 +90,7 @@ export class EngineHost {
     this.#server?.post({ kind: 'notice', notice });
   }
 
-  /** Asks the application for a sign of life; it answers when nothing that it is late for, such as an extension, is left. */
+  /** Pings the application. It responds after its overdue work, such as lease extensions, has been sent. */
   #ask(): void {
     if (this.#pingedAtMs !== undefined) return;
     this.#pingedAtMs = this.#options.clock.monotonicMs();
@@ -103,7 +103,7 @@ export class EngineHost {
     engine.expireLeases();
   }
 
-  /** How long the application has left a ping open. */
+  /** How long the current ping has gone without a response. */
   #stallMs(): number {
     return this.#pingedAtMs === undefined ? 0 : this.#options.clock.monotonicMs() - this.#pingedAtMs;
   }
@@ -132,8 +132,8 @@ export class EngineHost {
 }
 
 /**
- * Whoever closes in order does not want the jobs of its workers to wait for a lease, nor to count an attempt: a handler that still
- * runs learns from its stale ack that it no longer holds the job.
+ * Releases all leases on a graceful close, so that the jobs neither wait for an expiry nor lose an attempt. A handler
+ * that is still running gets `stale` for its ack.
  */
 function handBackLeases(engine: HostedEngine): void {
   let firstBefore: string | undefined;

@@ -8,7 +8,7 @@ import { systemClock } from '../system-clock.js';
 import { newKeySeed, systemRandom } from '../system-random.js';
 import { EngineHost } from './engine-host.js';
 
-/** What the application's thread gives to the thread of its engine. */
+/** The `workerData` of the engine thread. */
 export interface EngineThreadData {
   readonly port: MessagePort;
   readonly directory: string;
@@ -19,7 +19,7 @@ export interface EngineThreadData {
   readonly previousStoreTag: string | undefined;
 }
 
-/** The entry of the engine's own thread: here the engine meets the real disk, the real clock and real chance. */
+/** Thread entry point: injects the real file system, clock and random source into the engine. */
 const data: EngineThreadData = workerData;
 
 new EngineHost({

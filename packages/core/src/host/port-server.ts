@@ -4,13 +4,13 @@ import type { Answer, Call, CallNames, CallsMessage, CallTable, HostMessage } fr
 import { OpenCalls } from '../protocol/open-calls.js';
 import type { Port } from '../protocol/port.js';
 
-/** Answers a call, once, now or later. The buffers move with the answer. */
+/** Completes a call, now or later. Only the first reply counts. The `transfer` buffers move with the result. */
 export type Reply<Value> = (error: unknown, answer?: Value, transfer?: readonly ArrayBuffer[]) => void;
 
-/** Ends a call that waits; it is still answered. */
+/** Ends the wait of a call. The call still gets a reply. */
 export type CancelCall = () => void;
 
-/** One function for each call. It returns how to cancel the call if it may wait. */
+/** One handler per call. A handler whose call may wait returns a function that cancels it. */
 export type CallHandlers<Calls extends CallTable> = {
   readonly [Name in CallNames<Calls>]: CallHandler<Calls, Name>;
 };
@@ -21,24 +21,24 @@ type CallHandler<Calls extends CallTable, Name extends CallNames<Calls>> = (
 ) => CancelCall | undefined;
 
 export interface PortServerEvents {
-  /** All calls of this turn were given to their handlers. */
+  /** All calls of this turn have been passed to their handlers. */
   turnEnds(): void;
-  /** Its answers are sent. The next turn may follow before the event loop comes round. */
+  /** The turn's results have been sent. The next turn may start without a return to the event loop. */
   betweenTurns?(): void;
-  /** The other side has done all that it was late for when it was pinged. */
+  /** The client has finished the work that was overdue when it was pinged. */
   pong(ping: number): void;
-  /** A handler threw what is no HoldfastError: its state cannot be trusted any more. The call was answered. */
+  /** A handler threw something other than a `HoldfastError`, so its state is unreliable. The call has been failed. */
   broke(error: unknown): void;
 }
 
 /**
- * What is taken up before a turn ends, unless the last call of it is larger: the other side shall work on the answers while this one goes on, and the
- * first calls shall not wait for a flood behind them. Small calls of many callers share a turn, and with it a write.
+ * A turn ends once its calls reach this weight. The client can then process results while the host continues, and early
+ * calls do not wait for a burst behind them. Small calls still share a turn, and thus a write.
  */
 const TURN_WEIGHT_WANTED = 16 * 1024;
 const TURN_MESSAGES_MAX = 64;
 
-/** The answering end of a port: takes up the calls that have arrived in turns, and sends the answers of a turn in one message. */
+/** The host end of a port. Dispatches incoming calls in turns, and sends each turn's results in one message. */
 export class PortServer<Calls extends CallTable> {
   readonly #port: Port;
   readonly #handlers: CallHandlers<Calls>;
@@ -56,12 +56,12 @@ export class PortServer<Calls extends CallTable> {
     this.#events = events;
   }
 
-  /** From now on calls are handled. */
+  /** Starts handling calls. */
   listen(): void {
     this.#port.listen((message) => this.#takeTurn(message));
   }
 
-  /** Sends a message that is no answer, after all answers given so far. */
+  /** Sends a control message, after all results produced so far. */
   post(message: HostMessage): void {
     this.#sendAnswers();
     this.#port.post(message);

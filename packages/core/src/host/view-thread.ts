@@ -8,7 +8,7 @@ import { systemClock } from '../system-clock.js';
 import { newKeySeed } from '../system-random.js';
 import { EngineHost } from './engine-host.js';
 
-/** What the application's thread gives to the thread that shows it a log. */
+/** The `workerData` of the view thread. */
 export interface ViewThreadData {
   readonly port: MessagePort;
   readonly directory: string;
@@ -16,7 +16,7 @@ export interface ViewThreadData {
   readonly previousStoreTag: string | undefined;
 }
 
-/** The entry of a thread that reads a log, as it is when the thread starts, and answers questions about it. */
+/** Thread entry point: replays a log as it is at this moment and serves queries on it. */
 const { port, ...options }: ViewThreadData = workerData;
 
 new EngineHost({
@@ -28,6 +28,6 @@ new EngineHost({
     if (disk.pinsOpenFiles) fileSystem.detachTail();
     return LogView.open({ ...options, fileSystem, clock: systemClock, keySeed: newKeySeed() });
   },
-  // Its files are closed with it.
+  // Exiting the thread closes its files.
   onEnd: () => process.exit(),
 }).start();

@@ -6,14 +6,17 @@ import { PayloadColumnReader, PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter, shapeAt } from './shape-column.js';
 import type { ClaimedBatch } from './store-messages.js';
 
-/** The numbers of a job, in this order. They share one array, because each array of a message is memory outside the heap, on both threads. */
+/**
+ * Offsets of a job's numbers. They share one array, because every typed array in a message is an off-heap allocation on
+ * both threads.
+ */
 const ID = 0;
 const TOKEN = 1;
 const ENQUEUED_AT_MS = 2;
 const ATTEMPT = 3;
 const NUMBERS = 4;
 
-/** Writes the answers to claims, one after the other. */
+/** Encodes claim results. The writer is reused from claim to claim. */
 export class ClaimedBatchWriter {
   readonly #shapes = new ShapeColumnWriter();
   readonly #payloads = new PayloadColumnWriter();
@@ -59,7 +62,7 @@ export function readClaimed(batch: ClaimedBatch | undefined, storeTag: string, l
     };
     const extras = batch.extras?.[index];
     const { name: backoffName } = shape.backoff;
-    // No spread: on Node 20 it would cost more than all else here.
+    // No object spread: on Node 20 it would cost more than the rest of this loop.
     if (backoffName !== undefined) job.backoffName = backoffName;
     if (extras?.timeoutMs !== undefined) job.timeoutMs = extras.timeoutMs;
     if (extras?.headers !== undefined) job.headers = extras.headers;

@@ -14,7 +14,7 @@ import { PayloadColumnWriter } from './payload-column.js';
 import { ShapeColumnWriter } from './shape-column.js';
 import type { EnqueueBatch, EnqueuedBatch } from './store-messages.js';
 
-/** Bytes that a job costs the engine besides its payload, roughly. */
+/** Approximate bytes that a job costs the engine, excluding its payload. */
 const JOB_WEIGHT = 128;
 
 /** Collects the jobs of many enqueue calls. */
@@ -24,7 +24,7 @@ export class EnqueueBatchWriter {
   readonly #delaysMs = new RareColumn();
   readonly #runAtsMs = new RareColumn();
   readonly #expiresInMs = new RareColumn();
-  /** By place; few jobs have any. */
+  /** Sparse, indexed by job. */
   #extras: (JobExtras | undefined)[] = [];
   #dedupes: (CheckedDedupe | undefined)[] = [];
   #weight = 0;
@@ -63,7 +63,10 @@ export class EnqueueBatchWriter {
     this.#weight += JOB_WEIGHT + payload.length;
   }
 
-  /** Forgets the jobs from `count` on. @param weight of those before them */
+  /**
+   * Discards the jobs from `count` on.
+   * @param weight The weight of the remaining jobs.
+   */
   cutTo(count: number, weight: number): void {
     this.#shapes.cutTo(count);
     this.#payloads.cutTo(count);
@@ -75,7 +78,7 @@ export class EnqueueBatchWriter {
     this.#weight = weight;
   }
 
-  /** What was added so far; the writer is empty afterwards. */
+  /** Returns the batch and resets the writer. */
   take(): EnqueueBatch {
     const { count } = this;
     const delaysMs = this.#delaysMs.take(count);
@@ -104,8 +107,8 @@ function headersWeight({ headers }: JobExtras): number {
 }
 
 /**
- * Written out, so that the engine meets one layout of object whichever columns a call has: it reads them for each job.
- * @param intern turns shapes that came with this message into those that the engine knows already
+ * Lists every column explicitly, so that the engine's per-job reads always see the same object layout.
+ * @param intern Maps a shape from this message to the equal object that the engine already knows.
  */
 export function withKnownShapes(batch: EnqueueBatch, intern: (shape: JobShape) => JobShape): Required<EngineJobs> {
   const { payloads, delaysMs, runAtsMs, expiresInMs, extras, dedupes, cloneOrigins } = batch;
@@ -121,10 +124,10 @@ export function writeEnqueued(answer: EnqueueResult): EnqueuedBatch {
 
 const OUTCOMES = ['created', 'duplicate', 'replaced'] as const;
 
-/** What became of one job of a call of which not all were created. */
+/** Returns one job's result from a batch in which some jobs were deduplicated. */
 export function eachAt({ ids, states, outcomes }: PerJobResults, index: number, storeTag: string): Enqueued {
   const state = JOB_STATES[states[index]!];
   const outcome = OUTCOMES[outcomes[index]!];
-  invariant(state !== undefined && outcome !== undefined, 'an answer names a state and an outcome');
+  invariant(state !== undefined && outcome !== undefined, 'an enqueue result has a valid state and outcome');
   return { id: formatId(storeTag, ids[index]!), state, outcome };
 }

@@ -24,7 +24,7 @@ export interface ErrorData {
   readonly outcome: CallOutcome;
   readonly message: string;
   readonly fields: Readonly<Record<string, string | number | undefined>>;
-  /** Message of the cause, for people. */
+  /** The message of the cause, for diagnostics. */
   readonly cause?: string;
 }
 
@@ -47,12 +47,12 @@ const CLASSES = new Map(
   ].map((errorClass) => [errorClass.name, errorClass.prototype] as const),
 );
 
-/** Anything that is not a Holdfast error is a bug on this side: its caller is told that the store failed. */
+/** Any error other than a `HoldfastError` is a bug in the host, and is reported as a store failure. */
 export function toErrorData(thrown: unknown): ErrorData {
   const error =
     thrown instanceof HoldfastError
       ? thrown
-      : new StoreFailedError('unknown', `The engine met an error of its own: ${messageOf(thrown)}.`, { cause: thrown });
+      : new StoreFailedError('unknown', `Internal engine error: ${messageOf(thrown)}.`, { cause: thrown });
   return {
     class: error.name,
     code: error.code,
@@ -63,11 +63,11 @@ export function toErrorData(thrown: unknown): ErrorData {
   };
 }
 
-/** The same error again: its class, code, outcome, message and fields. Its stack is that of this side. */
+/** Rebuilds an error with its class, code, outcome, message and fields. The stack trace is local. */
 export function fromErrorData(data: ErrorData): HoldfastError {
   const options = data.cause === undefined ? undefined : { cause: new Error(data.cause) };
   const error = new HoldfastError(data.code, data.outcome, data.message, options);
-  // The constructors of the classes write their own messages, so the instance is made first and then given its class.
+  // Subclass constructors build their own messages, so create a base error and then set its prototype.
   Object.setPrototypeOf(error, CLASSES.get(data.class) ?? HoldfastError.prototype);
   return Object.assign(error, data.fields, { name: data.class });
 }

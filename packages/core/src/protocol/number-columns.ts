@@ -1,8 +1,8 @@
 const FIRST_PLACES = 64;
 
 /**
- * Numbers of many items, collected in one array that is used again for the next batch: a list that grows anew for each batch is
- * copied several times and leaves all its copies to the garbage collector.
+ * Collects numbers in a typed array that is reused from batch to batch. Growing a new array for each batch would copy
+ * it several times and create garbage.
  */
 abstract class NumberColumn<Values extends Float64Array<ArrayBuffer> | Uint32Array<ArrayBuffer>> {
   #values: Values;
@@ -29,12 +29,12 @@ abstract class NumberColumn<Values extends Float64Array<ArrayBuffer> | Uint32Arr
     this.#values[this.#count++] = value;
   }
 
-  /** Forgets the numbers from `count` on, if there are as many. */
+  /** Discards the numbers from `count` on, if there are any. */
   cutTo(count: number): void {
     this.#count = Math.min(this.#count, count);
   }
 
-  /** A copy of what was added so far; the column is empty afterwards. */
+  /** Returns a copy of the numbers and resets the column. */
   take(): Values {
     const taken = this.#values.slice(0, this.#count) as Values;
     this.#count = 0;
@@ -54,7 +54,7 @@ export class DoubleColumn extends NumberColumn<Float64Array<ArrayBuffer>> {
   }
 }
 
-/** From 0 to 2³² - 1. */
+/** Unsigned 32-bit integers. */
 export class WordColumn extends NumberColumn<Uint32Array<ArrayBuffer>> {
   constructor() {
     super(new Uint32Array(FIRST_PLACES));
@@ -65,11 +65,11 @@ export class WordColumn extends NumberColumn<Uint32Array<ArrayBuffer>> {
   }
 }
 
-/** Numbers that few items have: nothing is kept until one has. */
+/** A column for values that few items have. It stores nothing until one does. */
 export class RareColumn {
   readonly #values = new DoubleColumn();
 
-  /** The number of the item at this place; those of earlier places without any are NaN. */
+  /** Sets the value of the item at `place`. Earlier items without a value get NaN. */
   put(place: number, value: number | undefined): void {
     if (value === undefined) return;
     while (this.#values.count < place) this.#values.push(Number.NaN);
@@ -80,7 +80,7 @@ export class RareColumn {
     this.#values.cutTo(count);
   }
 
-  /** One number for each of `count` items; `undefined` when none has one. The column is empty afterwards. */
+  /** Returns one number for each of `count` items, or `undefined` if none has a value. Resets the column. */
   take(count: number): Float64Array<ArrayBuffer> | undefined {
     if (this.#values.count === 0) return undefined;
     while (this.#values.count < count) this.#values.push(Number.NaN);

@@ -1,9 +1,9 @@
 /**
- * What belongs to calls that are open, by their numbers.
+ * A map from call numbers to the state of pending calls.
  *
- * Each value lies in a cell that is emptied when the call is over. A Map alone would keep it: the tables that a Map has outgrown lead to those
- * that came after them, so one that has grown old in V8's heap keeps all of these alive, and with them what was in them (the jobs of each claim),
- * until the next large collection. Small collections would copy all that meanwhile.
+ * Each value sits in a cell that is cleared when the call ends. A plain Map would retain the values: V8 links a Map's
+ * outgrown hash tables to their successors, so one table in the old generation keeps all later ones and their contents
+ * (such as the jobs of every claim) alive until the next major GC. Minor GCs would copy all of it.
  */
 export class OpenCalls<Value> {
   readonly #cells = new Map<number, { value: Value | undefined }>();
@@ -20,7 +20,7 @@ export class OpenCalls<Value> {
     return this.#cells.get(call)?.value;
   }
 
-  /** The call is over. @returns what belonged to it; `undefined` if nothing did */
+  /** Removes and returns the call's value, if it has one. */
   take(call: number): Value | undefined {
     const cell = this.#cells.get(call);
     if (cell === undefined) return undefined;
@@ -30,7 +30,7 @@ export class OpenCalls<Value> {
     return value;
   }
 
-  /** All calls are over. @returns what belonged to them, the oldest first */
+  /** Removes and returns all values, oldest first. */
   takeAll(): Value[] {
     return [...this.#cells.keys()].flatMap((call) => this.take(call) ?? []);
   }

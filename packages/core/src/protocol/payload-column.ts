@@ -3,17 +3,19 @@ import type { PayloadColumn } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
 import { WordColumn } from './number-columns.js';
 
-/** The kinds of a column's entries: a text, bytes, nothing. */
+/** Entry kinds. */
 const TEXT = 0;
 const BYTES = 1;
 const NONE = 2;
 
 const NO_BYTES = new Uint8Array(0);
 const BYTES_AT_FIRST = 4096;
-/** Fewer are copied: a message of very many small calls would have as many buffers to move. */
+/**
+ * Smaller buffers are copied instead of transferred, or a message of many small calls would transfer as many buffers.
+ */
 const MOVED_BYTES_MIN = 4096;
 
-/** Collects payloads; bytes are copied when they are added, so that the caller may use its buffer again at once. */
+/** Collects payloads. Binary payloads are copied when added, so the caller may reuse its buffer immediately. */
 export class PayloadColumnWriter {
   #texts: string[] = [];
   readonly #lengths = new WordColumn();
@@ -37,7 +39,7 @@ export class PayloadColumnWriter {
     } else {
       const { length } = payload;
       this.#reserve(length);
-      // First of all: it throws for bytes that cannot be copied (taken away, or longer than they say), and then nothing was added.
+      // Copy first: this throws for a detached buffer or a wrong length, and the column must then be unchanged.
       this.#bytes.set(payload, this.#bytesUsed);
       this.#bytesUsed += length;
       this.#texts.push('');
@@ -46,7 +48,7 @@ export class PayloadColumnWriter {
     }
   }
 
-  /** Forgets the entries from `count` on. */
+  /** Discards the entries from `count` on. */
   cutTo(count: number): void {
     for (let entry = count; entry < this.#lengths.count; entry++) {
       if (this.#kinds.at(entry) === BYTES) this.#bytesUsed -= this.#lengths.at(entry);
@@ -56,7 +58,7 @@ export class PayloadColumnWriter {
     this.#kinds.cutTo(count);
   }
 
-  /** What was added so far; the writer is empty afterwards. */
+  /** Returns the column and resets the writer. */
   take(): PayloadColumn {
     const column: PayloadColumn = {
       text: this.#texts.join(''),
@@ -86,7 +88,7 @@ export class PayloadColumnWriter {
   }
 }
 
-/** Gives the entries of a column again, each once and in order. Byte payloads are views into the column's buffer. */
+/** Reads the entries of a column in order. Binary payloads are views into the column's buffer. */
 export class PayloadColumnReader {
   readonly #column: PayloadColumn;
   #entry = 0;
@@ -107,8 +109,8 @@ export class PayloadColumnReader {
   }
 
   /**
-   * For columns that have no empty entries. Bytes have a buffer of their own: whoever keeps one of many payloads, or sends it to another thread,
-   * would keep or copy all of them.
+   * Like `next`, for columns without empty entries. A binary payload gets its own buffer, because keeping a view or
+   * sending it to another thread would keep or copy the whole column.
    */
   nextOwned(): Payload {
     const payload = this.next();
@@ -130,7 +132,7 @@ export class PayloadColumnReader {
   }
 }
 
-/** The buffers of a column that should move with its message. */
+/** Returns the column's buffers that should be transferred with its message. */
 export function buffersOf(column: PayloadColumn | undefined): readonly ArrayBuffer[] {
   return column?.bytes === undefined || column.bytes.length < MOVED_BYTES_MIN ? [] : [column.bytes.buffer];
 }

@@ -1,8 +1,8 @@
 import type { Port } from './port.js';
 
 /**
- * Two ports of one thread, each the other's far end. Messages are copied as between threads, so that what cannot cross a
- * thread cannot cross here either, and arrive in a microtask: two runs with the same input see the same order.
+ * Creates two connected ports on the current thread. Messages are structured-cloned, as between threads, and are
+ * delivered in a microtask, which makes their order deterministic.
  */
 export function openPortPair(): readonly [Port, Port] {
   const one = new PairedPort();

@@ -1,16 +1,15 @@
-/**
- * One end of a line between two threads (or two parts of one thread) that carries plain data in order: whatever structured
- * clone can copy. Nothing here knows what the messages are about.
- */
+/** One end of an ordered, bidirectional channel for structured-cloneable messages, between threads or within one. */
 export interface Port {
-  /** The buffers move instead of being copied: their views are empty here afterwards. */
+  /** The `transfer` buffers are moved instead of copied, and are detached afterwards. */
   post(message: unknown, transfer?: readonly ArrayBuffer[]): void;
-  /** Called for each message, in a later turn than its `post`. Set once, by the owner of this end. */
+  /** Sets the message handler, once. A message is never delivered synchronously from `post`. */
   listen(onMessage: (message: unknown) => void): void;
-  /** The next message that has already arrived, taken before `listen` is told of it; `undefined` if there is none. */
+  /**
+   * Takes the next message that has arrived but has not been delivered to the handler; `undefined` if there is none.
+   */
   receive(): unknown;
-  /** Messages that were posted before still arrive at the other end. */
+  /** Messages posted before the close are still delivered. */
   close(): void;
-  /** Calls back once the event loop has come round. Absent within one thread, where nothing may depend on the event loop. */
+  /** Calls back after one event loop iteration. Absent on in-thread ports, which must not depend on the event loop. */
   makeWay?(then: () => void): void;
 }

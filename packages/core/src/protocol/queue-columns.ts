@@ -1,16 +1,16 @@
 import type { QueueSummary } from '@holdfast/contract';
 
 /**
- * Queues as they go through a port. Their throughput is hundreds of numbers each, and as arrays they cost more to copy between threads than all that
- * the engine does to find them: so they go in columns, and a series that many have, because nothing happened in them, goes once.
+ * Queue summaries in transit. Each throughput has hundreds of numbers, and cloning them as arrays costs more than
+ * computing them. So they are packed into typed arrays, and a series shared by idle queues is sent once.
  */
 export interface QueueColumns {
   readonly queues: readonly Omit<QueueSummary, 'throughput'>[];
   readonly fromMs: Float64Array;
-  /** The same for all queues of a store, as is the length of a series. */
+  /** `stepMs` and `steps` are the same for all queues of a store. */
   readonly stepMs: number;
   readonly steps: number;
-  /** Three for each queue: the places in `counts` of what was enqueued, completed and failed. */
+  /** Three offsets into `counts` per queue: its enqueued, completed and failed series. */
   readonly series: Uint32Array;
   readonly counts: Uint32Array;
 }

@@ -14,10 +14,10 @@ import type {
   SettledBatch,
 } from './store-messages.js';
 
-/** Bytes that one settled lease costs the engine, roughly. */
+/** Approximate bytes that one item costs the engine. */
 const LEASE_WEIGHT = 64;
 
-/** Collects the leases that many calls of one kind speak of. */
+/** Collects the lease references of many calls of one kind. */
 abstract class LeaseBatchWriter {
   readonly #ids = new DoubleColumn();
   readonly #tokens = new DoubleColumn();
@@ -31,7 +31,10 @@ abstract class LeaseBatchWriter {
     return this.#ids.count * LEASE_WEIGHT + this.#extraWeight;
   }
 
-  /** Forgets the items from `count` on. @param weight of those before them */
+  /**
+   * Discards the items from `count` on.
+   * @param weight The weight of the remaining items.
+   */
   cutTo(count: number, weight: number): void {
     this.#ids.cutTo(count);
     this.#tokens.cutTo(count);
@@ -178,7 +181,7 @@ export function readFailBatch(batch: FailBatch): EngineFail[] {
   return eachLease(batch, (id, token, index) => {
     const error = batch.errors[index];
     const next = batch.thens[index];
-    invariant(error !== undefined && next !== undefined, 'every failed attempt has its error and what comes next');
+    invariant(error !== undefined && next !== undefined, 'every failed attempt has an error and a next step');
     // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
     return { id, token, error, then: next };
   });
@@ -204,7 +207,7 @@ function eachLease<Item>(batch: LeaseColumns, read: (id: number, token: number, 
   return items;
 }
 
-/** By code. */
+/** Indexed by the codes in `SettledBatch`. */
 const SETTLE_ANSWERS: readonly SettleResult[] = ['ok', 'stale', 'missing', 'cancelled', 'okWithoutResult'];
 
 export function writeSettled(answers: readonly SettleResult[]): SettledBatch {

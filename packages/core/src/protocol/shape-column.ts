@@ -3,7 +3,7 @@ import type { JobShape, ShapeColumn } from '../engine/engine-calls.js';
 import { invariant } from '../invariant.js';
 import { WordColumn } from './number-columns.js';
 
-/** Collects shapes. Two objects count as two shapes, so callers intern them first: see ShapeInterner. */
+/** Collects shapes. They are compared by identity, so callers intern them first (see `ShapeInterner`). */
 export class ShapeColumnWriter {
   #shapes: JobShape[] = [];
   readonly #places = new WordColumn();
@@ -20,7 +20,7 @@ export class ShapeColumnWriter {
     this.#places.cutTo(count);
   }
 
-  /** What was added so far; the writer is empty afterwards. */
+  /** Returns the column and resets the writer. */
   take(): ShapeColumn {
     const shapes = this.#shapes;
     const column = shapes.length > 1 ? { shapes, places: this.#places.take() } : { shapes };
@@ -51,13 +51,13 @@ export function shapeAt(column: ShapeColumn, index: number): JobShape {
 const SHAPES_KEPT = 1000;
 
 /**
- * Turns equal shapes into one object, so that they can be told apart by identity. Holds a bounded number: it starts anew
- * when an application has more kinds of jobs, which only costs that some shapes are made twice.
+ * Maps equal shapes to one object, so that they can be compared by identity. The cache is cleared when full, which only
+ * causes some shapes to be created again.
  */
 export class ShapeInterner {
   readonly #shapes = new Map<string, JobShape>();
 
-  /** @param make called for a shape that is not known; may throw. */
+  /** @param make Called if the shape is not cached. May throw. */
   intern(
     queue: string,
     name: string,

@@ -85,38 +85,38 @@ export type StoreCalls = {
   close: { args: undefined; answer: undefined };
 };
 
-/** What the client is told without having asked. */
+/** Notifications that the host sends without a request. */
 export type EngineNotice =
-  /** Why no new jobs are taken from now on; `undefined` when they are. */
+  /** Why new jobs are now rejected; `undefined` when they are accepted again. */
   | { readonly full: string | undefined }
-  /** Leases that an operator's cancel has ended. */
+  /** Leases that were ended by an operator's cancel. */
   | { readonly cancelled: LeaseColumns };
 
-/** What the client is told when the engine is ready. */
+/** Sent to the client when the engine is ready. */
 export interface EngineGreeting {
   readonly storeTag: string;
 }
 
 export interface EnqueueBatch extends EngineJobs {
-  /** Makes the jobs those of one call, which may be a repeated one. */
+  /** Set for an idempotent enqueue. The batch then holds the jobs of exactly one call. */
   readonly request?: EngineRequest;
 }
 
-/** Ids count up from the first, unless `each` is there: then that says everything. */
+/** Ids are consecutive from `firstId`, unless `each` is present and gives every job's result. */
 export interface EnqueuedBatch {
   readonly firstId: number;
-  /** 1 where the job is scheduled; absent when all are ready. */
+  /** 1 for each scheduled job. Absent if all are ready. */
   readonly scheduled?: Uint8Array;
   readonly each?: EnqueueResult['each'];
 }
 
-/** Jobs handed to one claim; a claim that got none is answered `undefined`. */
+/** The jobs leased to one claim. A claim without jobs returns `undefined` instead. */
 export interface ClaimedBatch {
-  /** Monotonic time of the engine's clock when it answered; clocks of the threads of one process agree. */
+  /** When the engine replied, on the monotonic clock that all threads of a process share. */
   readonly answeredAtMs: number;
-  /** Some for each job: see claimed-batch.ts. */
+  /** Four numbers per job (see claimed-batch.ts). */
   readonly numbers: Float64Array;
-  /** By place; absent where no job has any. */
+  /** Indexed by job. Absent if no job has extras. */
   readonly extras?: readonly (JobExtras | undefined)[];
   readonly shapes: ShapeColumn;
   readonly payloads: PayloadColumn;
@@ -130,7 +130,7 @@ export interface LeaseColumns {
 export interface AckBatch extends LeaseColumns {
   /** Absent when no ack has a result. */
   readonly results?: PayloadColumn;
-  /** Indexes of the acks that say `resultLost`; absent without any. */
+  /** Indexes of the acks that have `resultLost`. Absent if there are none. */
   readonly lost?: readonly number[];
 }
 
@@ -140,7 +140,7 @@ export interface FailBatch extends LeaseColumns {
 }
 
 export interface ReleaseBatch extends LeaseColumns {
-  /** Milliseconds; absent when all are claimable at once. */
+  /** Absent if no release has a delay. */
   readonly delaysMs?: Float64Array;
 }
 
@@ -152,7 +152,7 @@ export interface NoteBatch extends LeaseColumns {
   readonly notes: readonly CheckedNote[];
 }
 
-/** SETTLE_ANSWERS has what the codes mean; absent when all are `ok`. */
+/** `codes` index `SETTLE_RESULTS`, and are absent if all results are `ok`. */
 export interface SettledBatch {
   readonly codes?: Uint8Array;
 }

@@ -6,7 +6,7 @@ export class ThreadPort implements Port {
   readonly #port: MessagePort;
   readonly #keepAlive: boolean;
 
-  /** @param keepAlive whether this thread goes on only because the port is open */
+  /** @param keepAlive Whether the open port keeps this thread alive. */
   constructor(port: MessagePort, keepAlive: boolean) {
     this.#port = port;
     this.#keepAlive = keepAlive;

@@ -3,24 +3,27 @@ import { checkedShape, DEFAULT_BACKOFF, DEFAULT_MAX_ATTEMPTS, DEFAULT_PRIORITY }
 import type { JobShape } from '../../engine/engine-calls.js';
 import { ShapeInterner } from '../../protocol/shape-column.js';
 
-/** With more names it starts anew, which only costs that their shapes are checked again. */
+/** The cache is cleared at this size, which only causes shapes to be validated again. */
 const NAMES_MAX = 1000;
 const SHAPES_PER_NAME = 8;
 
 interface Checked {
   readonly shape: JobShape;
-  /** As its job gave it, without what was filled in. */
+  /** The backoff as the job gave it, without defaults. */
   readonly backoff: Partial<Backoff>;
-  /** The object that this is a copy of: its names were checked. */
+  /** The object that `backoff` was copied from. Its property names have been validated. */
   readonly given: object;
 }
 
-/** Jobs of one name have few shapes (a priority or two, a queue or two), so one is checked only where it is none of the last of that name. */
+/** Validates job shapes and caches the most recent ones per job name. A name usually has only a few shapes. */
 export class CheckedShapes {
   readonly #interner = new ShapeInterner();
   readonly #lastByName = new Map<string, Checked[]>();
 
-  /** @param index of the job in its call, for errors @throws InvalidJobError */
+  /**
+   * @param index Position of the job in its call, for error messages.
+   * @throws InvalidJobError
+   */
   of(job: NewJob, index: number): JobShape {
     const { queue, name, priority = DEFAULT_PRIORITY, maxAttempts = DEFAULT_MAX_ATTEMPTS } = job;
     const backoff = job.backoff ?? DEFAULT_BACKOFF;

@@ -2,15 +2,18 @@ import { StoreFailedError } from '@holdfast/contract';
 import { LIMITS } from '../../limits.js';
 
 /**
- * The enqueues that have no answer yet: all that a producer which does not await them keeps in memory. Counted by the batch, so that a
- * call pays nothing for it; the batch that reaches a bound is still taken whole.
+ * Limits the enqueues in flight, which bounds the memory of a producer that does not await them. Counting is per batch,
+ * so it costs a call nothing. The batch that reaches a limit is still accepted in full.
  */
 export class EnqueueBacklog {
   #jobs = 0;
   #weight = 0;
   #refusal: StoreFailedError | undefined;
 
-  /** Why no enqueue is taken now. One error for all who ask: a stack for each would take more memory than a small job. */
+  /**
+   * The error for new enqueues while the backlog is full. It is shared, because a stack trace is larger than a small
+   * job.
+   */
   get refusal(): StoreFailedError | undefined {
     return this.#refusal;
   }
@@ -21,8 +24,9 @@ export class EnqueueBacklog {
     if (!this.#isFull) return;
     this.#refusal = new StoreFailedError(
       'rejected',
-      `Jobs are enqueued faster than the disk takes them: ${this.#jobs} jobs of about ${this.#weight} bytes wait, and the bound is ` +
-        `${LIMITS.backlogJobsMax} jobs or ${LIMITS.backlogBytesMax} bytes. Await earlier enqueues, then try again.`,
+      `Jobs are being enqueued faster than the disk can store them: ${this.#jobs} jobs (about ${this.#weight} bytes) ` +
+        `are pending, and the limit is ${LIMITS.backlogJobsMax} jobs or ${LIMITS.backlogBytesMax} bytes. ` +
+        'Await earlier enqueues, then try again.',
     );
   }
 

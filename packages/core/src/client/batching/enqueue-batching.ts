@@ -14,7 +14,7 @@ import type { EnqueueBatch, EnqueuedBatch } from '../../protocol/store-messages.
 import { CheckedShapes } from './checked-shapes.js';
 import type { Batching } from './merged-calls.js';
 
-/** Collects the jobs of a turn's enqueue calls and checks each before it is added. */
+/** Validates the jobs of a turn's enqueue calls and collects them into one batch. */
 export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedBatch, Enqueued> {
   readonly #writer = new EnqueueBatchWriter();
   readonly #shapes = new CheckedShapes();
@@ -39,7 +39,7 @@ export class EnqueueBatching implements Batching<NewJob, EnqueueBatch, EnqueuedB
   append(job: NewJob, index: number): void {
     if (typeof job !== 'object' || job === null) throw new InvalidJobError(index, 'job', 'must be an object');
     const shape = this.#shapes.of(job, index);
-    // Read once: what is checked is what is stored, also where a getter gives something else each time.
+    // Read the payload once, so that a getter cannot return a different value after validation.
     const { payload } = job;
     checkPayload(payload, index);
     const { delayMs, runAtMs, expiresInMs } = job;

@@ -6,17 +6,17 @@ import type { EnqueueBacklog } from './enqueue-backlog.js';
 import { EnqueueBatching } from './enqueue-batching.js';
 import { appendAll } from './merged-calls.js';
 
-/** So many cross without waiting for the end of their turn, so that the engine starts on them meanwhile. */
+/** This many calls are sent before the turn ends, so that the engine can start on them. */
 const MESSAGE_CALLS_MAX = 64;
 
-/** Enqueues that may be repeated: each is a call of its own, because its answer is remembered as a whole. */
+/** Sends enqueues that have a request id. They are not merged, because the engine stores one result per request id. */
 export class IdempotentEnqueues {
   readonly #calls: PortClient<StoreCalls>;
   readonly #before: CallSource;
   readonly #backlog: EnqueueBacklog;
   readonly #batching: EnqueueBatching;
 
-  /** @param before what was enqueued there earlier in the same turn crosses first */
+  /** @param before The plain enqueues. Those made earlier in the same turn are sent first. */
   constructor(calls: PortClient<StoreCalls>, before: CallSource, backlog: EnqueueBacklog, storeTag: () => string) {
     this.#calls = calls;
     this.#before = before;
@@ -30,7 +30,7 @@ export class IdempotentEnqueues {
     if (refusal !== undefined) throw refusal;
     const batching = this.#batching;
     appendAll(batching, jobs);
-    // The caller may change its list before the answer comes.
+    // Use the batch's count, because the caller may modify `jobs` before the result arrives.
     const { count, weight } = batching;
     if (count === 0) return [];
     const { args, transfer } = batching.take();

@@ -3,24 +3,30 @@ import type { CallNames, CallTable } from '../../protocol/messages.js';
 import type { CallSource, PendingCall, PortClient } from '../port-client.js';
 import type { EnqueueBacklog } from './enqueue-backlog.js';
 
-/** Makes one call of many: collects items, and tells from the one answer what became of each. */
+/** Collects the items of many calls into one batch, and extracts each item's result from the batch's result. */
 export interface Batching<Item, Args, Answer, Result> {
   /** Items collected so far. */
   readonly count: number;
   readonly weight: number;
-  /** Looks at a call as a whole before its items are appended. Throws to refuse it. */
+  /** Validates a call as a whole before its items are appended. Throws to reject the call. */
   begin(items: readonly Item[]): void;
-  /** @param index of the item within its own call, for errors. Throws to refuse the whole call. */
+  /**
+   * Throws to reject the whole call.
+   * @param index Position of the item in its own call, for error messages.
+   */
   append(item: Item, index: number): void;
-  /** Forgets the items from `count` on. @param weight of those before them */
+  /**
+   * Discards the items from `count` on.
+   * @param weight The weight of the remaining items.
+   */
   cutTo(count: number, weight: number): void;
-  /** The collected items; afterwards there are none. */
+  /** Returns the batch and starts an empty one. */
   take(): { readonly args: Args; readonly transfer: readonly ArrayBuffer[] };
-  /** What became of one item. */
+  /** Returns the result of one item. */
   result(answer: Answer, index: number): Result;
 }
 
-/** Appends the items of one call: all of them, or none where it throws. */
+/** Appends all items of one call, or none if it throws. */
 export function appendAll<Item>(batching: Batching<Item, unknown, never, unknown>, items: readonly Item[]): void {
   const { count, weight } = batching;
   try {
@@ -32,11 +38,11 @@ export function appendAll<Item>(batching: Batching<Item, unknown, never, unknown
   }
 }
 
-/** A batch is handed over before the end of its turn when it has grown to this, so that the engine starts on it meanwhile. */
+/** A batch of this size is sent before the turn ends, so that the engine can start on it. */
 const BATCH_ITEMS_MAX = 512;
 const BATCH_WEIGHT_MAX = 1024 * 1024;
 
-/** Merges all calls of one kind that are made in a turn, and answers each from its part of the one answer. */
+/** Merges all calls of one kind in a turn into one protocol call, and gives each caller its part of the result. */
 export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>, Item, Result> implements CallSource {
   readonly #client: PortClient<Calls>;
   readonly #method: Name;
@@ -57,7 +63,7 @@ export class MergedCalls<Calls extends CallTable, Name extends CallNames<Calls>,
     client.addSource(this);
   }
 
-  /** All items or, where one of them is refused, none. Resolves with a result for each, in order. */
+  /** Adds all items, or none if one is invalid. Resolves with one result per item, in order. */
   add(items: readonly Item[]): Promise<Result[]> {
     const refusal = this.#backlog?.refusal;
     if (refusal !== undefined) return Promise.reject(refusal);
@@ -98,7 +104,7 @@ class Callers<Result> {
   readonly #counts: number[] = [];
   readonly #resolves: ((results: Result[]) => void)[] = [];
   readonly #rejects: ((error: HoldfastError) => void)[] = [];
-  /** One function for all promises: a closure for each call would be most of what a call costs. */
+  /** One executor for all promises. A closure per call would dominate the cost of a call. */
   readonly #keep = (resolve: (results: Result[]) => void, reject: (error: HoldfastError) => void): void => {
     this.#resolves.push(resolve);
     this.#rejects.push(reject);
@@ -112,14 +118,14 @@ class Callers<Result> {
   resolve(resultAt: (index: number) => Result): void {
     let next = 0;
     for (let caller = 0; caller < this.#counts.length; caller++) {
-      // Made at its size: a list that is pushed to has room for seventeen.
+      // Preallocated, because V8 reserves 17 elements on the first push.
       const results = new Array<Result>(this.#counts[caller]!);
       for (let index = 0; index < results.length; index++) results[index] = resultAt(next++);
       this.#resolves[caller]!(results);
     }
   }
 
-  /** Each caller gets the same error: it concerns all that was asked. */
+  /** All callers get the same error, since it applies to the whole batch. */
   reject(error: HoldfastError): void {
     for (const reject of this.#rejects) reject(error);
   }

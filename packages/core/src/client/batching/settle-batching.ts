@@ -36,7 +36,10 @@ interface LeaseWriter {
   cutTo(count: number, weight: number): void;
 }
 
-/** Collects the items of a turn's calls that settle leases. Foreign ids become 0, which the engine answers as missing. */
+/**
+ * Validates and collects the items of a turn's ack, fail, release, extend or note calls. Ids from another store become
+ * 0, which the engine reports as `missing`.
+ */
 abstract class SettleBatching<Item extends LeaseRef, Writer extends LeaseWriter, Batch>
   implements Batching<Item, Batch, SettledBatch, SettleResult>
 {
@@ -77,7 +80,7 @@ abstract class SettleBatching<Item extends LeaseRef, Writer extends LeaseWriter,
     return settleAnswerAt(answer, index);
   }
 
-  /** Checks what is peculiar to this kind of call, and adds it. */
+  /** Validates the fields specific to this kind of call, and adds the item. */
   protected abstract write(id: number, token: number, item: Item, index: number): void;
 }
 

@@ -6,7 +6,7 @@ type States = Partial<Record<JobState | 'missing', number>>;
 
 export const SAMPLES_MAX = 5;
 
-/** A plan from the slices in which the engine counts, all as of the first of them. */
+/** Assembles a plan from the slices that the engine counts. All slices use the `asOf` of the first. */
 export async function collectPlan(
   slice: (part: Omit<EnginePlan, 'planned'>) => Promise<PlanPart>,
   scanMax: number = Number.POSITIVE_INFINITY,

@@ -2,7 +2,7 @@ import type { QueueSummary } from '@holdfast/contract';
 import { unpackQueues } from '../../protocol/queue-columns.js';
 import type { StoreCalls } from '../../protocol/store-messages.js';
 
-/** Queues that the engine shows at once: a few milliseconds, in which it does nothing else. */
+/** Queues listed per call. This blocks the engine for a few milliseconds. */
 const QUEUES_PER_ASK = 1000;
 
 export type AskForQueues = <Name extends 'queues' | 'namedQueues'>(
@@ -10,7 +10,7 @@ export type AskForQueues = <Name extends 'queues' | 'namedQueues'>(
   args: StoreCalls[Name]['args'],
 ) => Promise<StoreCalls[Name]['answer']>;
 
-/** All queues by name. */
+/** Lists all queues, sorted by name. */
 export async function allQueues(ask: AskForQueues): Promise<QueueSummary[]> {
   const queues: QueueSummary[] = [];
   for (;;) {
@@ -20,12 +20,12 @@ export async function allQueues(ask: AskForQueues): Promise<QueueSummary[]> {
   }
 }
 
-/** Those of these names that there are, in the order of the names. */
+/** Lists the named queues that exist, in the given order. */
 export async function namedQueues(ask: AskForQueues, names: readonly string[]): Promise<QueueSummary[]> {
   const queues: QueueSummary[] = [];
   let from = 0;
   do {
-    // Also without a name, because a store that is closed refuses every call.
+    // Make the call even with no names, so that a closed store rejects it.
     const part = await ask('namedQueues', { names: names.slice(from, from + QUEUES_PER_ASK) });
     for (const queue of unpackQueues(part)) queues.push(queue);
     from += QUEUES_PER_ASK;

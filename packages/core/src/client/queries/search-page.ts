@@ -1,7 +1,7 @@
 import type { Clock, JobRow, Page, PageRequest } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
-/** Of one page, whatever its `scanMax` is: then it is given as far as it has come. */
+/** Time limit for one page, regardless of `scanMax`. When it is reached, the rows found so far are returned. */
 const SEARCH_MS_MAX = 250;
 
 /** A page of a search, from the slices in which the engine scans. The engine serves other calls between two slices. */
@@ -37,7 +37,7 @@ export async function searchPage(
   }
 }
 
-/** The engine may know the number; else it is what was found. */
+/** Uses the engine's total if that is exact, otherwise the number of rows found. */
 function totalOf({ total }: Page<JobRow>, found: number, isAll: boolean): Page<JobRow>['total'] {
   if (total.relation === 'exact' && total.value > found) return total;
   return { value: found, relation: isAll || total.relation === 'exact' ? 'exact' : 'atLeast' };

@@ -11,7 +11,10 @@ type AskForSlice = <Name extends 'browse' | 'plan'>(
   args: StoreCalls[Name]['args'],
 ) => Promise<StoreCalls[Name]['answer']>;
 
-/** Pages and plans. Those that search take turns with their slices, so an enqueue waits for one slice however many operators are searching. */
+/**
+ * Assembles pages and plans from slices. Searches send one slice at a time between them, so an enqueue waits for at
+ * most one slice however many operators are searching.
+ */
 export class Searches {
   readonly #ask: AskForSlice;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
@@ -34,7 +37,7 @@ export class Searches {
     const plan = await collectPlan((part) => ask('plan', { planned, ...part }), scanMax);
     const hasSamples = plan.samples.length >= Math.min(SAMPLES_MAX, plan.matched.value);
     if (hasSamples || 'ids' in planned) return plan;
-    // The counters answered in one slice, which did not reach the jobs.
+    // The totals came from the counters in one slice, which did not reach enough jobs for the samples.
     const { rows } = await this.page(planned.all, { limit: SAMPLES_MAX });
     return { ...plan, samples: rows.map(({ id }) => id) };
   }

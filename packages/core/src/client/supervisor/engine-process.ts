@@ -1,14 +1,14 @@
 import type { Port } from '../../protocol/port.js';
 
-/** An engine that was started somewhere else than in the caller's own code: on a thread of its own, or, for tests, in this one. */
+/** A handle to a running engine, on its own thread or (in tests) on the current one. */
 export interface EngineProcess {
-  /** Its first message is `opened` or `refused`. */
+  /** The first message is `opened` or `rejected`. */
   readonly port: Port;
-  /** Resolves, never rejects, once it is gone and holds nothing any more; says in plain words how it ended. */
+  /** Resolves with a description of the exit, once the engine has stopped and released its resources. Never rejects. */
   readonly gone: Promise<string>;
-  /** Ends it at once, whatever it is doing. */
+  /** Stops the engine immediately. */
   kill(): void;
-  /** Keeps the application's process alive, or lets it end. At first it is kept alive. */
+  /** Sets whether the engine keeps the application's process alive. Initially it does. */
   hold(alive: boolean): void;
 }
 

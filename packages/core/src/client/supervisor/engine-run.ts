@@ -7,22 +7,25 @@ export interface EngineRunOptions<Calls extends CallTable> {
   readonly startEngine: StartEngine;
   readonly calls: PortClient<Calls>;
   readonly clock: Clock;
-  /** What is opened, for messages. */
+  /** The directory, for error messages. */
   readonly location: string;
   readonly openTimeoutMs: number;
   onNotice(notice: unknown): void;
 }
 
-/** An engine that says it is done has this long to vanish. */
+/** After its last message, an engine has this long to exit before it is killed. */
 const VANISH_MS_MAX = 5000;
 
-/** One engine from its start to its end, whichever way it ends. */
+/** The lifetime of one engine, from start to exit. */
 export class EngineRun<Calls extends CallTable> implements PortClientEvents {
-  /** Resolves with the engine's greeting; rejects with the reason why it cannot be opened, once it is gone. */
+  /** Resolves with the engine's greeting. If the open fails, rejects after the engine has exited. */
   readonly ready: Promise<unknown>;
-  /** Resolves, never rejects, once it is gone and its last words were heard: in plain words why. */
+  /** Resolves with the reason once the engine has exited and its last messages are processed. Never rejects. */
   readonly gone: Promise<string>;
-  /** As `gone`, or as soon as it says that it has failed: on a disk that hangs its thread may stay for long. */
+  /**
+   * Like `gone`, but resolves as soon as the engine reports a failure. Its thread may stay blocked on the disk for
+   * long.
+   */
   readonly lost: Promise<string>;
   readonly #options: EngineRunOptions<Calls>;
   readonly #process: EngineProcess;
@@ -41,12 +44,12 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
     options.calls.attach(this.#process.port, this);
   }
 
-  /** Keeps the application's process alive, or lets it end. */
+  /** Sets whether the engine keeps the application's process alive. */
   hold(alive: boolean): void {
     this.#process.hold(alive);
   }
 
-  /** Ends the engine at once, whatever it is doing; resolves when it is gone. */
+  /** Stops the engine immediately and resolves when it has exited. */
   async kill(): Promise<void> {
     this.#process.kill();
     await this.gone;
@@ -87,7 +90,9 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
       return await new Promise<unknown>((resolve, reject) => {
         this.#greet = resolve;
         void this.gone.then((why) => {
-          const problem = late ? `it took more than ${openTimeoutMs} ms; openTimeoutMs allows more.` : why;
+          const problem = late
+            ? `opening took more than ${openTimeoutMs} ms. Raise openTimeoutMs to allow more time.`
+            : why;
           reject(this.#lastError ?? new StoreOpenError(location, problem));
         });
       });
@@ -96,7 +101,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
     }
   }
 
-  /** The end of a thread may be noticed before its last messages are. */
+  /** A thread's exit may be reported before its last messages are delivered. */
   #hearLastWords(how: string): string {
     this.#options.calls.drain(this.#process.port, this);
     const why = this.#lastError === undefined ? how : errorDetail(this.#lastError);
@@ -104,7 +109,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
     return why;
   }
 
-  /** Waits for an engine that has said its last word. */
+  /** Waits for the engine to exit after its last message, and kills it if it does not. */
   async #vanish(): Promise<void> {
     const { clock } = this.#options;
     const timer = clock.setTimer(VANISH_MS_MAX, () => this.#process.kill());
@@ -113,7 +118,7 @@ export class EngineRun<Calls extends CallTable> implements PortClientEvents {
   }
 }
 
-/** What happened, for a message that says itself what it means for a call. */
+/** Returns the error's message without the sentence about the call's outcome, for embedding in another message. */
 export function errorDetail(error: HoldfastError): string {
   return error instanceof StoreFailedError ? error.detail : error.message;
 }

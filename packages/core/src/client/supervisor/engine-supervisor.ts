@@ -4,44 +4,47 @@ import { EngineRun, type EngineRunOptions, errorDetail } from './engine-run.js';
 import { HealthReport } from './health-report.js';
 
 export interface EngineSupervisorOptions<Calls extends CallTable> extends Omit<EngineRunOptions<Calls>, 'onNotice'> {
-  /** Called with the greeting of every engine that opened. */
+  /** Called with the greeting each time an engine has opened. */
   onOpened(greeting: unknown): void;
-  /** @returns what an engine's notice says: why it takes no new jobs, or that it does; `undefined` where it says something else */
+  /** Handles a notice. Returns the new `full` state if the notice reports one, otherwise `undefined`. */
   readNotice(notice: unknown): { readonly full: string | undefined } | undefined;
-  /** Asks the engine to make everything durable and to end. */
+  /** Sends the `close` call, which syncs the log and stops the engine. */
   askToClose(): Promise<void>;
 }
 
-/** Calls made while the engine is being reopened wait this long, counted from its loss. Later ones are rejected at once. */
+/**
+ * After the engine is lost, calls wait for a reopen until this much time has passed. Later calls are rejected
+ * immediately.
+ */
 const WAIT_FOR_REOPEN_MS = 10_000;
-/** What may wait then, in bytes. */
+/** Maximum size in bytes of the calls that wait for a reopen. */
 const WAIT_FOR_REOPEN_WEIGHT_MAX = 64 * 1024 * 1024;
 const REOPEN_DELAY_MS_MIN = 100;
 const REOPEN_DELAY_MS_MAX = 5000;
-/** An engine that ran this long was well: the next reopen is tried soon again. */
+/** If an engine ran for this long, the reopen backoff is reset. */
 const STEADY_MS = 10_000;
-/** An engine that does not close within this time is ended. */
+/** An engine that does not close within this time is killed. */
 const CLOSE_MS_MAX = 30_000;
 
-/** Opening again cannot help: somebody has to look first. */
+/** Errors that need an operator, so reopening is not retried. */
 const LASTING = new Set<HoldfastError['code']>(['LOG_CORRUPT', 'LOG_VERSION']);
 
 /**
- * Keeps an engine running: opens it, opens it again with growing pauses when it is lost, and closes it. All that it needs to know
- * to go on is in the log, so a lost engine costs only the calls that were under way.
+ * Opens the engine, reopens it with backoff when it is lost, and closes it. All state is in the log, so losing an
+ * engine fails only the calls in flight.
  */
 export class EngineSupervisor<Calls extends CallTable> {
   readonly health = new HealthReport();
   readonly #options: EngineSupervisorOptions<Calls>;
   #run: EngineRun<Calls> | undefined;
   #openedAtMs = 0;
-  /** Why the engine takes no new jobs, if so. */
+  /** Why the engine rejects new jobs, if it does. */
   #full: string | undefined;
   #reopenDelayMs = REOPEN_DELAY_MS_MIN;
   #reopenTimer: TimerHandle | undefined;
   #waitTimer: TimerHandle | undefined;
   #holdTimer: TimerHandle | undefined;
-  /** Calls are taken: the engine is open, or lost not long ago. */
+  /** True while the engine is open, and for `WAIT_FOR_REOPEN_MS` after it was lost. */
   #taking = false;
   #closing: Promise<void> | undefined;
 
@@ -59,21 +62,21 @@ export class EngineSupervisor<Calls extends CallTable> {
     }
   }
 
-  /** Why no call can be taken now, if so. */
+  /** Returns the error for a new call if calls cannot be accepted now. */
   refusal(): HoldfastError | undefined {
     if (this.#closing !== undefined) return new StoreClosedError();
     const { calls } = this.#options;
     if (this.#taking && (this.#isOpen || calls.waitingWeight < WAIT_FOR_REOPEN_WEIGHT_MAX)) return;
-    return new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is gone.');
+    return new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is unavailable.');
   }
 
-  /** Told when calls are open and when none is: an idle store lets its process end. */
+  /** Keeps the process alive while calls are pending. An idle store lets it exit. */
   setBusy(busy: boolean): void {
     if (this.#isOpen) this.#run?.hold(busy);
     else this.#holdWhileWaiting(busy);
   }
 
-  /** New jobs may be refused by the engine itself then. */
+  /** A full store counts as open: the engine itself rejects new jobs. */
   get #isOpen(): boolean {
     return this.health.now.status === 'open' || this.health.now.status === 'full';
   }
@@ -97,7 +100,7 @@ export class EngineSupervisor<Calls extends CallTable> {
     void run.lost.then((why) => this.#lost(run, why));
   }
 
-  /** May come before the greeting has been taken up. */
+  /** A notice may arrive before the greeting has been processed. */
   #noticed(notice: unknown): void {
     const read = this.#options.readNotice(notice);
     if (read === undefined) return;
@@ -112,19 +115,19 @@ export class EngineSupervisor<Calls extends CallTable> {
 
   #lost(run: EngineRun<Calls>, why: string): void {
     this.#options.calls.detach(why);
-    // No engine follows this one, and the call to close may be among those that wait for it.
+    // No other engine will start, and the `close` call itself may still be unsent.
     if (this.#closing !== undefined) this.#options.calls.rejectWaiting(new StoreFailedError('rejected', why));
     if (run !== this.#run || this.#closing !== undefined) return;
     const { clock } = this.#options;
     if (clock.monotonicMs() - this.#openedAtMs >= STEADY_MS) this.#reopenDelayMs = REOPEN_DELAY_MS_MIN;
     this.#waitTimer = clock.setTimer(WAIT_FOR_REOPEN_MS, () => this.#stopTaking(), true);
     this.#holdWhileWaiting(this.#options.calls.busy);
-    this.#fail(`${why} It is opened again from the log; until then calls wait up to ${WAIT_FOR_REOPEN_MS} ms.`);
-    // Until then it may hold the lock.
+    this.#fail(`${why} The store is reopening from its log; calls wait up to ${WAIT_FOR_REOPEN_MS} ms.`);
+    // The old engine may hold the directory lock until it is gone.
     void run.gone.then(() => this.#reopenLater());
   }
 
-  /** Calls that wait for a reopen keep the process alive: a timer that does nothing else. */
+  /** Uses a no-op timer to keep the process alive while calls wait for a reopen. */
   #holdWhileWaiting(waiting: boolean): void {
     const { clock } = this.#options;
     if (this.#holdTimer !== undefined) clock.clearTimer(this.#holdTimer);
@@ -132,7 +135,7 @@ export class EngineSupervisor<Calls extends CallTable> {
   }
 
   #reopenLater(): void {
-    // Whoever was told of the failure may have closed the store.
+    // A health listener may have closed the store.
     if (this.#closing !== undefined) return;
     this.#reopenTimer = this.#options.clock.setTimer(this.#reopenDelayMs, () => void this.#reopen(), true);
     this.#reopenDelayMs = Math.min(this.#reopenDelayMs * 2, REOPEN_DELAY_MS_MAX);
@@ -147,14 +150,14 @@ export class EngineSupervisor<Calls extends CallTable> {
   }
 
   #reopenFailed(error: unknown): void {
-    this.#options.calls.detach('The engine could not be opened again.');
+    this.#options.calls.detach('The engine could not be reopened.');
     const known = error instanceof HoldfastError ? error : undefined;
     const why = known === undefined ? String(error) : errorDetail(known);
     if (known !== undefined && LASTING.has(known.code)) {
       this.#fail(why);
       this.#stopTaking();
     } else {
-      this.#fail(`${why.replace(/\.$/, '')}. This is tried again in ${this.#reopenDelayMs} ms.`);
+      this.#fail(`${why.replace(/\.$/, '')}. Retrying in ${this.#reopenDelayMs} ms.`);
       this.#reopenLater();
     }
   }
@@ -166,7 +169,7 @@ export class EngineSupervisor<Calls extends CallTable> {
   #stopTaking(): void {
     this.#taking = false;
     this.#options.calls.rejectWaiting(
-      new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is gone.'),
+      new StoreFailedError('rejected', this.health.now.detail ?? 'The engine is unavailable.'),
     );
   }
 
@@ -180,7 +183,7 @@ export class EngineSupervisor<Calls extends CallTable> {
       this.#options.calls.rejectWaiting(new StoreClosedError());
       await this.#run?.kill();
       this.#options.calls.detach('The store was closed.');
-      this.health.change({ status: 'closed', detail: 'The store was closed. Open a new one to go on.' });
+      this.health.change({ status: 'closed', detail: 'The store was closed. Open a new one to continue.' });
     }
   }
 
@@ -188,7 +191,7 @@ export class EngineSupervisor<Calls extends CallTable> {
     run.hold(true);
     const timer = this.#options.clock.setTimer(CLOSE_MS_MAX, () => void run.kill());
     try {
-      // An engine that is lost meanwhile settles the call too: see #lost.
+      // If the engine is lost meanwhile, `#lost` settles this call.
       await this.#options.askToClose();
       await run.gone;
     } finally {

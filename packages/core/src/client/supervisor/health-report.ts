@@ -3,9 +3,9 @@ import { Listeners } from '@holdfast/contract/rules';
 
 export type HealthListener = (health: StoreHealth) => void;
 
-/** The health of a store as last known, and those who want to know when it changes. */
+/** The current health of a store, and the listeners for changes to it. */
 export class HealthReport {
-  #health: StoreHealth = { status: 'opening', detail: 'The store is being opened.', reopened: 0 };
+  #health: StoreHealth = { status: 'opening', detail: 'The store is opening.', reopened: 0 };
   readonly #listeners = new Listeners<StoreHealth>();
 
   get now(): StoreHealth {
@@ -17,7 +17,7 @@ export class HealthReport {
     this.#listeners.emit(this.#health);
   }
 
-  /** @returns how to stop listening */
+  /** Returns a function that removes the listener. */
   onChange(listener: HealthListener): () => void {
     return this.#listeners.add(listener);
   }

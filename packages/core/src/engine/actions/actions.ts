@@ -42,36 +42,36 @@ export interface ActionParts {
   readonly search: JobSearch;
   readonly clock: Clock;
   readonly storeTag: string;
-  /** Told once it is written. */
+  /** Called after the record that cancelled these leases is written. */
   onLeasesCancelled(leases: readonly EngineLeaseRef[]): void;
 }
 
-/** Jobs that are looked at in one turn, by all acts together: a millisecond or two, so that other calls do not wait. */
+/** Jobs that all actions together process per turn. This takes 1 to 2 ms, so other calls are not delayed. */
 export const ACT_SLICE_JOBS = 1000;
-/** Places of the table at which all acts together look in one turn to choose their jobs: as long. */
+/** Table slots that all actions together scan per turn to select their jobs. This also takes 1 to 2 ms. */
 export const ACT_SLICE_LOOKS = 20_000;
-/** What a record takes beside its body, for estimates. */
+/** Record overhead, for size estimates. */
 const RECORD_HEADER_BYTES = 12;
 
-/** One act on its way through its selection. */
+/** The progress of one operator action through its selected jobs. */
 class ActCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
   readonly act: JobAction;
   readonly by: ActionBytes;
-  /** For when the whole reason has no room. */
+  /** Used instead of `by` when the disk has no space for the full reason. */
   readonly briefBy: ActionBytes;
-  /** In the order in which they are done; 0 is no job. Empty until they are chosen. */
+  /** The selected jobs in processing order; 0 stands for an unknown id. Empty until the selection is complete. */
   ids: readonly number[] | Float64Array;
-  /** While its jobs are chosen. */
+  /** Set while the table is being scanned for the jobs. */
   choice: JobSelection | undefined;
-  /** The one that the jobs have to be in; `undefined` where they were named. */
+  /** The state that the jobs must still be in; `undefined` if they were selected by id. */
   readonly state: number | undefined;
-  /** Named jobs that have changed since are skipped. */
+  /** Jobs selected by id are skipped if they changed after this point. */
   asOf: AsOf | undefined;
-  /** Where the next piece of a planned act begins. */
+  /** Cursor of the next batch of a planned action. */
   nextPiece: string | undefined;
-  /** There was no room for any of it. */
+  /** Set if the disk had no space for any part of the action. */
   refusal: HoldfastError | undefined;
   next = 0;
   done = 0;
@@ -108,12 +108,12 @@ class ActCall implements DurableCall {
   }
 }
 
-/** What operators do to jobs, one act after the other, each in slices. */
+/** Applies operator actions in call order, one slice per turn. */
 export class Actions {
   readonly #parts: ActionParts;
   readonly #pending: ActCall[] = [];
   readonly #slots = new Uint32Array(ACT_SLICE_JOBS);
-  /** Jobs that may still be looked at in this turn. */
+  /** Remaining job budget of this turn. */
   #left = ACT_SLICE_JOBS;
   #looksLeft = ACT_SLICE_LOOKS;
 
@@ -132,19 +132,19 @@ export class Actions {
     this.#work();
   }
 
-  /** The part of the work that belongs to this turn. */
+  /** Processes this turn's slice and resets the budgets. */
   endTurn(): void {
     this.#work();
     this.#left = ACT_SLICE_JOBS;
     this.#looksLeft = ACT_SLICE_LOOKS;
   }
 
-  /** Monotonic time of the next slice: now, or Infinity without one. */
+  /** Monotonic time of the next slice: now, or Infinity if no action is pending. */
   nextMs(): number {
     return this.isBusy ? this.#parts.clock.monotonicMs() : Number.POSITIVE_INFINITY;
   }
 
-  /** Acts that are not done, for a store that has failed: a part of their jobs may be changed. */
+  /** Removes the unfinished actions after an engine failure. They may be partly applied. */
   takeAll(): Call[] {
     return this.#pending.splice(0);
   }
@@ -163,7 +163,7 @@ export class Actions {
     return call;
   }
 
-  /** A cursor or a plan that is none concerns its caller alone. */
+  /** An invalid cursor or plan fails only this call, not the engine. */
   #admit(makeCall: () => ActCall, done: Done<ActionOutcome>): void {
     try {
       this.#pending.push(makeCall());
@@ -193,7 +193,7 @@ export class Actions {
   }
 
   #work(): void {
-    // Before anything is done: the jobs of each act are those of the moment when it was called.
+    // Complete all selections before changing anything, so that each action sees the jobs as of its own call.
     if (this.#pending.some((call) => !this.#choose(call))) return;
     for (let call = this.#pending[0]; call !== undefined; call = this.#pending[0]) {
       this.#slice(call);
@@ -203,7 +203,7 @@ export class Actions {
     }
   }
 
-  /** @returns whether its jobs are chosen */
+  /** Advances the selection. Returns true once it is complete. */
   #choose(call: ActCall): boolean {
     const { choice } = call;
     if (choice === undefined) return true;
@@ -239,11 +239,11 @@ export class Actions {
     this.#apply(call.act, by, count);
   }
 
-  /** Who acts and why, as there is room to write it for the jobs of this slice; `undefined` where there is none. */
+  /** Returns the actor and reason to record for this slice, shortened if necessary; `undefined` if nothing fits. */
   #fittingBy({ act, by, briefBy, ids, next, done }: ActCall, count: number): ActionBytes | undefined {
     const { room } = this.#parts;
     if (act.kind !== 'cancel' && act.kind !== 'remove') {
-      // It frees nothing on its way, so it is not begun unless all of it fits.
+      // These actions free no space, so they start only if all of their records fit.
       const jobs = done === 0 ? count + ids.length - next : count;
       return this.#bytesOf(act, by, count, jobs) <= room.bytesFor('change') ? by : undefined;
     }
@@ -252,7 +252,7 @@ export class Actions {
     return this.#bytesOf(act, briefBy, count, count) <= roomBytes ? briefBy : undefined;
   }
 
-  /** About what the act writes for so many jobs, if they are like the `count` of this slice. */
+  /** Estimates the bytes that the action writes for `jobs` jobs, extrapolating from the `count` jobs of this slice. */
   #bytesOf(act: JobAction, by: ActionBytes, count: number, jobs: number): number {
     if (act.kind === 'redrive') return jobs * (RECORD_HEADER_BYTES + redriveBodyBytes(by));
     const parts = ACTION_PARTS[act.kind];
@@ -262,7 +262,10 @@ export class Actions {
     );
   }
 
-  /** A refusal says that nothing was changed. So once something was, jobs without room are skipped instead. */
+  /**
+   * Handles a slice that does not fit on the disk. A rejection promises that nothing changed, so once the action has
+   * changed a job, the slice is skipped instead.
+   */
   #leaveOut(call: ActCall, count: number): void {
     const { table, room } = this.#parts;
     if (call.done > 0) {
@@ -294,7 +297,7 @@ export class Actions {
     table.redrive(slot, atMs, record.location);
   }
 
-  /** One record for those of each queue. */
+  /** Writes one record per source queue. */
   #transfer(to: string, by: ActionBytes, count: number): void {
     const { table, commits, clock } = this.#parts;
     const { transfer } = ACTION_PARTS;
@@ -333,7 +336,7 @@ export class Actions {
     });
   }
 
-  /** One record for all of them. */
+  /** Writes one record for the whole slice. */
   #applyTogether(act: Exclude<JobAction, { kind: 'redrive' | 'transfer' }>, by: ActionBytes, count: number): void {
     const { table, commits, events, clock } = this.#parts;
     const { columns } = table;

@@ -19,7 +19,7 @@ export interface CloneParts {
   readonly storeTag: string;
 }
 
-/** Makes a new job of a stored one, durable when answered. A payload that cannot be read any more is its caller's error alone. */
+/** Enqueues a copy of a stored job and completes when it is durable. An unreadable payload fails only this call. */
 export function cloneJob(parts: CloneParts, { id, payload, by }: EngineClone, done: Done<CloneResult>): void {
   const { table, commits, enqueues, storeTag } = parts;
   const number = parseId(storeTag, id);
@@ -55,10 +55,10 @@ function copyOf(
   return { shape, payload: payload ?? payloadIn(payloads.of(slot)), extras, cloneOrigin };
 }
 
-/** What the disk says while it is only read has changed nothing. */
+/** A failed read has changed nothing, so the outcome is `rejected`. */
 function refusalOf(error: unknown, id: string): HoldfastError {
   if (error instanceof InvariantError) throw error;
   if (error instanceof HoldfastError) return error;
   const detail = error instanceof Error ? error.message : String(error);
-  return new StoreFailedError('rejected', `Job ${id} could not be read: ${detail}.`, { cause: error });
+  return new StoreFailedError('rejected', `Cannot read job ${id}: ${detail}.`, { cause: error });
 }

@@ -3,20 +3,20 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import type { Lane } from '../../state/scheduling/lane.js';
 
 /**
- * Ids of all jobs that are in a state when the choice is made, whatever becomes of them before it has looked at them: a walk over the whole
- * table would hold up everybody else, so it goes in pieces, and meanwhile the table tells which jobs leave or enter the state.
+ * A snapshot of the ids of all jobs that were in a given state when the selection was created. A full table scan would
+ * block other calls, so the scan is incremental, and a table watcher accounts for jobs that change meanwhile.
  */
 export class JobSelection {
   readonly #table: JobTable;
   readonly #state: number;
   readonly #isWanted: (lane: Lane) => boolean;
-  /** Filled from both ends: with those that are found in their state, and with those that have left it before. */
+  /** Filled from the back with jobs found by the scan, and from the front with jobs that left the state before it. */
   readonly #ids: Float64Array;
   #foundFrom: number;
   #left = 0;
-  /** All from this id on were looked at. */
+  /** The scan runs downwards and has covered all ids from this one up. */
   #belowId: number;
-  /** Of jobs below it that have changed their state since. */
+  /** Ids not yet scanned whose state has changed since the selection was created. */
   readonly #changed = new Set<number>();
   readonly #stopWatching: () => void;
   #isDone = false;
@@ -31,18 +31,20 @@ export class JobSelection {
     this.#stopWatching = table.ids.watch((id, slot, state) => this.#leaves(id, slot, state));
   }
 
-  /** Once `look` has seen all: the oldest first, but before them those that had left the state when their turn to be looked at came. */
+  /**
+   * Returns the ids once `isDone`: first the jobs that left the state before they were scanned, then the rest, oldest
+   * first.
+   */
   take(): Float64Array {
     this.#ids.copyWithin(this.#left, this.#foundFrom);
     return this.#ids.subarray(0, this.#left + this.#ids.length - this.#foundFrom);
   }
 
-  /** All were looked at. */
   get isDone(): boolean {
     return this.#isDone;
   }
 
-  /** Looks at so many places of the table at most. @returns at how many */
+  /** Scans up to `placesMax` slots and returns how many it scanned. */
   look(placesMax: number): number {
     const { columns, ids } = this.#table;
     let looked = 0;
@@ -72,7 +74,7 @@ export class JobSelection {
     return !this.#changed.has(id) && this.#isWanted(this.#table.shapeOf(slot).lane);
   }
 
-  /** Its first change says where a job was when the choice was made. */
+  /** A job's first state change reveals the state that it had when the selection was created. */
   #leaves(id: number, slot: number, state: number): void {
     if (id >= this.#belowId || this.#changed.has(id)) return;
     this.#changed.add(id);
@@ -81,7 +83,7 @@ export class JobSelection {
   }
 }
 
-/** Names are compared once, not for each job. */
+/** Resolves the queue name once instead of comparing it for every job. */
 function laneTest({ shapes }: JobTable, { queue: queueName, name }: ScanFilter): (lane: Lane) => boolean {
   if (queueName === undefined) return (lane) => !lane.queue.isInternal && (name === undefined || lane.name === name);
   const queue = shapes.queue(queueName);

@@ -40,7 +40,7 @@ class QueueCall<Answer> implements DurableCall {
   }
 }
 
-/** Stops and restarts the claims of queues. */
+/** Pauses and resumes queues. */
 export class Pauses {
   readonly #parts: PauseParts;
 
@@ -85,14 +85,14 @@ export class Pauses {
     commits.answerAllDurable(new QueueCall(resumed !== undefined, done));
   }
 
-  /** Ends the pauses whose time has come, and lets waiting claims have their jobs. */
+  /** Ends the timed pauses that are over, and wakes the claims waiting on those queues. */
   endDue(): void {
     const { table, clock } = this.#parts;
     if (table.pauses.nextEndMs === Number.POSITIVE_INFINITY) return;
     for (const queue of table.pauses.endDue(clock.now())) table.waiting.wake(queue);
   }
 
-  /** Answers the call if the disk has no room for it. */
+  /** Rejects the call and returns true if the disk has no space for its record. */
   #rejectsEvent<Answer>(bodyBytes: number, done: Done<Answer>): boolean {
     const { commits, room } = this.#parts;
     if (bodyBytes <= room.bytesFor('upkeep')) return false;
@@ -102,7 +102,7 @@ export class Pauses {
   }
 }
 
-/** A pause in the words of the contract. */
+/** Converts a pause to its public form. */
 export function shownPause({ sinceMs, untilMs, actor, reason }: Pause): QueuePause {
   return { sinceMs, ...(untilMs > 0 ? { untilMs } : {}), actor, ...(reason === '' ? {} : { reason }) };
 }

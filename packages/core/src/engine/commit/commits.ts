@@ -6,18 +6,18 @@ import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { SyncLatency } from './sync-latency.js';
 
-/** A call that waits for its answer. */
+/** A call that has not been completed yet. */
 export interface Call {
   finish(error: HoldfastError | undefined): void;
 }
 
-/** A call that is answered when its records are durable. */
+/** A call that completes when its records are durable. */
 export interface DurableCall extends Call {
-  /** The commit that carries its records, once that is written. */
+  /** Sequence number of the commit that holds the call's records. Set when that commit is written. */
   seq: number;
-  /** Bytes of its records. */
+  /** Total size of the call's records. */
   readonly bytes: number;
-  /** Its records have become durable; `finish` follows. */
+  /** Called when the records are durable, before `finish`. */
   durable(): void;
 }
 
@@ -26,53 +26,56 @@ export interface CommitOptions {
   readonly clock: Clock;
   readonly metrics: Metrics;
   nextId(): number;
-  /** For the headers of later segments. */
+  /** The lower bound for job ranks, which the log stores in the headers of new segments. */
   rankFloorMs(): number;
-  /** Somebody holds a job, whose ack would wait while this thread does. */
+  /** Whether any job is leased. Its ack would be delayed by a sync on this thread. */
   anyLeased(): boolean;
-  /** A sync ended. Without an error `becameDurable` must follow. */
+  /** Called when a sync ends. On success the receiver must call `becameDurable`. */
   synced(error: Error | undefined, durableSeq: number, tookMs: number): void;
 }
 
-/** An enqueue that would put more bytes than this before the disk waits in memory of its caller instead. */
+/** While more bytes than this wait for a sync, new enqueues are held in memory instead of being written. */
 const UNDURABLE_BYTES_MAX = 32 * 1024 * 1024;
 
-/** A turn that decides more than this is written in several frames; only a call that is larger alone makes a larger one. */
+/** A turn that appends more than this is split into several frames. The records of one call are never split. */
 const FRAME_BYTES_WANTED = 8 * 1024 * 1024;
 
-/** Of what waits for the disk, where this thread may do a sync itself: more would take longer than the syncs that showed how fast the disk is. */
+/**
+ * The most unsynced bytes that the engine thread syncs inline. A larger sync would take longer than the ones from which
+ * the disk's latency was estimated.
+ */
 const SYNC_HERE_BYTES_MAX = 256 * 1024;
 
-/** For what a frame holds beside its records' bodies. */
+/** Allowance for the frame and record headers. */
 const FRAME_BYTES_SPARE = 4096;
 
 invariant(
   LIMITS.enqueueBytesMax * 2 + FRAME_BYTES_SPARE < LIMITS.frameBytesMax,
-  'the largest call fits into a frame of its own',
+  'the largest call fits into one frame',
 );
 
 /**
- * The way to the disk: gathers the records of a turn into a frame, keeps the calls that wait for it, and knows when a
- * sync is wanted. Errors of the log pass through; the engine stops at the first.
+ * Group commit: collects the records of a turn into a frame, holds the calls that wait for it, and decides when to
+ * sync. Log errors propagate, and the first one stops the engine.
  */
 export class Commits {
   readonly #log: SegmentedLog;
   readonly #clock: Clock;
   readonly #options: CommitOptions;
   readonly #diskPace = new SyncLatency();
-  /** Answered once all that was decided so far is written. */
+  /** Calls to complete once everything appended so far is written. */
   #afterWrite: Call[] = [];
-  /** Durable calls whose records are in the coming frame. */
+  /** Durable calls whose records are in the frame being built. */
   #framed: DurableCall[] = [];
-  /** Written, not durable yet, in order; the ones before `#undurableFrom` are done with. */
+  /** Calls that are written but not yet durable, in order. Entries before `#undurableFrom` are finished. */
   #undurable: DurableCall[] = [];
   #undurableFrom = 0;
   #undurableBytes = 0;
   #syncWanted = false;
-  /** Monotonic time of the first write that no sync has covered or begun to cover. */
+  /** Monotonic time of the oldest write that no started sync covers. */
   #unsyncedSinceMs: number | undefined;
   #lastCommitMs = 0;
-  /** The last commit is followed by an IDLE frame, or there was none in this run. */
+  /** True if an IDLE frame follows the last commit, or if nothing was committed since the open. */
   #proven = true;
 
   constructor(options: CommitOptions) {
@@ -81,17 +84,17 @@ export class Commits {
     this.#clock = options.clock;
   }
 
-  /** Makes room for the records of one call in one frame. */
+  /** Ensures that the next `bytes` of records land in one frame, by writing the pending frame first if it is full. */
   room(bytes: number): void {
     if (this.#log.pendingRecords > 0 && this.#log.pendingBytes + bytes > FRAME_BYTES_WANTED) this.write();
   }
 
-  /** A record of the coming frame, to be filled at once. */
+  /** Appends a record to the frame being built. The caller must fill it immediately. */
   reserve(kind: number, bodyBytes: number): LogRecord {
     return this.#log.reserve(kind, bodyBytes);
   }
 
-  /** The call is answered when everything decided so far is written. */
+  /** Completes the call once everything appended so far is written. */
   answerWritten(call: Call): void {
     this.#afterWrite.push(call);
   }
@@ -101,7 +104,7 @@ export class Commits {
     this.#undurableBytes += call.bytes;
   }
 
-  /** The call is answered when everything decided so far is durable, whatever part of it was written before. */
+  /** Completes the call once everything appended so far is durable, including frames that are already written. */
   answerAllDurable(call: DurableCall): void {
     const log = this.#log;
     if (log.pendingRecords > 0) {
@@ -109,19 +112,19 @@ export class Commits {
     } else if (log.durableSeq === log.writtenSeq && !this.hasUndurableCalls) {
       this.answerWritten(call);
     } else {
-      // Also where a new segment has made all of it durable, but those who waited before were not told yet.
+      // Also taken if a segment rotation has synced everything but earlier calls have not been completed yet.
       call.seq = log.writtenSeq;
       this.#undurable.push(call);
       this.#undurableBytes += call.bytes;
     }
   }
 
-  /** Too much waits for the disk already. */
+  /** Whether so much data waits for a sync that new enqueues must wait. */
   get crowded(): boolean {
     return this.#undurableBytes > UNDURABLE_BYTES_MAX;
   }
 
-  /** Jobs wait for the disk, so a sync will end. */
+  /** Whether enqueued jobs wait for a sync, which guarantees that one will complete. */
   get hasUndurableJobs(): boolean {
     return this.#undurableBytes > 0;
   }
@@ -130,7 +133,7 @@ export class Commits {
     return this.#framed.length > 0 || this.#undurableFrom < this.#undurable.length;
   }
 
-  /** Puts what is pending into a frame. */
+  /** Writes the pending records as one frame. */
   write(): void {
     const records = this.#log.pendingRecords;
     if (records === 0) return;
@@ -148,19 +151,24 @@ export class Commits {
     this.#framed = [];
   }
 
-  /** Writes and syncs before it returns: for the first commit of an open. */
+  /** Writes and syncs synchronously. Used for the first commit after an open. */
   commitNow(): void {
     this.write();
     this.#log.syncNow();
     this.#unsyncedSinceMs = undefined;
   }
 
-  /** A sync at the end of this turn, or of the one that is under way, though no call waits for it. */
+  /**
+   * Requests a sync even though no call waits for one. It starts at the end of this turn, or after the running sync.
+   */
   syncSoon(): void {
     this.#syncWanted = true;
   }
 
-  /** Starts a sync if somebody waits for one or the oldest unsynced write has waited long enough; proves an idle log. */
+  /**
+   * Starts a sync if a call waits for one or the oldest unsynced write has reached `lazySyncMs`. On an idle log, writes
+   * the IDLE frame that confirms the last commit.
+   */
   syncWhereWanted(): void {
     if (this.#log.syncing) return;
     const nowMs = this.#clock.monotonicMs();
@@ -174,13 +182,13 @@ export class Commits {
     }
   }
 
-  /** Monotonic time of the next sync or IDLE frame that nobody else will start; Infinity without one. */
+  /** Monotonic time of the next lazy sync or IDLE frame; Infinity if neither is due. */
   nextMs(): number {
     if (this.#log.syncing) return Number.POSITIVE_INFINITY;
     return Math.min(this.#lazySyncMs(), this.#idleFrameMs());
   }
 
-  /** A sync has ended well: the durable calls that it covers are answered at the end of this turn. */
+  /** Handles a successful sync. The calls that it covers complete at the end of this turn. */
   becameDurable(durableSeq: number, tookMs: number): void {
     this.#options.metrics.synced(this.#clock.now(), tookMs);
     const calls = this.#undurable;
@@ -191,20 +199,20 @@ export class Commits {
       call.durable();
       this.#afterWrite.push(call);
     }
-    // Under a steady load there are always some that wait, so those that are done with are not kept until there are none.
+    // Under steady load the list never empties, so trim it once half of it is finished.
     const isMostlyDone = 2 * index >= calls.length;
     if (isMostlyDone) this.#undurable = calls.slice(index);
     this.#undurableFrom = isMostlyDone ? 0 : index;
   }
 
-  /** The calls to be answered now; they are no longer pending. */
+  /** Removes and returns the calls that are ready to complete. */
   takeWritten(): Call[] {
     const calls = this.#afterWrite;
     if (calls.length > 0) this.#afterWrite = [];
     return calls;
   }
 
-  /** All calls that are still waiting: for a store that has failed. */
+  /** Removes and returns all pending calls, after an engine failure. */
   takeAll(): Call[] {
     const calls = [...this.#afterWrite, ...this.#undurable.slice(this.#undurableFrom), ...this.#framed];
     this.#afterWrite = [];
@@ -227,8 +235,9 @@ export class Commits {
   }
 
   /**
-   * A commit of moderate size on a fast disk: the way to the other thread and back would take longer than the sync. Nobody is held up where no
-   * job is leased: no ack can come, and a claim waits for this commit at most as long as it would have waited for that way.
+   * Whether to sync on the engine thread. For a small commit on a fast disk, the round trip to the sync thread takes
+   * longer than the sync. With no job leased this delays nobody: no ack can arrive, and a claim waits no longer than it
+   * would for the round trip.
    */
   #maySyncHere(): boolean {
     const bytes = this.#undurableBytes;

@@ -1,10 +1,10 @@
-/** A disk that has not shown what it can do yet. */
+/** Assumed latency before the first sync. */
 const ASSUMED_MS = 10;
 const FAST_MS = 1;
-/** How much of what was expected a shorter sync leaves. */
+/** A faster sync shrinks the gap between the estimate and its duration to this fraction. */
 const KEPT_PART = 0.8;
 
-/** How long a sync may be expected to take: a slow one is remembered at once, and forgotten over a dozen fast ones. */
+/** Estimates sync latency. One slow sync raises the estimate immediately; it decays over about a dozen fast ones. */
 export class SyncLatency {
   #expectedMs = ASSUMED_MS;
 

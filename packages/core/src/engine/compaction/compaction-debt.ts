@@ -1,12 +1,15 @@
-/** What is owed lapses after one to two of these. */
+/** Debt expires after one to two periods. */
 const PERIOD_MS = 250;
-/** To move as fast as others write keeps a log at twice its live bytes; twice as fast brings it back there. */
+/** Moving as fast as the application writes holds the log at twice its live bytes. Twice as fast shrinks it back. */
 const HASTE_MAX = 2;
 
-/** The live bytes by which compaction is behind what others have written lately. Those who come after a flood do not pay for it. */
+/**
+ * The live bytes by which compaction lags behind recent application writes. The debt expires, so that calls made after
+ * a burst are not slowed down by it.
+ */
 export class CompactionDebt {
   #periodFromMs = 0;
-  /** Of this period, and of the one before. */
+  /** Debt of the current period; `#earlierBytes` is that of the previous one. */
   #recentBytes = 0;
   #earlierBytes = 0;
 
@@ -14,7 +17,7 @@ export class CompactionDebt {
     return this.#recentBytes + this.#earlierBytes;
   }
 
-  /** @param haste how many times as fast as others write it should move */
+  /** @param urgency Target compaction rate, as a multiple of the application's write rate. */
   incur(writtenBytes: number, haste: number, nowMs: number): void {
     if (nowMs >= this.#periodFromMs + PERIOD_MS) {
       this.#periodFromMs = nowMs;
@@ -24,7 +27,7 @@ export class CompactionDebt {
     this.#recentBytes += writtenBytes * Math.min(haste, HASTE_MAX);
   }
 
-  /** The recent first, so that nothing of a flood is handed on from period to period. */
+  /** Pays the current period first, so that the debt of a burst is not carried from period to period. */
   pay(clearedBytes: number): void {
     const recent = Math.min(clearedBytes, this.#recentBytes);
     this.#recentBytes -= recent;

@@ -8,21 +8,25 @@ interface OutlookParts {
   readonly clock: Clock;
 }
 
-/** The log shall not be larger than twice the live bytes and so many segments, less what is written while the next segment is started. */
+/**
+ * The log should stay below twice its live bytes plus this many segments: two, less what is written during a rotation.
+ */
 const BOUND_SEGMENTS = 1.6;
-/** Where there is no room left, as if there were so much of a segment. */
+/** Lower bound for the headroom, in segments. Keeps the urgency finite when the log is at its size bound. */
 const ROOM_SEGMENTS_MIN = 0.125;
-/** Looked at again when so much of a segment was written. */
+/** The forecast is recomputed after this fraction of a segment has been written. */
 const LOOK_SEGMENTS = 1 / 32;
-/** What short steps move with ease. */
+/** The rate that short steps sustain easily. */
 const EASY_BYTES_A_MS = 12 * 1024;
-/** It starts early where it would have to move this much faster than others write: the more the slower they are. */
+/**
+ * Range of the urgency at which compaction starts early. The slower the application writes, the higher the threshold.
+ */
 const START_HASTE_MIN = 2;
 const START_HASTE_MAX = 64;
 
 /**
- * Looks ahead: how much has to be moved before much becomes free, and how much others can write until then. The oldest segments can be
- * full of jobs that live long, with all that is over behind them.
+ * Estimates how much compaction must move before it frees a segment's worth of space, and how much the application can
+ * write until then. The oldest segments may be full of long-lived jobs, with all the garbage in later ones.
  */
 export class CompactionForecast {
   readonly #parts: OutlookParts;
@@ -33,13 +37,16 @@ export class CompactionForecast {
   #lookedAtMs = 0;
   #startHaste = START_HASTE_MIN;
 
-  /** @param emptied how many of the oldest segments hold nothing to move any more */
+  /** @param emptied Returns how many of the oldest segments have nothing left to move. */
   constructor(parts: OutlookParts, emptied: () => number) {
     this.#parts = parts;
     this.#emptied = emptied;
   }
 
-  /** How many times as fast as others write compaction has to move, for the log to stay within its bound. Cheap: asked in each turn. */
+  /**
+   * The compaction rate that keeps the log within its size bound, as a multiple of the application's write rate.
+   * Cached, because it is called in every turn.
+   */
   haste(): number {
     const { log } = this.#parts;
     const { segmentBytes } = log.space;
@@ -55,18 +62,18 @@ export class CompactionForecast {
     return this.#haste;
   }
 
-  /** Whether it is time to begin, so that it need not hurry. */
+  /** Whether compaction should start now to avoid long steps later. */
   get mustStart(): boolean {
     return this.haste() > this.#startHaste;
   }
 
-  /** By how many segments the log is larger than twice its live bytes and one segment. */
+  /** How far the log exceeds twice its live bytes plus one segment, in segments. */
   get debtSegments(): number {
     const { log, table } = this.#parts;
     return (log.bytes - 2 * table.kept.total) / log.space.segmentBytes - 1;
   }
 
-  /** Who writes slowly leaves time. */
+  /** A slow writer leaves more time, so compaction can start later. */
   #judgeSpeed(): void {
     const ms = this.#parts.clock.monotonicMs() - this.#lookedAtMs;
     const bytes = this.#parts.log.appendedBytes - this.#lookedAtBytes;
@@ -88,7 +95,7 @@ export class CompactionForecast {
       moveBytes += keptBytes;
       deadBytes += segment.bytes - keptBytes;
     }
-    // Until the first segment is free its jobs are there twice.
+    // Until the first segment is freed, its jobs are on disk twice.
     const roomBytes = 2 * kept.total + BOUND_SEGMENTS * segmentBytes - log.bytes - firstBytes;
     return moveBytes / Math.max(roomBytes, ROOM_SEGMENTS_MIN * segmentBytes);
   }

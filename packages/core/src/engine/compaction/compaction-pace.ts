@@ -1,32 +1,38 @@
 import type { Clock } from '@holdfast/contract';
 import { CompactionDebt } from './compaction-debt.js';
 
-/** What one step writes at least: an enqueue of the same moment waits for it. Its frame is small enough for the room that is written ahead. */
+/**
+ * Smallest byte budget of a step. A concurrent enqueue waits for the step, and a frame of this size fits into the
+ * preallocated space.
+ */
 const STEP_BYTES_MIN = 7 * 1024;
-/** And at most, where others write faster than it moves. */
+/** Largest regular byte budget, reached when the application writes faster than compaction moves. */
 const STEP_BYTES_MAX = 256 * 1024;
-/** A step that is behind may take as long as others have kept it waiting, up to this: or their long turns would leave it hardly any time. */
+/**
+ * When compaction is behind, a step may run for as long as it was delayed, up to this limit. Otherwise long turns would
+ * starve it.
+ */
 const SHARE_MS_MAX = 16;
-/** When nobody else has written for this long, steps are longer: nobody waits for them. */
+/** After this long without application writes, steps grow, because no call is waiting for them. */
 const QUIET_MS = 250;
 const QUIET_STEP_BYTES = 128 * 1024;
-/** A step ends after a time too, whatever it has written by then. */
+/** Smallest time budget of a step. A step ends when its time is up, however little it has written. */
 const STEP_MS_MIN = 0.25;
 const BYTES_A_MS = 128 * 1024;
 const SLOTS_A_MS = 32 * 1024;
-/** What a piece of the standing facts counts as. */
+/** Slot budget charged for one chunk of metadata records. */
 const PIECE_SLOTS = 512;
-/** What the frame of a step takes beside its records. */
+/** Overhead of the step's own frame. */
 const OWN_FRAME_BYTES = 72;
-/** The pause after each step: no timer is shorter. */
+/** Shortest pause after a step: the timer resolution. */
 const PAUSE_MS_MIN = 1;
-/** Where nothing is urgent it is so many times what the step took: more where the machine has no processor to spare. */
+/** Unless compaction is urgent, the pause is this multiple of the step's duration, so it grows on a busy machine. */
 const PAUSE_STEPS = 4;
 const PAUSE_MS_MAX = 50;
 
-/** What is left of one step. */
+/** The remaining time, bytes, jobs and slots of one compaction step. */
 export class StepBudget {
-  /** Live bytes that the step has taken out of old segments. A job writes more than that if it has a history. */
+  /** Live bytes that the step has cleared from old segments. Moving a job with a history writes more than this. */
   clearedBytes = 0;
   readonly #clock: Clock;
   readonly #endMs: number;
@@ -43,7 +49,7 @@ export class StepBudget {
     this.#slots = Math.floor(SLOTS_A_MS * ms);
   }
 
-  /** How many slots may be looked at. */
+  /** How many more slots the step may scan. */
   get slots(): number {
     return this.#slots;
   }
@@ -58,32 +64,32 @@ export class StepBudget {
     this.#bytes -= bytes;
   }
 
-  /** A piece of what stands beside the jobs. */
+  /** Charges one chunk of metadata records. */
   wroteFacts(bytes: number): void {
     this.clearedBytes += bytes;
     this.#bytes -= bytes;
     this.#slots -= PIECE_SLOTS;
   }
 
-  /** The next job or fact is for the next step. */
+  /** Whether any of the budgets is used up. */
   get isOver(): boolean {
     return this.#jobs <= 0 || this.#bytes <= 0 || this.#slots <= 0 || this.#clock.monotonicMs() >= this.#endMs;
   }
 }
 
 /**
- * How much compaction does at once. A step is short, whatever there is to do, so that those who wait for the disk hardly notice it. It
- * becomes longer with what others write, if they would outrun it. What one step could not do of that, for its bounds or a slow disk, is left to the next.
+ * Sizes compaction steps. Steps are short by default, so that calls waiting for the disk barely notice them, and grow
+ * when the application would outrun compaction. Work that did not fit into a step carries over to the next.
  */
 export class CompactionPace {
   readonly #clock: Clock;
   readonly #stepJobs: number;
-  /** What had been appended to the log when the last step ended. */
+  /** The log's `appendedBytes` at the end of the last step. */
   #appendedBytes = 0;
   #othersAtMs = 0;
   #startMs = 0;
   #isUrgent = false;
-  /** None while it has nothing to do: what is written then is not owed. */
+  /** `undefined` while compaction is idle, because writes incur no debt then. */
   #debt: CompactionDebt | undefined;
 
   constructor(clock: Clock, stepJobs: number) {
@@ -91,7 +97,10 @@ export class CompactionPace {
     this.#stepJobs = stepJobs;
   }
 
-  /** @param haste how many times as fast as others write it should move @param lateMs since the step was due */
+  /**
+   * @param urgency Target compaction rate, as a multiple of the application's write rate.
+   * @param lateMs Time since the step was due.
+   */
   begin(startMs: number, appendedBytes: number, haste: number, lateMs: number): StepBudget {
     const others = appendedBytes - this.#appendedBytes - OWN_FRAME_BYTES;
     if (others > 0) this.#othersAtMs = startMs;
@@ -107,7 +116,7 @@ export class CompactionPace {
     return new StepBudget(this.#clock, startMs, bytes, this.#stepJobs);
   }
 
-  /** @param goesOn there is more to do @returns monotonic time of the next step */
+  /** Returns the monotonic time of the next step. */
   end(appendedBytes: number, { clearedBytes }: StepBudget, goesOn: boolean): number {
     this.#debt = goesOn ? (this.#debt ?? new CompactionDebt()) : undefined;
     this.#debt?.pay(clearedBytes);

@@ -9,32 +9,32 @@ interface RoomParts {
   readonly commits: Commits;
 }
 
-/** How much compaction may write to a disk that is nearly full, and how fast. */
+/** Limits how much, and how fast, compaction writes to a nearly full disk. */
 export class CompactionSpace {
   readonly #parts: RoomParts;
-  /** The commit that has the last copy. */
+  /** Sequence number of the commit that holds the latest copy. */
   #copiedSeq = 0;
 
   constructor(parts: RoomParts) {
     this.#parts = parts;
   }
 
-  /** For the copies of this segment. Asks the system. */
+  /** Bytes available for copying this segment's live records. Queries the file system. */
   bytesFor(segmentNumber: number): number {
     const { log, table } = this.#parts;
     const hasJobs = table.homes.of(segmentNumber) > 0;
     return (hasJobs ? log.space.spare() : log.space.available()) - bytesForLeases(table);
   }
 
-  /** What is pending has a copy in it. */
+  /** Notes that the pending frame contains a copy. */
   copied(): void {
     const { log } = this.#parts;
     if (log.pendingRecords > 0) this.#copiedSeq = log.writtenSeq + 1;
   }
 
   /**
-   * Whether so many bytes have to wait, or the last segment would be too large for an open after a crash. One copy a sync is made anyway, or a
-   * large one never would be.
+   * Whether `bytes` must wait for a sync, because the last segment would otherwise grow too large for crash recovery to
+   * copy. One copy per sync is always allowed, or a large job could never be moved.
    */
   awaitsSync(bytes: number): boolean {
     const { log, commits } = this.#parts;

@@ -17,30 +17,30 @@ export interface CompactionParts {
   readonly log: SegmentedLog;
   readonly commits: Commits;
   readonly clock: Clock;
-  /** Jobs that one step writes at most; 0 turns compaction off. */
+  /** Maximum number of jobs moved per step; 0 disables compaction. */
   readonly stepJobs: number;
 }
 
 export const STEP_JOBS = 4096;
-/** An emptied segment may wait so long for the next one to be started by what is written anyway. */
+/** How long an emptied segment waits for regular writes to cause a rotation before compaction forces one. */
 const ROTATE_AFTER_MS = 250;
-/** With this much debt it does not wait. */
+/** With this many segments of debt, the rotation is forced immediately. */
 const HURRY_SEGMENTS = 0.5;
-/** Jobs of a segment that was just sealed become visible when its last commit is durable. */
+/** Retry delay when a segment still has hidden jobs. They become visible once its last commit is durable. */
 const HIDDEN_MS = 20;
-/** Segments that may be small, and wait, without anything being done for it. */
+/** This many small or emptied segments are tolerated before compaction acts on their number alone. */
 const SMALL_SEGMENTS = 16;
-/** Far more than a segment without records has: each rotation leaves one, which must not lead to the next. */
+/** Well above the size of an empty segment. Every rotation leaves one, which must not trigger another rotation. */
 const FREED_BYTES_MIN = 4096;
-/** Where the disk had no room for what must be written before anything can go, it is looked at again after this. */
+/** Retry delay when the disk has no space for the copies. */
 const LOOK_FOR_ROOM_MS = 5000;
-/** Where the disk could not read. What it read and does not match its checksum is not read again. */
+/** Retry delay after a read error. A checksum mismatch is not retried. */
 const READ_AGAIN_MS = 60_000;
 const WORD = 2 ** 32;
 
 type Task = 'remove' | 'rotate' | 'letGo' | 'empty' | 'move';
 
-/** The oldest segment cannot be emptied as long as it holds just these homes, or not before a time. */
+/** Why the oldest segment cannot be emptied. Applies until `untilMs`, or until the segment's `homeBytes` change. */
 interface Stop {
   readonly untilMs: number;
   readonly segmentNumber: number;
@@ -50,8 +50,9 @@ interface Stop {
 }
 
 /**
- * Keeps the log in proportion to the jobs in it (docs/internals/recovery.md, "Compaction"), a small step at a time. Steps are made by the
- * engine's timer: `nextMs` says when, and is asked after each turn, so it costs no more than a few comparisons.
+ * Keeps the size of the log proportional to its live jobs, in small steps (see docs/internals/recovery.md). A job's
+ * home is the record that holds its payload. The engine's timer runs the steps. `nextMs` is called after every turn, so
+ * it must stay cheap.
  */
 export class Compaction {
   readonly #parts: CompactionParts;
@@ -61,19 +62,19 @@ export class Compaction {
   readonly #room: CompactionSpace;
   readonly #drain: DrainDetector;
   #notBeforeMs = 0;
-  /** The segment that is being emptied, and how far. */
+  /** The segment being emptied; `#cursor` is the next table slot to scan. */
   #moving = 0;
   #cursor = 0;
-  /** With so many bytes appended to the log, the room is used up that the disk had at the last look. */
+  /** The value of `log.appendedBytes` at which the free space from the last check is used up. */
   #roomEndBytes = 0;
-  /** The oldest segments that hold no home any more, and the commit up to which all must be durable before each can go. */
+  /** The oldest segments that have been emptied. Each can be released once commit `seq` is durable. */
   readonly #emptied: { readonly segmentNumber: number; readonly seq: number }[] = [];
-  /** Since when segments wait for the next one to be started. */
+  /** When emptied segments began to wait for a rotation. */
   #waitingSinceMs = Number.POSITIVE_INFINITY;
-  /** What the oldest segment says beside its jobs is being written again. */
+  /** Set while the metadata records of the oldest segment are being rewritten. */
   #facts: Generator<void, void> | undefined;
   #stop: Stop | undefined;
-  /** Retired files that could not be removed; tried again when there are more. */
+  /** Number of retired files that could not be deleted. Deletion is retried when another file is retired. */
   #stuckFiles = 0;
   #movedJobs = 0;
   #movedBytes = 0;
@@ -89,15 +90,15 @@ export class Compaction {
     this.#drain = new DrainDetector(parts.table.homes, parts.log);
   }
 
-  /** Monotonic time of the next step; Infinity when there is nothing to do. */
+  /** Monotonic time of the next step; Infinity if there is nothing to do. */
   nextMs(): number {
     if (this.#task() !== undefined) return this.#notBeforeMs;
     const awaitedMs = Math.min(this.#activeStop()?.untilMs ?? Number.POSITIVE_INFINITY, this.#rotateAtMs());
-    // Before that a step does nothing, and the timer would only spin.
+    // A step before `#notBeforeMs` does nothing, so an earlier time would make the timer spin.
     return Math.max(awaitedMs, this.#notBeforeMs);
   }
 
-  /** Makes one step if one is due. Errors of writing pass through. */
+  /** Runs one step if it is due. Write errors propagate. */
   step(): void {
     const { clock, log } = this.#parts;
     const startMs = clock.monotonicMs();
@@ -114,7 +115,7 @@ export class Compaction {
     this.#notBeforeMs = Math.max(this.#notBeforeMs, this.#pace.end(log.appendedBytes, budget, goesOn));
   }
 
-  /** @returns whether there may be more to do in this step */
+  /** Returns whether the step may continue with another task. */
   #do(task: Task, budget: StepBudget): boolean {
     switch (task) {
       case 'remove':
@@ -163,7 +164,7 @@ export class Compaction {
     return isFree ? 'empty' : 'move';
   }
 
-  /** Little is said in the segment that would have to be said again: it frees more than that takes, however often that is done. */
+  /** Whether less than half of the segment is live metadata, so that emptying it always frees more than it writes. */
   #isMostlyOver({ segmentNumber, bytes }: SealedSegment): boolean {
     return this.#parts.table.kept.facts.of(segmentNumber) < bytes / 2;
   }
@@ -172,7 +173,7 @@ export class Compaction {
     return this.#moving === segmentNumber || this.#facts !== undefined;
   }
 
-  /** The oldest segment that is not emptied yet. */
+  /** The oldest segment that has not been emptied. */
   #oldestFull(): SealedSegment | undefined {
     return this.#parts.log.sealed.needed(this.#emptied.length);
   }
@@ -183,7 +184,10 @@ export class Compaction {
     return this.#parts.table.homes.of(stop.segmentNumber) === stop.homeBytes ? stop : undefined;
   }
 
-  /** Dead bytes exceed the live ones, or will before what is live among them has been moved; or segments are many and small. */
+  /**
+   * Compaction pays off if garbage exceeds the live bytes, or will before the live jobs have been moved, or if there
+   * are many small segments.
+   */
   #isWorthIt(alsoLiveBytes = 0): boolean {
     const { log, table } = this.#parts;
     const { segmentBytes } = log.space;
@@ -195,7 +199,7 @@ export class Compaction {
       count--;
     }
     const deadBytes = bytes - alsoLiveBytes - (kept.total - kept.of(log.activeSegment));
-    // A full disk is worth more work.
+    // Tolerate less garbage when disk space is short.
     const bearable = log.space.isShort ? kept.total / 4 : kept.total;
     if (deadBytes > bearable + segmentBytes / 2) return true;
     if (deadBytes > Math.max(bearable, segmentBytes) / 2 && this.#outlook.mustStart) return true;
@@ -211,7 +215,7 @@ export class Compaction {
     return clock.monotonicMs() >= this.#rotateAtMs();
   }
 
-  /** When the next segment is started for nothing else than to retire those that wait: if the log is too large. */
+  /** When to force a rotation just to retire the emptied segments. Infinity unless the log is too large. */
   #rotateAtMs(): number {
     const { log } = this.#parts;
     const { segmentBytes } = log.space;
@@ -232,7 +236,7 @@ export class Compaction {
     try {
       log.removeRetired();
     } catch (error) {
-      // Somebody else has it open. What else may be wrong with the disk is told by the next write.
+      // Another process has the file open. Any other disk problem will surface on the next write.
       if (log.failed) throw error;
       this.#stuckFiles = log.sealed.retired;
       return;
@@ -242,7 +246,10 @@ export class Compaction {
     this.#lastAtMs = this.#parts.clock.now();
   }
 
-  /** No job is in the oldest full segment. When all else that it says was written, it can go as soon as what led to this is durable. */
+  /**
+   * Rewrites the metadata of the oldest segment, which has no jobs left. The segment can be released once that is
+   * durable.
+   */
   #empty(budget: StepBudget): void {
     const { log, commits } = this.#parts;
     const { segmentNumber } = this.#oldestFull()!;
@@ -264,7 +271,10 @@ export class Compaction {
     log.sealed.letGo();
   }
 
-  /** A piece of them. @returns false when there are more of them, and when one cannot be read: then its segment stays */
+  /**
+   * Rewrites one chunk of metadata. Returns false if more remains, or if a record is unreadable (the segment is then
+   * kept).
+   */
   #writeFacts(segmentNumber: number): boolean {
     this.#facts ??= rewriteMetadata(this.#parts, segmentNumber);
     try {
@@ -288,7 +298,7 @@ export class Compaction {
       return;
     }
     if (this.#moving !== segmentNumber && !this.#begin(segmentNumber)) return;
-    // Others may have filled the disk since, and the reserve is for the ends of jobs.
+    // Another process may have filled the disk since the last check, and the reserve is for finishing jobs.
     if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;
     if (!this.#historiesFit(segmentNumber)) return;
     while (this.#cursor < columns.slotsEnd && !budget.isOver) {
@@ -314,7 +324,7 @@ export class Compaction {
     if (table.homes.of(segmentNumber) > 0) this.#notBeforeMs = clock.monotonicMs() + HIDDEN_MS;
   }
 
-  /** Looks through the table from the cursor on for a job whose home is in the segment, as far as the budget allows. */
+  /** Scans the table from the cursor, within the budget, for the next job whose home is in the segment. */
   #nextHome(segmentNumber: number, budget: StepBudget): number | undefined {
     const { columns } = this.#parts.table;
     const from = this.#cursor;
@@ -332,7 +342,7 @@ export class Compaction {
     return Math.floor(columns.enqueueLocation[slot]! / WORD) === segmentNumber;
   }
 
-  /** @returns whether there is room on the disk */
+  /** Starts emptying a segment. Returns false if the disk has no space for its copies. */
   #begin(segmentNumber: number): boolean {
     if (!this.#hasRoom(segmentNumber)) return false;
     this.#moving = segmentNumber;
@@ -341,8 +351,8 @@ export class Compaction {
   }
 
   /**
-   * After many failures, or with large results, most of what seems dead is history, which lies behind its jobs: all is copied before any is freed. Without room for that,
-   * and some to spare, the copies would only fill the disk.
+   * After many failures or large results, most apparent garbage is job history in later segments, and all of it is
+   * copied before any is freed. Without space for that plus one segment, moving jobs would only fill the disk.
    */
   #historiesFit(segmentNumber: number): boolean {
     const { log, table } = this.#parts;
@@ -354,29 +364,31 @@ export class Compaction {
     return this.#isWorthIt(historyBytes) || this.#hasRoom(segmentNumber, wanted);
   }
 
-  /** A job takes its history along, which was not counted as live: it may need many times the room that was expected. */
+  /** A job moves with its history, which is not counted as live, so it may need far more space than estimated. */
   #fits(contents: MoveContents, segmentNumber: number): boolean {
     const { log, commits } = this.#parts;
     const bytes = moveBodyBytes(contents);
     if (log.appendedBytes + bytes <= this.#roomEndBytes) return true;
-    // The disk does not count what is pending.
+    // Write first, because the free space reported by the disk does not reflect pending records.
     commits.write();
     return this.#hasRoom(segmentNumber, bytes);
   }
 
-  /** @returns whether there is room on the disk for what has to be written before anything can be removed */
+  /**
+   * Returns whether the disk has space for `bytes` (default: the segment's live records). If not, pauses compaction.
+   */
   #hasRoom(segmentNumber: number, bytes?: number): boolean {
     const { log, clock, table } = this.#parts;
     const wanted = bytes ?? table.kept.copyBytes(segmentNumber, table.columns.live);
     const room = wanted === 0 ? 0 : this.#room.bytesFor(segmentNumber);
     this.#roomEndBytes = log.appendedBytes + room;
     if (room >= wanted) return true;
-    const problem = `what it holds has to be written again, and there is room for ${Math.max(0, room)} bytes on the disk`;
+    const problem = `its live records must be rewritten first, but the disk has space for only ${Math.max(0, room)} bytes`;
     this.#stopAt(segmentNumber, problem, clock.monotonicMs() + LOOK_FOR_ROOM_MS);
     return false;
   }
 
-  /** `undefined` when a record of the job cannot be read: then its segment stays. */
+  /** Returns `undefined` if a record of the job is unreadable. The segment is then kept. */
   #read(slot: number, segmentNumber: number): MoveContents | undefined {
     try {
       return this.#mover.read(slot);

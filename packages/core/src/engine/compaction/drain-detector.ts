@@ -1,18 +1,19 @@
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import type { SegmentBytes } from '../../state/retention/segment-bytes.js';
 
-/** For so long workers are watched before anything is concluded. */
+/** Length of one observation interval. */
 export const WATCH_MS = 20;
-/** At this pace a segment of the default size is empty in about a minute. */
+/** At this rate a segment of the default size drains in about a minute. */
 const DRAINED_BYTES_A_MS_MIN = 1024;
-/** A segment that is not empty when so many times its jobs have left the store is not where the workers are. */
+/** If this multiple of a segment's job bytes has drained and it is still not empty, the workers are busy elsewhere. */
 const PATIENCE = 2;
 
 /**
- * Tells whether the oldest segment is better left to the workers. The jobs of a backlog leave in the order of the log, so compaction would copy just
- * those that are about to run, and the copies would take up the disk until the whole backlog is gone.
+ * Detects when workers are about to empty the oldest segment. A backlog drains in log order, so compaction would copy
+ * exactly the jobs that run next, and the copies would occupy the disk until the whole backlog is gone.
  *
- * It looks at the jobs of all segments: once compaction is ahead, workers take its copies, and the oldest segment shows nothing of them.
+ * The detector watches all segments: once compaction is ahead, workers take its copies and the oldest segment shows no
+ * activity.
  */
 export class DrainDetector {
   readonly #homes: SegmentBytes;
@@ -20,7 +21,7 @@ export class DrainDetector {
   #segmentNumber = 0;
   #patienceBytes = 0;
   #sinceMs = Number.NEGATIVE_INFINITY;
-  /** What these two would be by now, if nobody but compaction had done anything since then. */
+  /** The expected values of the two counters if only compaction had changed them since `#sinceMs`. */
   #homeBytes = 0;
   #appendedBytes = 0;
   #isDraining = false;
@@ -30,7 +31,7 @@ export class DrainDetector {
     this.#log = log;
   }
 
-  /** Where it answers true, ask again after WATCH_MS. */
+  /** If this returns true, check again after `WATCH_MS`. */
   emptiesByItself(segmentNumber: number, nowMs: number): boolean {
     if (nowMs >= this.#sinceMs + WATCH_MS) this.#look(nowMs);
     if (segmentNumber !== this.#segmentNumber) {
@@ -40,13 +41,13 @@ export class DrainDetector {
     return this.#isDraining && this.#patienceBytes > 0;
   }
 
-  /** Compaction has given a job a new home. */
+  /** Records a move by compaction, so that it is not mistaken for application activity. */
   moved(formerBytes: number, writtenBytes: number): void {
     this.#homeBytes += writtenBytes - formerBytes;
     this.#appendedBytes += writtenBytes;
   }
 
-  /** More must leave than others write: then to wait frees more than it costs. */
+  /** Waiting pays off only if more bytes drain than the application writes. */
   #look(nowMs: number): void {
     const { total } = this.#homes;
     const { appendedBytes } = this.#log;

@@ -19,11 +19,11 @@ import { type CollectedHistory, collectHistory } from '../history/collect-histor
 import { decodingAt } from '../recovery/corrupt-record.js';
 import { RecordCache } from './record-cache.js';
 
-/** Kinds of records that hold a job whole. */
+/** Record kinds that hold a complete job, payload included. */
 const HOMES: ReadonlySet<number> = new Set([RECORD.enqueue, RECORD.replace, RECORD.move]);
 const NO_LEASE = { leasedAtMs: 0, leaseMs: 0, worker: '' };
 
-/** Writes jobs again, whole, so that their old records are not needed any more. */
+/** Copies a job and its history into a MOVE record, which makes its old records obsolete. */
 export class JobMover {
   readonly #table: JobTable;
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
@@ -38,8 +38,8 @@ export class JobMover {
   }
 
   /**
-   * Reads what a MOVE of the job holds. Changes nothing.
-   * @throws LogCorruptError if a record of the job is damaged: such a job stays where it is; or what the disk says
+   * Reads the contents of the job's MOVE record without changing anything. I/O errors propagate.
+   * @throws LogCorruptError if a record of the job is corrupt. Such a job is not moved.
    */
   read(slot: number): MoveContents {
     const { columns } = this.#table;
@@ -52,7 +52,7 @@ export class JobMover {
       if (!isKnown || readU64(view, offset) !== id) throw new RecordError('belongs to another job');
       return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);
     });
-    // The history of a job that was moved before ends in the record that was just read.
+    // If the job was moved before, its history ends in the record that was just read.
     const records = { readRecord: (at: number) => (at === location ? record : this.#recent.readRecord(at)) };
     const history = collectHistory(records, id, columns.history[slot]!);
     const fields = this.#fields(slot, history);
@@ -60,7 +60,7 @@ export class JobMover {
     return { fields, worker, enqueue, history: history.entries };
   }
 
-  /** Appends the MOVE. Nothing may happen to the job between `read` and this. @returns its bytes */
+  /** Appends the MOVE record and returns its size. The job must not change between `read` and this call. */
   write(slot: number, contents: MoveContents): number {
     const bodyBytes = moveBodyBytes(contents);
     this.#commits.room(bodyBytes);
@@ -70,7 +70,7 @@ export class JobMover {
     return record.recordBytes;
   }
 
-  /** Lets go of what it has read for the jobs to come. */
+  /** Drops the records cached for upcoming moves. */
   rest(): void {
     this.#recent.clear();
   }
@@ -81,7 +81,7 @@ export class JobMover {
     const state = columns.state[slot]!;
     const isReady = state === STATE.ready;
     const enqueuedAtMs = columns.enqueuedAtMs[slot]!;
-    // Where no later record says it, the ENQUEUE does; where the history was cut, the present must do.
+    // Without a later record, use the values of the enqueue. If the history was truncated, use the current ones.
     const atFirst = { waits: columns.runAtMs[slot]! > enqueuedAtMs, atMs: enqueuedAtMs };
     const present = { waits: false, atMs: columns.updatedAtMsOf(slot) };
     const { waits, atMs } = recorded ?? (cut ? present : atFirst);

@@ -29,16 +29,17 @@ interface FactParts {
 }
 
 const WORD = 2 ** 32;
-/** What is looked at in one piece. A step of compaction shall not last long. */
+/** Entries scanned per chunk, to keep compaction steps short. */
 const LOOKED_AT_ONCE = 500;
 const QUEUES_AT_ONCE = 50;
 
 /**
- * Writes what an emptied segment says beside its jobs, so that it can go: facts that still hold, as they are, and for each queue which
- * ended jobs are forgotten (a replay without the segment would remember older ones in the place of those that it does not know yet),
- * unless a later segment says just that.
- * Does so in pieces; all else may go on between them, because what it says is said in later segments.
- * @throws LogCorruptError if a fact cannot be read
+ * Rewrites the live metadata of a segment that has no jobs left, so that it can be deleted: request ids, dedupe
+ * windows, pauses, and each queue's retention watermarks unless a later segment already has them. Without the
+ * watermarks, a replay would bring back deleted jobs.
+ *
+ * Yields between chunks. Other calls may run in between, because they write only to later segments.
+ * @throws LogCorruptError if a record cannot be read
  */
 export function* rewriteMetadata(parts: FactParts, segmentNumber: number): Generator<void, void> {
   const { table, clock } = parts;
@@ -102,7 +103,7 @@ function writeForgottenDead({ commits, table }: FactParts, queue: QueueLanes, se
   table.forgottenDead(queue.name, { deadBelow }, record);
 }
 
-/** What is said in a later segment than this one. */
+/** Returns the record if it lies in a later segment. */
 function saidBehind<Fact extends RecordPlace>(said: Fact | undefined, segmentNumber: number): Fact | undefined {
   return said !== undefined && Math.floor(said.location / WORD) > segmentNumber ? said : undefined;
 }

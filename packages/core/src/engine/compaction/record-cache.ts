@@ -2,10 +2,10 @@ import type { LogRecord } from '../../log/log-record.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { isBatchRecord } from '../history/collect-history.js';
 
-/** The largest are acks with their results, of a mebibyte or two. */
+/** The largest records are acks with results, at 1 to 2 MiB. */
 const BYTES_MAX = 8 * 1024 * 1024;
 
-/** Remembers the records of many jobs that were read last: each is asked for with each of its jobs. */
+/** Caches recently read records that cover several jobs, because compaction reads such a record once for each job. */
 export class RecordCache {
   readonly #log: Pick<SegmentedLog, 'readRecord'>;
   readonly #records = new Map<number, LogRecord>();
@@ -15,7 +15,10 @@ export class RecordCache {
     this.#log = log;
   }
 
-  /** @throws LogCorruptError; or what the disk says */
+  /**
+   * I/O errors propagate.
+   * @throws LogCorruptError
+   */
   readRecord(location: number): LogRecord {
     const known = this.#records.get(location);
     if (known !== undefined) return known;

@@ -9,43 +9,45 @@ import type { EngineAck, EngineFail, EngineJobs, EngineLeaseRef } from '../engin
 import { countOf } from '../enqueue/engine-jobs.js';
 import { bytesForLeases, JOB_END_BYTES, LEASE_END_BYTES, storeFullError } from './store-full.js';
 
-/** The part of the reserve that each kind of write has to leave: the less, the more it does to make room. */
+/**
+ * The fraction of the reserve that each kind of write must leave. Writes that help to free space may use more of it.
+ */
 const LEFT_PART = {
-  /** Acts after which there are as many jobs as before. */
+  /** Actions that do not reduce the number of jobs. */
   change: 1,
-  /** Jobs of Holdfast's own queues, which are how operators remove others. More than it takes to start them. */
+  /** Jobs in Holdfast's internal queues, which run bulk removals. They leave enough space to be started. */
   own: 1 / 2,
-  /** Errors and reasons in full, and results: as long as jobs are started. */
+  /** Full error texts, reasons and results. They are stored for as long as jobs are being started. */
   text: 1 / 3,
   result: 1 / 3,
-  /** The ends of jobs that were started, cancels, pauses, the seal before a snapshot. */
+  /** Finishing started jobs, cancels, pauses, and sealing the segment before a snapshot. */
   upkeep: 1 / 4,
-  /** More than the smallest segment, of which an open makes a copy. */
+  /** Leaves more than the smallest segment, which an open has to copy. */
   removal: 1 / 6,
 } as const;
 
 export type WritePurpose = keyof typeof LEFT_PART;
 
-/** An ack as it is written. */
+/** An ack as it will be written. */
 export interface FittingAck extends EngineAck {
-  /** It was given with a result. */
+  /** The ack's result was dropped for lack of space. */
   readonly hadNoRoom?: true;
 }
 
 const BRIEF_TEXT_BYTES = 80;
 const CUT_MARK = ' [cut: disk full]';
-/** So much of an error or a result is within JOB_END_BYTES, and always kept. */
+/** Errors and results up to this size are covered by `JOB_END_BYTES` and are never truncated. */
 const ALWAYS_KEPT_BYTES = 128;
 
-/** What is kept of a text that has no room. */
+/** Truncates a text for which the disk has no space. */
 export function briefText(text: string): string {
   const brief = cutText(text, BRIEF_TEXT_BYTES);
   return brief.length + CUT_MARK.length < text.length ? `${brief}${CUT_MARK}` : text;
 }
 
 /**
- * Shares out the room that is not for new jobs (docs/internals/recovery.md, "A full disk"), so that no call can use it up: a store without any
- * cannot even be opened to remove its jobs.
+ * Rations the disk space that is not available to new jobs (see docs/internals/recovery.md). No call may use all of it,
+ * because a store with no free space cannot even be opened to remove jobs.
  */
 export class DiskBudget {
   readonly #table: JobTable;
@@ -56,49 +58,59 @@ export class DiskBudget {
     this.#log = log;
   }
 
-  /** What may be written for this now, beside the ends of the leases. Asks the system. */
+  /**
+   * Bytes that may be written for this purpose now, leaving enough to end the current leases. Queries the file system.
+   */
   bytesFor(use: WritePurpose): number {
-    // A change may be what gets a full store going again, so it may have half of what is kept for the ends of jobs.
+    // A change may be what unblocks a full store, so it may use half of the space set aside for finishing jobs.
     const forEnds = use === 'change' ? (this.#table.columns.live * JOB_END_BYTES) / 2 : 0;
     const { space, pendingBytes } = this.#log;
     space.check();
     const bytes = space.beyond(LEFT_PART[use]);
-    // Removals are short, and the way out.
+    // Removal records are small, and they are how a full store recovers.
     if (use === 'removal') return bytes - pendingBytes;
     const forLeases = bytesForLeases(this.#table);
-    // A result that is left out is lost; an open that has no room for its copy loses nothing.
+    // Results ignore `copyableBytes`: a dropped result is lost for good, but an open that lacks space loses nothing.
     if (use === 'result') return bytes - forLeases - pendingBytes;
     return Math.min(bytes - Math.max(forEnds, forLeases), space.copyableBytes - forLeases / 2) - pendingBytes;
   }
 
-  /** Whether jobs may be enqueued whose records take so many bytes. */
+  /** Whether there is space to enqueue these jobs, whose records take `recordBytes`. */
   admits(jobs: EngineJobs, recordBytes: number): boolean {
     const bytes = recordBytes + countOf(jobs) * JOB_END_BYTES;
     if (this.#log.space.admits(bytes, this.#log.pendingBytes + recordBytes)) return true;
     return jobs.shapes.shapes.every(({ queue }) => isInternalQueue(queue)) && bytes <= this.bytesFor('own');
   }
 
-  /** Whether so many bytes had better wait for the next sync: they would leave too little before it for errors and acts, which cannot wait. Cheap. */
+  /**
+   * Whether a write of `bytes` should wait for the next sync, because it would leave too little space until then for
+   * errors and actions, which cannot wait. Makes no system call.
+   */
   crowdsOut(bytes: number): boolean {
     const { space, pendingBytes } = this.#log;
     return space.isTightAfter(pendingBytes + bytes + bytesForLeases(this.#table) / 2);
   }
 
-  /** What a caller is told for whose call there is too little. */
+  /** The error for a call that does not fit. */
   refusal(): StoreFullError {
     return storeFullError(this.#log);
   }
 
-  /** How many more jobs could be ended, beside those that are leased. Cheap: asked for each claim. */
+  /**
+   * How many more jobs can be leased while leaving space to end all leases. Called for every claim, so it must stay
+   * cheap.
+   */
   get startableJobs(): number {
     const { space, pendingBytes } = this.#log;
     if (space.isExhausted) return 0;
-    // The ends of the leases before them may be pending.
+    // The pending bytes may include the ends of earlier leases.
     const roomBytes = space.beyond(LEFT_PART.upkeep) - pendingBytes;
     return Math.max(1, Math.floor(roomBytes / LEASE_END_BYTES)) - this.#table.leases.size;
   }
 
-  /** The work is done, so a result without room is left out: to refuse the ack would run the job again, and others of the call. */
+  /**
+   * Drops results that do not fit. Rejecting the ack instead would run this job again, and the others in the call too.
+   */
   fittingAcks(items: readonly EngineAck[]): readonly FittingAck[] {
     return this.#fitting<FittingAck>(
       'result',
@@ -126,7 +138,7 @@ export class DiskBudget {
     if (items.every((item) => bytesOf(item) <= ALWAYS_KEPT_BYTES)) return items;
     let roomBytes = this.bytesFor(use);
     return items.map((item) => {
-      // Nothing of it will be written, so it must not take the room of those behind it.
+      // A stale item writes nothing, so it must not use up the space of later items.
       if (!this.#isLive(item)) return item;
       const bytes = bytesOf(item);
       if (bytes > ALWAYS_KEPT_BYTES && bytes > roomBytes) return brief(item);

@@ -2,7 +2,9 @@ import type { RecordOptions } from '../../state/records/enqueue-options.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 import type { EngineJob, EngineJobs, JobShape, PayloadColumn } from '../engine-calls.js';
 
-/** Jobs that were made one by one, as the engine takes them. Bytes are copied: their owner may go on to use its buffer. */
+/**
+ * Converts job objects to the engine's columnar form. Binary payloads are copied, so the caller may reuse its buffers.
+ */
 export function inColumns(jobs: readonly EngineJob[]): EngineJobs {
   const shapes = [...new Set(jobs.map(({ shape }) => shape))];
   const delaysMs = numbersOf(jobs.map(({ delayMs }) => delayMs));
@@ -28,30 +30,30 @@ export function shapeOf({ shapes: { shapes, places } }: EngineJobs, index: numbe
   return shapes[places === undefined ? 0 : places[index]!]!;
 }
 
-/** PAYLOAD_TEXT or PAYLOAD_BYTES. */
+/** Returns `PAYLOAD_TEXT` or `PAYLOAD_BYTES`. */
 export function encodingOf({ payloads }: EngineJobs, index: number): number {
   return payloads.kinds?.[index] ?? PAYLOAD_TEXT;
 }
 
-/** A time that has passed means at once: a job cannot have waited before it was enqueued. */
+/** A start time in the past becomes now, because a job cannot have waited before it was enqueued. */
 export function runAtMsOf({ runAtsMs, delaysMs }: EngineJobs, index: number, nowMs: number): number {
   const runAtMs = numberAt(runAtsMs, index);
   if (runAtMs !== undefined) return Math.max(Math.ceil(runAtMs), nowMs);
   return nowMs + Math.ceil(numberAt(delaysMs, index) ?? 0);
 }
 
-/** 0: it may wait for ever. */
+/** Returns 0 if the job never expires. */
 export function expiresAtMsOf({ expiresInMs }: EngineJobs, index: number, nowMs: number): number {
   const ms = numberAt(expiresInMs, index);
   return ms === undefined ? 0 : nowMs + Math.ceil(ms);
 }
 
-/** No job has anything that stands among the options of its record. */
+/** Whether no job needs the options section of its record. */
 export function hasNoOptions({ expiresInMs, extras, dedupes, cloneOrigins }: EngineJobs): boolean {
   return expiresInMs === undefined && extras === undefined && dedupes === undefined && cloneOrigins === undefined;
 }
 
-/** What the record of a job holds between its names and its payload. */
+/** Returns the options section of a job's record, which lies between its names and its payload. */
 export function optionsOf(jobs: EngineJobs, index: number, nowMs: number): RecordOptions {
   return {
     expiresAtMs: expiresAtMsOf(jobs, index, nowMs),

@@ -2,12 +2,12 @@ import type { HoldfastError } from '@holdfast/contract';
 import type { Call, DurableCall } from '../commit/commits.js';
 import type { Done, EngineJobs, EngineRequest, EnqueueResult } from '../engine-calls.js';
 
-/** Who is told that jobs are durable. */
+/** Notified when the jobs of an enqueue are durable. */
 export interface EnqueueOwner {
   publish(count: number, replaced: readonly number[], startedMs: number): void;
 }
 
-/** One enqueue whose records are on their way to the disk. */
+/** An enqueue whose records are not durable yet. */
 export class EnqueueCall implements DurableCall {
   seq = 0;
   readonly bytes: number;
@@ -18,7 +18,10 @@ export class EnqueueCall implements DurableCall {
   readonly #replaced: readonly number[];
   readonly #done: Done<EnqueueResult>;
 
-  /** @param created how many of its jobs are hidden until then @param replaced slots of those that are withheld until then */
+  /**
+   * @param created Number of new jobs, which stay hidden until the call is durable.
+   * @param replaced Slots of replaced jobs, which cannot be claimed until then.
+   */
   constructor(
     owner: EnqueueOwner,
     startedMs: number,
@@ -46,7 +49,7 @@ export class EnqueueCall implements DurableCall {
   }
 }
 
-/** An enqueue that stores nothing: a repeated one, whose answer is given again when what it says is durable. */
+/** A repeated enqueue. It stores nothing and returns the original result once that is durable. */
 export class AnsweredCall implements DurableCall {
   seq = 0;
   readonly bytes = 0;
@@ -65,7 +68,7 @@ export class AnsweredCall implements DurableCall {
   }
 }
 
-/** One enqueue for which the disk has no room. Nothing of it was applied. */
+/** An enqueue that was rejected for lack of disk space. Nothing was applied. */
 export class RefusedEnqueue implements Call {
   readonly #refusal: HoldfastError;
   readonly #done: Done<EnqueueResult>;
@@ -80,7 +83,7 @@ export class RefusedEnqueue implements Call {
   }
 }
 
-/** One enqueue that waits until fewer bytes are before the disk. Nothing of it was applied. */
+/** An enqueue that is held back until less data waits for a sync. Nothing has been applied yet. */
 export class WaitingEnqueue implements Call {
   readonly jobs: EngineJobs;
   readonly request: EngineRequest | undefined;

@@ -40,17 +40,17 @@ export interface EnqueueParts {
 const NOT_SAID = new Uint8Array(0);
 const FIRST_SLOTS = 1024;
 
-/** Takes jobs in: their records go into the frame of the turn, and they come to light when it is durable. */
+/** Appends new jobs to the current frame. They stay hidden, and become claimable after the frame is synced. */
 export class Enqueues {
   readonly #parts: EnqueueParts;
   #waiting: WaitingEnqueue[] = [];
-  /** Slots of the hidden jobs, oldest first: a ring of a power of two. */
+  /** Ring buffer with the slots of the hidden jobs, oldest first. Its length is a power of two. */
   #hidden = new Uint32Array(FIRST_SLOTS);
   #hiddenFrom = 0;
   #hiddenCount = 0;
-  /** Of the jobs of the call that is taken in. */
+  /** The payloads of the call being processed. */
   readonly #encoded = new EncodedPayloads();
-  /** `undefined` where none of them has any. */
+  /** The record options of the call being processed; `undefined` if no job has any. */
   #options: readonly RecordOptions[] | undefined;
   readonly #fields: EnqueueFields = {
     id: 0,
@@ -76,7 +76,7 @@ export class Enqueues {
     return this.#waiting.length > 0;
   }
 
-  /** Takes in what had to wait, in order, as far as there is room now. */
+  /** Accepts held-back enqueues in order, as far as the limit on unsynced data allows. */
   admitWaiting(): void {
     let admitted = 0;
     while (admitted < this.#waiting.length && !this.#parts.commits.crowded) {
@@ -93,7 +93,7 @@ export class Enqueues {
     return waiting;
   }
 
-  /** The oldest `count` hidden jobs are durable, and so is what the jobs of these slots have become. */
+  /** Makes the oldest `count` hidden jobs and the `replaced` jobs claimable, now that they are durable. */
   publish(count: number, replaced: readonly number[], startedMs: number): void {
     const { table, events, metrics, clock } = this.#parts;
     metrics.took('append', clock.now(), clock.monotonicMs() - startedMs);
@@ -109,7 +109,7 @@ export class Enqueues {
     this.#parts.metrics.totals.enqueued += count;
   }
 
-  /** @returns false if it has to wait until the jobs before it are durable */
+  /** Returns false if the call must wait until earlier jobs are durable. */
   #accept(jobs: EngineJobs, request: EngineRequest | undefined, done: Done<EnqueueResult>): boolean {
     const { commits, payloads, table, clock, room } = this.#parts;
     const nowMs = clock.now();
@@ -138,7 +138,7 @@ export class Enqueues {
     return true;
   }
 
-  /** As the rest of `#accept`, for a call with jobs that have keys. */
+  /** The remainder of `#accept` for calls with dedupe keys. */
   #acceptEach(
     jobs: EngineJobs,
     request: EngineRequest | undefined,
@@ -179,7 +179,7 @@ export class Enqueues {
     if (taken === undefined || outcome === OUTCOME.created) {
       states[index] = this.#append(jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
     } else if (outcome === OUTCOME.replaced) {
-      // If the new payload ran now, a power cut could bring the old one back to run after it.
+      // If the new payload ran now, a power failure could restore the old one, which would then run after it.
       table.waiting.withhold(taken.slot);
       replaced.push(taken.slot);
       states[index] = this.#replace(taken, jobs, index, nowMs) ? STATE.scheduled : STATE.ready;
@@ -188,14 +188,14 @@ export class Enqueues {
     }
   }
 
-  /** As a caller sees it: one that is not durable yet is as it will be. */
+  /** The state to report to the caller. A hidden job is reported in the state that it will have once it is durable. */
   #stateOf({ slot, state }: Taken, nowMs: number): number {
     const { runAtMs, enqueuedAtMs } = this.#parts.table.columns;
     if (state === STATE.hidden) return runAtMs[slot]! > enqueuedAtMs[slot]! ? STATE.scheduled : STATE.ready;
     return state === STATE.scheduled && runAtMs[slot]! <= nowMs ? STATE.ready : state;
   }
 
-  /** Answers a request that was made before. */
+  /** If the request id is known, completes the call with the original result or a mismatch error and returns true. */
   #isRepeated({ id, fingerprint }: EngineRequest, nowMs: number, done: Done<EnqueueResult>): boolean {
     const { commits, table } = this.#parts;
     const known = table.requests.find(id, nowMs);
@@ -209,7 +209,7 @@ export class Enqueues {
     return true;
   }
 
-  /** In the frame of the jobs: both are there after a crash, or neither. */
+  /** Records the request id in the same frame as its jobs, so that a crash keeps both or neither. */
   #remember({ id, fingerprint }: EngineRequest, atMs: number, answer: EnqueueResult): void {
     const { commits, table } = this.#parts;
     const request: Request = { id, fingerprint, atMs, order: 0, answer };
@@ -218,7 +218,7 @@ export class Enqueues {
     table.requests.remember({ id, fingerprint, atMs, order: record.location, answer }, record.location);
   }
 
-  /** Encodes the payloads and gathers the options. @returns bytes of all records */
+  /** Encodes the payloads, collects the options and returns the total size of the records. */
   #measure(jobs: EngineJobs, nowMs: number): number {
     const { shapes } = this.#parts;
     const count = countOf(jobs);
@@ -233,7 +233,7 @@ export class Enqueues {
     return sum;
   }
 
-  /** @returns whether the job waits for its time */
+  /** Returns whether the job is scheduled for later. */
   #append(jobs: EngineJobs, index: number, nowMs: number): boolean {
     const { table, payloads, shapes } = this.#parts;
     const fields = this.#fieldsOf(jobs, index, nowMs, table.nextId);
@@ -244,7 +244,7 @@ export class Enqueues {
     return fields.runAtMs > nowMs;
   }
 
-  /** The job of this slot becomes another one. @returns whether it waits for its time */
+  /** Replaces the job in `slot`, keeping its id. Returns whether it is scheduled for later. */
   #replace({ slot, id }: Taken, jobs: EngineJobs, index: number, nowMs: number): boolean {
     const { table, payloads, shapes } = this.#parts;
     const fields = this.#fieldsOf(jobs, index, nowMs, id);
@@ -289,7 +289,7 @@ export class Enqueues {
   }
 }
 
-/** @param state of the job that takes the key, if one does */
+/** @param state State of the job that holds the dedupe key, if any. */
 function outcomeOf(dedupe: CheckedDedupe | undefined, state: number | undefined): number {
   if (dedupe === undefined || state === undefined) return OUTCOME.created;
   if (dedupe.onConflict === 'runOnceMore' && state === STATE.leased) return OUTCOME.created;

@@ -1,25 +1,25 @@
 import type { Shape, ShapeTable } from '../../state/jobs/shape-table.js';
 import type { JobShape } from '../engine-calls.js';
 
-/** Shape objects of different priority that are kept for one shape. */
+/** Cached `JobShape` objects per table shape, one for each priority. */
 const PRIORITIES_MAX = 64;
-/** Shapes that such objects are kept for. */
+/** Table shapes for which `JobShape` objects are cached. */
 const GIVEN_MAX = 1000;
 
-/** What was handed out for one shape: the last object, and all of them once there are two. */
+/** The `JobShape` objects returned for one table shape. `byPriority` is created when there is a second one. */
 interface Given {
   readonly shape: Shape;
   last: JobShape;
   byPriority: Map<number, JobShape> | undefined;
 }
 
-/** Between the shapes of calls and those of the table, without a look at their fields where the same object comes again. */
+/** Maps between the `JobShape` objects of calls and the table's shapes. Lookups by identity avoid comparing fields. */
 export class ShapeCache {
   readonly #table: ShapeTable;
   readonly #known = new WeakMap<JobShape, Shape>();
   #lastTaken: JobShape | undefined;
   #lastShape: Shape | undefined;
-  /** By shape index. Starts anew when it is full, which only costs that some objects are made twice. */
+  /** Keyed by shape index. Cleared when full, which only causes some objects to be created again. */
   readonly #given = new Map<number, Given>();
   #lastGiven: Given | undefined;
 
@@ -41,7 +41,7 @@ export class ShapeCache {
     return shape;
   }
 
-  /** The same object for the same shape and priority, as far as they are few. */
+  /** Returns the same object for the same shape and priority, within the cache limits. */
   give(shape: Shape, priority: number): JobShape {
     const given = this.#lastGiven?.shape === shape ? this.#lastGiven : this.#givenFor(shape, priority);
     this.#lastGiven = given;

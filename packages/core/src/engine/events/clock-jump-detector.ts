@@ -1,9 +1,9 @@
 import type { Clock } from '@holdfast/contract';
 
-/** Less is what a time service corrects all day. */
+/** Smaller changes are routine corrections by a time service. */
 const JUMP_MS_MIN = 1000;
 
-/** Notices that the wall clock has jumped: it then no longer keeps its distance to the monotonic one. */
+/** Detects jumps of the wall clock by watching its offset from the monotonic clock. */
 export class ClockJumpDetector {
   readonly #clock: Clock;
   #distanceMs: number | undefined;
@@ -12,17 +12,17 @@ export class ClockJumpDetector {
     this.#clock = clock;
   }
 
-  /** The next look is the first again. */
+  /** Discards the baseline; the next check sets a new one. */
   forget(): void {
     this.#distanceMs = undefined;
   }
 
-  /** @returns how far it has jumped since the last look, below zero for backwards; 0 if it has not */
+  /** Returns how far the clock jumped since the last check, in milliseconds: negative if backwards, 0 if it did not. */
   look(): number {
     const clock = this.#clock;
     const beforeMs = clock.monotonicMs();
     const distanceMs = clock.now() - beforeMs;
-    // A thread that is held up between the two readings would take that for a jump.
+    // If the thread was suspended between the two readings, the gap would look like a jump.
     if (clock.monotonicMs() - beforeMs >= JUMP_MS_MIN / 2) return 0;
     const byMs = Math.round(distanceMs - (this.#distanceMs ?? distanceMs));
     this.#distanceMs = distanceMs;

@@ -15,7 +15,7 @@ class EndWaitCall implements Call {
   readonly queue: string;
   /** Kept here because a cancelled job may be deleted before its history can be read. */
   lastError: JobError | undefined;
-  /** Stays `undefined` if the caller gives up. */
+  /** Stays `undefined` if the call is cancelled. */
   end: JobEnd | undefined;
   readonly #done: Done<JobEnd>;
 
@@ -41,7 +41,7 @@ export class EndWaits {
     this.#parts = parts;
   }
 
-  /** @param job The job as it is now. */
+  /** @param job The job's current state; `undefined` if it does not exist. */
   wait({ queue, id }: EngineEndWait, job: JobOutcome | undefined, done: Done<JobEnd>): Cancellable | undefined {
     const { commits, storeTag } = this.#parts;
     const call = new EndWaitCall(queue, done);

@@ -15,11 +15,10 @@ export interface EventParts {
   readonly epoch: number;
 }
 
-/** Events in one answer. */
 const PAGE_EVENTS_MAX = 500;
-/** Answers to listeners come at least so far apart, so that a busy engine tells many events with each. */
+/** Minimum interval between responses to listeners, so that a busy engine delivers events in batches. */
 const ANSWER_EVERY_MS = 20;
-/** Events go on to be recorded so long for a listener that went away: it may come back. */
+/** Recording continues this long after the last listener left, in case it comes back. */
 const ON_MS = 60_000;
 
 class EventsCall implements Call, Cancellable {
@@ -45,7 +44,9 @@ class EventsCall implements Call, Cancellable {
   }
 }
 
-/** Tells those who listen what happens. While nobody does, `isOn` is false and nothing else here is called. */
+/**
+ * Records store events and serves long polls for them. Without listeners `isOn` is false, and callers skip recording.
+ */
 export class Events {
   isOn = false;
   readonly #parts: EventParts;
@@ -54,7 +55,7 @@ export class Events {
   #waiting: EventsCall[] = [];
   #onUntilMs = 0;
   #answeredAtMs = Number.NEGATIVE_INFINITY;
-  /** Jobs by queue that were published since the last answer. */
+  /** Number of jobs enqueued per queue since the last response. */
   readonly #enqueued = new Map<string, number>();
 
   constructor(parts: EventParts) {
@@ -67,16 +68,17 @@ export class Events {
     const nowMs = this.#parts.clock.monotonicMs();
     if (!this.isOn) this.#buffer.interrupt();
     this.isOn = true;
-    // A store that rests has not looked for long, and what it finds now happened before a new listener came.
+    // An idle store has not checked the clock for a while. Check now, so that a new listener is not told of an old
+    // jump.
     this.#lookAtClock();
-    // From now on: also what happens before the first answer.
+    // A new listener starts at the current position, so it also sees events that precede its first response.
     const { after = this.#buffer.cursor } = request;
     const call = new EventsCall(this, { ...request, after }, nowMs + waitMs, done);
     this.#waiting.push(call);
     return call;
   }
 
-  /** A listener leaves. Its call is answered all the same, with nothing: whoever carries the answer keeps the call until then. */
+  /** A cancelled poll still gets an (empty) response, because the host keeps the call until then. */
   cancel(call: EventsCall): void {
     if (!this.#waiting.includes(call)) return;
     this.#waiting = this.#waiting.filter((other) => other !== call);
@@ -89,7 +91,7 @@ export class Events {
     this.#buffer.record(happening, this.#parts.clock.now());
   }
 
-  /** Of a job that is still in the table. */
+  /** Records an event for a job. Call this while the job is still in the table. */
   job(kind: 'completed' | 'cancelled' | 'redriven' | 'removed', slot: number): void {
     this.record({ kind, ...this.#facts(slot) });
   }
@@ -109,7 +111,7 @@ export class Events {
     this.#enqueued.set(queue, (this.#enqueued.get(queue) ?? 0) + 1);
   }
 
-  /** Answers those for whom there is something, and those whose wait is over. */
+  /** Completes the polls that have events or have timed out. */
   endTurn(): void {
     this.#lookAtClock();
     const nowMs = this.#parts.clock.monotonicMs();
@@ -134,7 +136,7 @@ export class Events {
     });
   }
 
-  /** Monotonic time at which a listener has to be answered; Infinity without one. */
+  /** Monotonic time at which the next poll must be completed; Infinity if there is none. */
   nextMs(): number {
     let nextMs = Number.POSITIVE_INFINITY;
     for (const { request, deadlineMs } of this.#waiting) {
@@ -144,7 +146,7 @@ export class Events {
     return nextMs;
   }
 
-  /** Ends all waits with what there is, for a store that closes. */
+  /** Completes all polls with the events so far. Used when the store closes. */
   answerAll(): void {
     for (const call of this.#waiting.splice(0)) {
       call.page = this.#buffer.read(call.request, PAGE_EVENTS_MAX, this.#parts.clock.now());

@@ -35,13 +35,12 @@ export interface ClaimParts {
   readonly room: DiskBudget;
 }
 
-/** A lane, or all of a queue. */
+/** A source of ready jobs: one lane, or all lanes of a queue. */
 type LaneChoice = Pick<LaneHeap, 'first'>;
 
-/** Payload bytes that one claim hands out, unless the first job alone has more. */
+/** Payload bytes per claim. The first job is returned even if it is larger. */
 const CLAIM_BYTES_MAX = LIMITS.enqueueBytesMax;
 
-/** One claim, from the call to its answer. */
 class ClaimCall implements Call, Cancellable {
   readonly request: EngineClaim;
   readonly deadlineMs: number;
@@ -64,23 +63,23 @@ class ClaimCall implements Call, Cancellable {
   finish(error: HoldfastError | undefined): void {
     const { jobs } = this;
     this.state = 'answered';
-    // A Set that this call waited in may keep it (see OpenCalls), but not its jobs.
+    // A Set that held this call may retain it (see OpenCalls), so drop the reference to the jobs.
     this.jobs = [];
     this.#done(error, error === undefined ? jobs : undefined);
   }
 }
 
-/** Leases ready jobs to those who ask, at once or when there are some. */
+/** Serves claims: leases ready jobs immediately, or waits until there are some. */
 export class Claims {
   readonly #parts: ClaimParts;
-  /** Waiting claims, in order of their calls. */
+  /** In call order. */
   readonly #waiting = new Set<ClaimCall>();
   readonly #waitingOn = new Map<string, Set<ClaimCall>>();
-  /** Payloads that the system did not give, damaged ones apart. */
+  /** Counts payload reads that failed with an I/O error, as opposed to corruption. */
   #readFailures = 0;
-  /** Some claim has got nothing because the disk was exhausted. */
+  /** A claim received no jobs because the disk space was exhausted. */
   #waitsForRoom = false;
-  /** No waiting claim ends before this. */
+  /** Lower bound for the deadlines of all waiting claims. */
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
   readonly #taken = new Uint32Array(LIMITS.claimJobsMax);
 
@@ -90,7 +89,7 @@ export class Claims {
 
   claim(request: EngineClaim, done: Done<readonly ClaimedJob[]>): Cancellable {
     this.#parts.workers.claimed(request);
-    // Those who wait already come first.
+    // Claims that are already waiting go first.
     this.serveWaiting();
     const call = new ClaimCall(this, request, this.#parts.clock.monotonicMs() + request.waitMs, done);
     if (this.#lease(call) || request.waitMs <= 0) this.#parts.commits.answerWritten(call);
@@ -109,7 +108,7 @@ export class Claims {
     }
   }
 
-  /** Makes due jobs ready and leases what has become ready to those who wait for it, the first caller first. */
+  /** Makes due jobs ready, then leases ready jobs to the waiting claims in call order. */
   serveWaiting(): void {
     const { table, clock, pauses, expired } = this.#parts;
     expired.cancelDue();
@@ -130,7 +129,7 @@ export class Claims {
     }
   }
 
-  /** Answers the claims whose wait is over. */
+  /** Completes the claims whose wait has timed out. */
   endOverdueWaits(): void {
     const nowMs = this.#parts.clock.monotonicMs();
     if (nowMs < this.#nextDeadlineMs) return;
@@ -146,12 +145,12 @@ export class Claims {
     this.#nextDeadlineMs = nextMs;
   }
 
-  /** Monotonic time at which the next wait may end; Infinity without any. */
+  /** Monotonic time at which the next wait may time out; Infinity if no claim is waiting. */
   nextMs(): number {
     return this.#waiting.size === 0 ? Number.POSITIVE_INFINITY : this.#nextDeadlineMs;
   }
 
-  /** Ends all waits and gives the calls to the caller. */
+  /** Removes and returns all waiting claims. The caller must complete them. */
   takeWaiting(): Call[] {
     const calls = [...this.#waiting];
     this.#waiting.clear();
@@ -189,7 +188,7 @@ export class Claims {
     }
   }
 
-  /** @returns whether the call has got jobs */
+  /** Returns whether the claim received jobs. */
   #lease(call: ClaimCall): boolean {
     const { startableJobs } = this.#parts.room;
     if (startableJobs <= 0) {
@@ -208,7 +207,7 @@ export class Claims {
         metrics.took('claim', clock.now(), clock.monotonicMs() - (call.deadlineMs - call.request.waitMs));
         return true;
       }
-      // Whatever keeps the disk from being read would take an attempt of every job there is.
+      // Stop after an I/O error. Otherwise a failing disk would cost every ready job an attempt.
       if (this.#readFailures > failures) return false;
     }
     return false;
@@ -225,7 +224,7 @@ export class Claims {
     return choices;
   }
 
-  /** Takes the first jobs of all choices together, in order. */
+  /** Takes up to `limit` jobs from the sources, merged in rank order. Returns how many. */
   #take(choices: readonly LaneChoice[], limit: number): number {
     const { table, clock } = this.#parts;
     const nowMs = table.expiries.size > 0 ? clock.now() : 0;
@@ -236,7 +235,7 @@ export class Claims {
       const lane = firstLane(table, choices);
       if (lane === undefined) break;
       if (table.expiries.isOver(lane.ready.top, nowMs)) {
-        // More have expired at once than one turn cancels: what is behind them comes to light in the next ones.
+        // More jobs expired than one turn can cancel. The jobs behind them become claimable in a later turn.
         lane.queue.readyLanes.remove(lane);
         passedOver.push(lane);
         continue;
@@ -249,7 +248,7 @@ export class Claims {
     return count;
   }
 
-  /** Leases the taken jobs in one record. The attempt of a job whose payload cannot be read ends at once. */
+  /** Leases the taken jobs in one record. If a payload cannot be read, that job's attempt fails immediately. */
   #handOut(request: EngineClaim, count: number): ClaimedJob[] {
     const { table, commits, tokens, metrics, clock } = this.#parts;
     const { columns } = table;
@@ -294,7 +293,7 @@ export class Claims {
       const message = error instanceof Error ? error.message : String(error);
       const isDamaged = error instanceof LogCorruptError;
       if (!isDamaged) this.#readFailures++;
-      // Damage stays. What the system refuses (a disk that fails, too many open files) may be given later.
+      // Corruption is permanent. An I/O error (a failing disk, too many open files) may go away.
       const then = isDamaged ? 'dead' : 'backoff';
       settling.endAttempt(slot, token, CAUSE.failed, { class: 'PayloadUnreadable', message }, then);
       return undefined;

@@ -18,31 +18,31 @@ export interface ExpiryParts {
   onLeasesDue(): void;
 }
 
-/** While nobody answers for the application it is asked again after this long. */
+/** Interval at which `onLeasesDue` is repeated while the application does not respond. */
 const ASK_AGAIN_MS = 1000;
-/** Leases that are ended in one turn: some milliseconds; the next turn follows at once. */
+/** Leases expired per turn, which takes a few milliseconds. If more remain, the next turn follows immediately. */
 export const EXPIRE_SLICE_LEASES = 500;
 
-/** Ends leases that nobody extended, once the application has been asked whether it is alive. */
+/** Expires overdue leases, but only after the application has responded to a ping. */
 export class LeaseExpirer {
   readonly #parts: ExpiryParts;
   readonly #last: LeaseExpiry[] = [];
   #askedMs = Number.NEGATIVE_INFINITY;
-  /** When the question was asked first that nobody has answered yet; what is asked again is the same question. */
+  /** When the unanswered ping was first requested. Repeats do not change it. */
   #questionMs: number | undefined;
-  /** When the question was asked that was answered last: the leases that were over then are being ended. */
+  /** Set while an expiry batch is unfinished: leases with a deadline up to this time are being expired. */
   #overAtMs: number | undefined;
 
   constructor(parts: ExpiryParts) {
     this.#parts = parts;
   }
 
-  /** Monotonic time at which somebody has to be asked; Infinity without a lease. */
+  /** Monotonic time of the next ping; Infinity if there are no leases. */
   nextMs(): number {
     return Math.max(this.#parts.table.leases.nextDeadlineMs, this.#askedMs + ASK_AGAIN_MS);
   }
 
-  /** Or goes on with what an answer has begun. */
+  /** Continues an unfinished expiry batch; otherwise requests a ping if leases are overdue. */
   askWhereDue(): void {
     if (this.#overAtMs !== undefined) {
       this.#endSome(this.#overAtMs);
@@ -56,9 +56,8 @@ export class LeaseExpirer {
   }
 
   /**
-   * Settles the leases that were past their deadline when the application was asked. Those that have passed it since stand: an engine
-   * that was held up may still have their extensions before it, behind the answer, so the application is asked for them anew. Very many are
-   * settled over several turns.
+   * Expires the leases that were overdue when the ping was requested. Leases that became overdue later need a new ping:
+   * if the engine was stalled, their extensions may be queued behind the pong. Large numbers take several turns.
    */
   expire(): void {
     const askedMs = this.#questionMs;
@@ -89,7 +88,7 @@ export class LeaseExpirer {
     this.#overAtMs = leases.nextDeadlineMs <= askedMs ? askedMs : undefined;
   }
 
-  /** The latest first. */
+  /** Returns the recent expiries, newest first. */
   read(): LeaseExpiry[] {
     return this.#last.toReversed();
   }

@@ -18,7 +18,7 @@ export interface NoteParts {
 
 const TOLD_MAX = 0xffff_ffff;
 
-/** Keeps what handlers tell of their work, each under the token of its lease. */
+/** Stores the progress and log lines that handlers report under their lease tokens. */
 export class Notes {
   readonly #parts: NoteParts;
 
@@ -26,7 +26,7 @@ export class Notes {
     this.#parts = parts;
   }
 
-  /** What the disk has no room for is refused: the reserve is for the ends of jobs. */
+  /** Notes never use the reserve, which is for finishing jobs. They are rejected if the disk is full. */
   note(items: readonly EngineNote[], done: SettleDone): void {
     const { commits, settling, log } = this.#parts;
     const answers: SettleResult[] = [];
@@ -42,7 +42,7 @@ export class Notes {
     commits.answerWritten(new SettleCall(answers, refusal === undefined ? done : () => done(refusal, undefined)));
   }
 
-  /** @returns whether there was room */
+  /** Returns false if the disk has no space for the note. */
   #note({ id, token, note }: EngineNote): boolean {
     const { table, commits, clock, log } = this.#parts;
     const slot = table.ids.find(id);

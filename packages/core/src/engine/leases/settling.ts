@@ -42,7 +42,7 @@ export interface SettlingParts {
   readonly random: Random;
 }
 
-/** Answers a call with a token when all it led to is written. */
+/** An ack, fail, release, extend or note call. It completes when its records are written. */
 export class SettleCall implements Call {
   readonly #answers: readonly SettleResult[];
   readonly #done: SettleDone;
@@ -57,10 +57,10 @@ export class SettleCall implements Call {
   }
 }
 
-/** Acks with large results are spread over records of about this size. */
+/** Acks with large results are split into records of about this size. */
 const ACK_RECORD_BYTES = 1024 * 1024;
 
-/** Ends leases, each under its own token; a token that is not the live lease's changes nothing. */
+/** Acks, fails, releases and extends leases. An item whose token is not the current lease's changes nothing. */
 export class Settling {
   readonly #parts: SettlingParts;
   readonly #acked = new Uint32Array(LIMITS.settleItemsMax);
@@ -115,12 +115,12 @@ export class Settling {
     workers.extended(table.leases.worker[table.columns.position[slot]!]!);
   }
 
-  /** Hands a job back whose claim was cancelled before it was answered. */
+  /** Releases a job whose claim was cancelled before it completed. */
   giveBack(id: number, token: number): void {
     if (this.check(id, token) === 'ok') this.#release(id, token, 0);
   }
 
-  /** Ends the live lease of a job without an ack: the job will be tried again, or is dead. */
+  /** Ends the current lease as a failed attempt. The job is scheduled for a retry or becomes dead. */
   endAttempt(
     slot: number,
     token: number,
@@ -162,7 +162,7 @@ export class Settling {
     return 'scheduled';
   }
 
-  /** The handler cancels its job. */
+  /** Cancels a job at its handler's request. */
   #withdraw(slot: number, token: number, error: JobError): void {
     const { table, commits, events, ends, clock } = this.#parts;
     const { columns } = table;
@@ -179,7 +179,7 @@ export class Settling {
     table.withdraw(slot, token, atMs, record.location);
   }
 
-  /** What a call with this token is answered; `ok` only for the live lease. */
+  /** Returns the result for a call with this token: `ok` only if it is the current lease's. */
   check(id: number, token: number): SettleResult {
     const { table } = this.#parts;
     const slot = table.ids.find(id);
@@ -189,7 +189,7 @@ export class Settling {
     return state === STATE.leased && table.tokenOf(slot) === token ? 'ok' : 'stale';
   }
 
-  /** As `check`, but the ack of a job that this very token completed is `ok` again. */
+  /** Whether this token already completed the job, in which case a repeated ack is `ok` too. */
   #isRepeated(id: number, token: number): boolean {
     const { table } = this.#parts;
     const slot = table.ids.find(id);
@@ -207,7 +207,7 @@ export class Settling {
     table.release(slot, token, runAtMs, atMs, record.location);
   }
 
-  /** Answers items from `answers.length` on: as many as fit into one record. */
+  /** Processes items from `results.length` on, as many as fit into one record. */
   #ackSome(items: readonly FittingAck[], answers: SettleResult[]): void {
     const { table } = this.#parts;
     let count = 0;
@@ -217,7 +217,7 @@ export class Settling {
       const item = items[index]!;
       const { id, token } = item;
       let answer = this.check(id, token);
-      // The same ack twice in one record: the second finds the lease marked by the first.
+      // If a call acks the same lease twice, the second ack finds it marked and writes nothing.
       if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {
         this.#acked[count++] = index;
         bodyBytes += ackItemBytes(ackedResult(item));

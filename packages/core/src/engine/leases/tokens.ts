@@ -2,20 +2,20 @@ import { makeToken } from '../../identity.js';
 import { invariant } from '../../invariant.js';
 import { LIMITS } from '../../limits.js';
 
-/** Tokens of one epoch: each is larger than all before it, also those of former epochs. */
+/** Issues the lease tokens of one epoch. Each is larger than all earlier tokens, including those of previous epochs. */
 export class Tokens {
   readonly #epoch: number;
   #counter = 0;
 
   constructor(epoch: number) {
-    invariant(epoch > 0 && epoch <= LIMITS.epochMax, `epoch ${epoch} is within its bounds`);
+    invariant(epoch > 0 && epoch <= LIMITS.epochMax, `epoch ${epoch} is in range`);
     this.#epoch = epoch;
   }
 
   next(): number {
     invariant(
       this.#counter < LIMITS.tokensPerEpochMax,
-      'an epoch has tokens left: reopening the store gives it a new one',
+      'the epoch has tokens left (reopen the store to start a new epoch)',
     );
     return makeToken(this.#epoch, ++this.#counter);
   }

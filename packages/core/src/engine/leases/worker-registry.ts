@@ -5,19 +5,19 @@ import type { EngineClaim } from '../engine-calls.js';
 
 interface SeenWorker {
   readonly queues: Set<string>;
-  /** `undefined`: takes all names. */
+  /** `undefined` if the worker claims jobs of any name. */
   names: Set<string> | undefined;
   slots: number;
-  /** Claims that wait for jobs now. */
+  /** Number of claims that are currently waiting. */
   waits: number;
   seenAtMs: number;
 }
 
-/** Who claims from this engine, from the claims themselves: in memory, so it begins anew with each open. */
+/** Tracks workers from their claims. It is kept in memory only, so it is empty after an open. */
 export class WorkerRegistry {
   readonly #clock: Clock;
   readonly #leases: LeaseTable;
-  /** The one that was seen last is the last. */
+  /** Ordered from least to most recently seen. */
   readonly #seen = new Map<WorkerName, SeenWorker>();
 
   constructor(clock: Clock, leases: LeaseTable) {
@@ -33,7 +33,7 @@ export class WorkerRegistry {
     else for (const name of names) seen.names?.add(name);
     seen.slots = concurrency;
     seen.seenAtMs = this.#clock.now();
-    // The last in the order of the map.
+    // Move the worker to the end of the map.
     this.#seen.delete(worker);
     this.#seen.set(worker, seen);
     if (this.#seen.size > STORE_LIMITS.workersMax) this.#dropFirst();
@@ -54,7 +54,7 @@ export class WorkerRegistry {
     if (seen !== undefined) seen.seenAtMs = this.#clock.now();
   }
 
-  /** By name. */
+  /** Returns the recently active workers, sorted by name. */
   list(): WorkerSummary[] {
     const busy = this.#busy();
     const nowMs = this.#clock.now();

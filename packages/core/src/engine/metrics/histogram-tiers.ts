@@ -1,14 +1,14 @@
 import type { HistogramPoint } from '@holdfast/contract';
 import { HISTOGRAM_BUCKETS, histogramBucket } from '@holdfast/contract/rules';
 
-/** Steps and how many of each are kept: 5 minutes, an hour, a day. */
+/** The resolutions, and how many steps of each are kept: 5 minutes, an hour and a day. */
 const TIERS = [
   { stepMs: 1000, kept: 300 },
   { stepMs: 10_000, kept: 360 },
   { stepMs: 60_000, kept: 1440 },
 ] as const;
 
-/** An interval that is over: bucket, count, bucket, count, … */
+/** A finished interval. `pairs` holds bucket, count, bucket, count, … */
 interface ClosedStep {
   readonly atMs: number;
   readonly count: number;
@@ -22,7 +22,7 @@ class OpenStep {
   count = 0;
   sum = 0;
   max = 0;
-  /** Only buckets up to here are in use. */
+  /** The highest bucket in use. */
   top = -1;
 
   add(bucket: number, count: number): void {
@@ -59,7 +59,7 @@ class Tier {
     this.#kept = kept;
   }
 
-  /** @returns what was closed, if the open step is over */
+  /** Advances to the step that contains `nowMs`. Returns the step that this closed, unless it was empty. */
   roll(nowMs: number): ClosedStep | undefined {
     const step = Math.floor(nowMs / this.stepMs);
     if (step === this.step) return undefined;
@@ -76,7 +76,7 @@ class Tier {
     return [...this.#closed, ...open].filter(({ atMs }) => atMs >= oldestMs && atMs <= nowMs).map(toPoint);
   }
 
-  /** After the clock was set back, what seems to come later goes. */
+  /** If the clock was set back, steps that now lie in the future are dropped. */
   #keep(closed: ClosedStep, nowMs: number): void {
     this.#closed.push(closed);
     const isSetBack = closed.atMs > nowMs;
@@ -86,15 +86,15 @@ class Tier {
 }
 
 /**
- * One measure as mergeable histograms of seconds, tens of seconds and minutes. A value is counted once, in the second that is open; that is
- * added to the longer steps when it is over, which is seen when something happens later or somebody asks.
+ * Mergeable histograms of one measure at 1 s, 10 s and 1 min resolution. A value is counted only in the current second.
+ * That second is added to the longer steps lazily, on the first write or read after it ends.
  */
 export class HistogramTiers {
   readonly #tiers = TIERS.map((tier) => new Tier(tier));
   #rollAtMs = Number.NEGATIVE_INFINITY;
   #openedAtMs = Number.POSITIVE_INFINITY;
 
-  /** @param value microseconds, records or bytes; parts of one are left out */
+  /** @param value Microseconds, records or bytes. Rounded down. */
   record(nowMs: number, value: number): void {
     if (nowMs >= this.#rollAtMs || nowMs < this.#openedAtMs) this.#roll(nowMs);
     const { open } = this.#tiers[0]!;
@@ -105,12 +105,12 @@ export class HistogramTiers {
     if (whole > open.max) open.max = whole;
   }
 
-  /** @throws nothing: a step that is not kept has no points */
+  /** Returns no points if `stepMs` is not one of the resolutions. */
   read(stepMs: number, nowMs: number, fromMs = Number.NEGATIVE_INFINITY): HistogramPoint[] {
     this.#roll(nowMs);
     const tier = this.#tiers.find((one) => one.stepMs === stepMs);
     if (tier === undefined) return [];
-    // The second that is open belongs to the longer steps as well, for who looks now.
+    // Temporarily add the current second to the longer step, so that the result includes it.
     const [seconds] = this.#tiers;
     if (tier === seconds) return tier.points(nowMs, fromMs);
     const open = seconds!.open.count === 0 ? undefined : seconds!.open.close(nowMs);
@@ -140,7 +140,7 @@ function addTo(open: OpenStep, { count, sum, max, pairs }: ClosedStep, sign: 1 |
   for (let index = 0; index < pairs.length; index += 2) open.add(pairs[index]!, sign * pairs[index + 1]!);
   open.count += sign * count;
   open.sum += sign * sum;
-  // Taking away leaves a maximum that the step will have when its second is over.
+  // Subtracting leaves the maximum in place. The step gets that maximum anyway when the second ends.
   open.max = Math.max(open.max, max);
 }
 

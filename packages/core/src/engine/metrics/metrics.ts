@@ -12,7 +12,7 @@ import { HistogramTiers } from './histogram-tiers.js';
 const STEP_MS = 10_000;
 /** An hour. */
 const STEPS_KEPT = 360;
-/** Pairs of queue and worker whose expired leases are counted. */
+/** Maximum number of (queue, worker) pairs for which expired leases are counted. */
 const EXPIRY_COUNTS_MAX = 1000;
 const US_PER_MS = 1000;
 /** Latencies are recorded in whole nanoseconds. */
@@ -25,7 +25,7 @@ interface OpenCommits {
   bytes: number;
 }
 
-/** Counts since the open. */
+/** Counters since the engine was opened. */
 export interface Totals {
   enqueued: number;
   claimed: number;
@@ -38,8 +38,8 @@ export interface Totals {
 }
 
 /**
- * Figures of the last hour in steps of ten seconds, and totals. A step is closed when something happens in a later one or when
- * somebody asks, so an idle engine does nothing for it.
+ * Totals, and the last hour in steps of ten seconds. Steps are closed lazily on the next write or read, so an idle
+ * engine does no work for metrics.
  */
 export class Metrics {
   readonly totals: Totals = {
@@ -90,7 +90,7 @@ export class Metrics {
     this.#latency.record(Math.max(1, Math.round(tookMs * NS_PER_MS)));
   }
 
-  /** Something took so long, or waited so long. */
+  /** Records a duration in the named histogram. */
   took(name: 'sync' | 'append' | 'claim' | 'queue' | 'run', nowMs: number, tookMs: number): void {
     this.#histograms[name].record(nowMs, tookMs * US_PER_MS);
   }
@@ -107,12 +107,12 @@ export class Metrics {
     return { stepMs, points: this.#histograms[name].read(stepMs, nowMs, fromMs) };
   }
 
-  /** The engine's timer called this much later than it was set to. */
+  /** Records how late the engine's timer fired. */
   stalled(lateMs: number): void {
     if (lateMs > this.#stallMsMax) this.#stallMsMax = lateMs;
   }
 
-  /** The step that is under way is part of the answer. */
+  /** The result includes the current, unfinished step. */
   read(nowMs: number): StoreMetrics {
     this.#roll(nowMs);
     const latency = this.#latencyPoint();
@@ -154,7 +154,9 @@ export class Metrics {
   }
 }
 
-/** Appends a point and drops those that are older than the window, or later than now after the clock was set back. */
+/**
+ * Appends a point, and drops points that are older than the window or lie in the future because the clock was set back.
+ */
 function keep<Point extends { readonly atMs: number }>(points: Point[], point: Point | undefined, nowMs: number): void {
   if (point !== undefined) points.push(point);
   const fromMs = nowMs - STEPS_KEPT * STEP_MS;

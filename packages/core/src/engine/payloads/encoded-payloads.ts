@@ -4,21 +4,21 @@ import type { PayloadColumn } from '../engine-calls.js';
 
 const FIRST_BYTES = 64 * 1024;
 const FIRST_PLACES = 1024;
-/** A buffer that one large call made larger than this is not kept. */
+/** A buffer that grew beyond this for one large call is not reused. */
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 
 /**
- * The payloads of one call as their records will hold them, one after the other. All texts are encoded at once: to ask the encoder for each
- * costs more than the copy of its bytes. Valid until the next call.
+ * The payloads of one call, encoded back to back as their records will store them. All strings are encoded in one pass,
+ * because an encoder call per string costs more than copying its bytes. Valid until the next `encode`.
  */
 export class EncodedPayloads {
   #bytes: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
-  /** Of `#bytes` alone. A view is made of it faster than by `subarray`. */
+  /** The memory behind `#bytes`. Creating a view from it is faster than `subarray`. */
   #memory = this.#bytes.buffer;
-  /** A payload lies from its start to the next one. */
+  /** Payload `i` spans `starts[i]` to `starts[i + 1]`. */
   starts = new Uint32Array(FIRST_PLACES);
 
-  /** Each byte of a text is a letter. */
+  /** Whether all string payloads are ASCII. */
   isAscii = true;
   #count = 0;
 
@@ -38,12 +38,12 @@ export class EncodedPayloads {
     return this.starts[index + 1]! - this.starts[index]!;
   }
 
-  /** A view of all of them. */
+  /** Returns a view of all payloads. */
   all(): Uint8Array {
     return this.#bytes.subarray(0, this.starts[this.#count]!);
   }
 
-  /** Puts a payload where its record has room for it. */
+  /** Copies one payload into its record at offset `at`. */
   copy(index: number, { buffer }: RecordBody, at: number): void {
     buffer.set(new Uint8Array(this.#memory, this.starts[index]!, this.bytesOf(index)), at);
   }
@@ -59,7 +59,7 @@ export class EncodedPayloads {
     starts[lengths.length] = at;
   }
 
-  /** No text ends inside a character, so that all of them together are encoded as one by one. */
+  /** No string ends inside a surrogate pair, so encoding the concatenation equals encoding each string. */
   #encodeTexts(text: string, lengths: Uint32Array): void {
     this.#bytes.write(text, 0, 'utf8');
     let unit = 0;

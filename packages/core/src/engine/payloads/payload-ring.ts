@@ -2,29 +2,29 @@ import type { JobExtras } from '@holdfast/contract/rules';
 import { invariant } from '../../invariant.js';
 import { PAYLOAD_BYTES, PAYLOAD_TEXT } from '../../state/records/enqueue-record.js';
 
-/** Both grow to their bounds before anything is given up: most stores are small. */
+/** The buffer and the index start small, because most stores are, and reach their limits before anything is evicted. */
 const BYTES_AT_FIRST = 64 * 1024;
 const IDS_AT_FIRST = 1024;
-/** Of how many ids the places are known. */
+/** Maximum number of jobs in the index. */
 const IDS_MAX = 2 ** 17;
-/** In place of PAYLOAD_TEXT where the text is ASCII alone: the fastest to read. */
+/** Replaces `PAYLOAD_TEXT` for pure ASCII, which decodes fastest. */
 const ASCII = 2;
 const KINDS = 4;
-/** What is larger would drive out too much at once. */
+/** A call that is larger than this fraction of the buffer is not cached, because it would evict too much. */
 const PIECE_PART = 1 / 4;
 
 /**
- * The payloads of the youngest jobs as bytes in one buffer that is written round and round, so that to keep one costs a copy and nothing
- * for the collector. The place of a payload counts on over all rounds: what lies more than one round back was written over.
+ * A ring buffer with the payloads of the newest jobs. Caching one costs a copy and creates no garbage. Positions keep
+ * growing across laps, so a payload more than one lap behind the end has been overwritten.
  */
 export class PayloadRing {
   readonly #bytesMax: number;
   #bytes: Buffer;
-  /** Each at its number modulo their length; 0 where there is none. */
+  /** Job ids, each at index `id % length`; 0 marks a free entry. */
   #ids = new Float64Array(IDS_AT_FIRST);
-  /** Where each begins, times KINDS, plus its kind. */
+  /** For each entry, `position * KINDS + kind`. */
   #places = new Float64Array(IDS_AT_FIRST);
-  /** None until a job has some. */
+  /** Allocated when the first job with extras arrives. */
   #extras: (JobExtras | undefined)[] | undefined;
   #end = 0;
 
@@ -34,8 +34,7 @@ export class PayloadRing {
   }
 
   /**
-   * Takes the payloads of a call, in one piece.
-   * @returns the place of the first byte; `undefined` where they are too many to be worth it
+   * Copies the payloads of one call into a contiguous range. Returns its position, or `undefined` if it is too large.
    */
   take(payloads: Uint8Array): number | undefined {
     const bytes = payloads.length;
@@ -49,7 +48,10 @@ export class PayloadRing {
     return place;
   }
 
-  /** Says whose the payload at a place is. @param encoding of its record @param isAscii each byte of the text is a letter */
+  /**
+   * Indexes the payload at position `place` under a job id.
+   * @param encoding The payload encoding of the job's record.
+   */
   note(id: number, place: number, encoding: number, isAscii: boolean, extras: JobExtras | undefined): void {
     while (this.#isTaken(id) && this.#ids.length < IDS_MAX) this.#widen();
     const at = this.#indexOf(id);
@@ -64,7 +66,7 @@ export class PayloadRing {
     if (this.#ids[at] === id) this.#ids[at] = 0;
   }
 
-  /** `undefined` where it was written over. */
+  /** Returns `undefined` if the payload is not cached. */
   payload(id: number, payloadBytes: number): string | Uint8Array | undefined {
     const at = this.#indexOf(id);
     if (this.#ids[at] !== id) return undefined;
@@ -72,13 +74,13 @@ export class PayloadRing {
     if (this.#end - place > this.#bytes.length) return undefined;
     const start = place - Math.floor(place / this.#bytes.length) * this.#bytes.length;
     const end = start + payloadBytes;
-    invariant(end <= this.#bytes.length, 'a payload lies in one piece');
+    invariant(end <= this.#bytes.length, 'a cached payload is contiguous');
     const kind = this.#places[at]! - place * KINDS;
     if (kind === PAYLOAD_BYTES) return new Uint8Array(this.#bytes.subarray(start, end));
     return this.#bytes.toString(kind === ASCII ? 'latin1' : 'utf8', start, end);
   }
 
-  /** Only of a job whose payload is there. */
+  /** Valid only if `payload` found the job. */
   extras(id: number): JobExtras | undefined {
     return this.#extras?.[this.#indexOf(id)];
   }
@@ -88,7 +90,7 @@ export class PayloadRing {
     return id & (this.#ids.length - 1);
   }
 
-  /** Its place is that of another job. */
+  /** Whether another job occupies this id's index entry. */
   #isTaken(id: number): boolean {
     const there = this.#ids[this.#indexOf(id)]!;
     return there !== 0 && there !== id;
@@ -108,7 +110,7 @@ export class PayloadRing {
     }
   }
 
-  /** Until the bound is reached nothing is written over: each place stays where it is. */
+  /** The buffer does not wrap before it reaches its maximum size, so positions stay valid when it grows. */
   #widenFor(bytes: number): void {
     let size = this.#bytes.length;
     if (size === this.#bytesMax) return;
@@ -120,7 +122,7 @@ export class PayloadRing {
   }
 }
 
-/** Not from the pool. */
+/** Bypasses Node's buffer pool. */
 function newBuffer(bytes: number): Buffer {
   return Buffer.from(new ArrayBuffer(bytes));
 }

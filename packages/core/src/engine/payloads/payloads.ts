@@ -18,7 +18,7 @@ import { RECORD_HEAD_BYTES } from '../recovery/record-head.js';
 import type { EncodedPayloads } from './encoded-payloads.js';
 import { PayloadRing } from './payload-ring.js';
 
-/** A payload with what few jobs carry beside it. */
+/** The payload of a job that also has extras (a timeout or headers). Most jobs have none. */
 export class PayloadWithExtras {
   readonly payload: Payload;
   readonly extras: JobExtras;
@@ -29,12 +29,15 @@ export class PayloadWithExtras {
   }
 }
 
-/** Of the headers of a job in memory. They lie on the heap beside the ring, for up to 131,072 jobs, also long after these have ended. */
+/**
+ * Jobs with longer headers are not cached. Cached headers stay on the heap for up to 131,072 jobs, even after those
+ * have ended.
+ */
 const HEADERS_LENGTH_MAX = 256;
 
 type Kept = Payload | PayloadWithExtras;
 
-/** Payloads live on the disk. Those of the youngest jobs are also kept in memory, up to a number of bytes. */
+/** Reads job payloads from the log, through a size-limited cache of the newest ones. */
 export class Payloads {
   readonly #table: JobTable;
   readonly #log: RecordSource;
@@ -47,12 +50,12 @@ export class Payloads {
     this.#ring = new PayloadRing(bytesMax);
   }
 
-  /** Takes the payloads of a call; `put` says whose they are. */
+  /** Caches the payloads of a call. `put` then assigns them to job ids. */
   take(encoded: EncodedPayloads): void {
     this.#taken = { place: this.#ring.take(encoded.all()), encoded };
   }
 
-  /** The payload at this index of the call is that of a new job. */
+  /** Assigns the payload at `index` in the current call to a new job. */
   put(id: number, index: number, encoding: number, extras: JobExtras | undefined): void {
     const taken = this.#taken;
     if (taken?.place === undefined || hasLargeHeaders(extras)) return;
@@ -60,12 +63,15 @@ export class Payloads {
     this.#ring.note(id, place + encoded.starts[index]!, encoding, encoded.isAscii, extras);
   }
 
-  /** Forgets the payload of a job that has another one now. */
+  /** Evicts the payload of a job that was replaced. */
   forget(id: number): void {
     this.#ring.forget(id);
   }
 
-  /** The payload, with what the job carries beside it if there is anything. @throws LogCorruptError if the record on the disk is damaged */
+  /**
+   * Returns the payload, with the job's extras if it has any.
+   * @throws LogCorruptError if the record is corrupt
+   */
   of(slot: number): Payload | PayloadWithExtras {
     const { columns } = this.#table;
     const id = columns.id[slot]!;
@@ -75,23 +81,29 @@ export class Payloads {
     return extras === undefined ? payload : new PayloadWithExtras(payload, extras);
   }
 
-  /** What the job carries beside its payload. @throws LogCorruptError if the record on the disk is damaged */
+  /** @throws LogCorruptError if the record is corrupt */
   extrasOf(slot: number): JobExtras | undefined {
     return this.#isPlain(slot) ? undefined : extrasIn(this.of(slot));
   }
 
-  /** The key that it was enqueued with, if it has one. @throws LogCorruptError if the record on the disk is damaged */
+  /**
+   * Returns the job's dedupe key, if it has one.
+   * @throws LogCorruptError if the record is corrupt
+   */
   keyOf(slot: number): string | undefined {
     if (this.#isPlain(slot)) return undefined;
     return this.#table.keys.keyOf(slot) ?? this.#read(slot, this.#table.columns.id[slot]!, decodeDedupe)?.key;
   }
 
-  /** From which job it was cloned, if it was. @throws LogCorruptError if the record on the disk is damaged */
+  /**
+   * Returns the job's origin if it is a clone.
+   * @throws LogCorruptError if the record is corrupt
+   */
   originOf(slot: number): CloneOrigin | undefined {
     return this.#isPlain(slot) ? undefined : this.#read(slot, this.#table.columns.id[slot]!, decodeCloneOrigin);
   }
 
-  /** Known without a look at the disk: its record holds no options. */
+  /** Whether the size of the job's record proves that it has no options, which saves a disk read. */
   #isPlain(slot: number): boolean {
     const { columns } = this.#table;
     if (columns.wasTransferred(slot)) return false;

@@ -15,13 +15,16 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 
 const CURSOR = /^(\d{1,10})\.([0-9a-z-]{1,40})$/;
 
-/** Where a page ends: after this group. */
+/** A page cursor: the sort key of the last group returned. */
 interface Place {
   readonly count: number;
   readonly fingerprint: string;
 }
 
-/** One page of what dead jobs died of, those of most jobs first. @throws CursorInvalidError */
+/**
+ * Returns one page of dead jobs grouped by error, largest group first.
+ * @throws CursorInvalidError
+ */
 export function deadGroupList(
   table: JobTable,
   storeTag: string,
@@ -70,7 +73,7 @@ function matchingCells({ kind, cells }: DeadErrors, { queue, name, errorClass, t
   );
 }
 
-/** All of them or none: what is new is the group as it is shown. */
+/** Applies `firstDeadFromMs` to the group as a whole: keeps all of its cells or none. */
 function newCells(cells: readonly DeadCell[], { firstDeadFromMs = 0 }: DeadGroupFilter): readonly DeadCell[] {
   return cells.some(({ firstAtMs }) => firstAtMs < firstDeadFromMs) ? [] : cells;
 }
@@ -87,7 +90,7 @@ function shown({ kind }: DeadErrors, cells: readonly DeadCell[], samples: readon
   };
 }
 
-/** Jobs by queue or name, the most first; at most as many as a plan names. */
+/** Counts jobs by queue or name, largest count first, up to `planQueuesMax` entries. */
 function tally(cells: readonly DeadCell[], by: (cell: DeadCell) => string): [string, number][] {
   const counts = new Map<string, number>();
   for (const cell of cells) counts.set(by(cell), (counts.get(by(cell)) ?? 0) + cell.count);

@@ -23,7 +23,7 @@ const SLICE_READ_BYTES = 512 * 1024;
 type Test = (slot: number) => boolean;
 
 interface MatchOptions {
-  /** Of a plan: only jobs that have not changed since. */
+  /** For plans: match only jobs that have not changed since this point. */
   readonly asOf?: AsOf;
   /** The payload of each match will be read, which counts against the slice. */
   readonly withPayload?: boolean | undefined;
@@ -59,7 +59,7 @@ export class JobMatcher {
     };
   }
 
-  /** Begins a slice. @returns whether it has read enough */
+  /** Starts a slice. Returns a function that reports whether the slice has used up its read budget. */
   readingSlice(): () => boolean {
     this.#reads = 0;
     this.#readBytes = 0;
@@ -68,7 +68,10 @@ export class JobMatcher {
     return () => this.#isReadEnough;
   }
 
-  /** How many jobs match a filter that asks for nothing but state, queue, name and fingerprint. */
+  /**
+   * Counts matches from the dead-job counters. Returns `undefined` unless the filter has an error fingerprint and
+   * otherwise only state, queue and name.
+   */
   countByError({ state, queue, name, errorFingerprint, ...more }: JobFilter): number | undefined {
     if (errorFingerprint === undefined || Object.values(more).some((value) => value !== undefined)) return undefined;
     if (state !== undefined && state !== 'dead') return 0;
@@ -117,7 +120,7 @@ export class JobMatcher {
     return tests;
   }
 
-  /** Of a dead job. */
+  /** Returns the error kind of a dead job; `undefined` for other jobs. */
   #kindOf(slot: number) {
     const { columns, deaths } = this.#parts.table;
     if (columns.state[slot] !== STATE.dead) return undefined;

@@ -26,7 +26,7 @@ import { shownPause } from '../actions/pauses.js';
 import { readHistory, readLastError } from '../history/history.js';
 import { extrasIn, type Payloads, payloadIn } from '../payloads/payloads.js';
 
-/** A log that is read, whoever owns it. */
+/** The part of a log that queries need. Both a writable and a frozen log provide it. */
 type ShownLog = RecordSource & Pick<SegmentedLog, 'segments'>;
 
 export interface ReadParts {
@@ -39,7 +39,7 @@ export interface ReadParts {
 
 const WORD = 2 ** 32;
 
-/** What operators see: the table's numbers in the words of the contract. Changes nothing. */
+/** Converts the job table's columns to the public job, queue and lease types. Read-only. */
 export class JobReader {
   readonly #parts: ReadParts;
 
@@ -47,13 +47,13 @@ export class JobReader {
     this.#parts = parts;
   }
 
-  /** By name, those behind `after`, at most `limit`. A queue in which nothing happens costs little more than its name. */
+  /** Returns up to `limit` queues whose names sort after `after`, in name order. Idle queues are cheap to list. */
   queues(after: string, limit: number): QueueSummary[] {
     const nowMs = this.#parts.clock.now();
     return this.#parts.table.shapes.queuesAfter(after, limit).map((queue) => this.#summary(queue, nowMs));
   }
 
-  /** Those of these names that there are, in the order of the names. */
+  /** Returns the named queues that exist, in the given order. */
   namedQueues(names: readonly string[]): QueueSummary[] {
     const { table, clock } = this.#parts;
     const nowMs = clock.now();
@@ -74,7 +74,7 @@ export class JobReader {
     };
   }
 
-  /** @throws LogCorruptError if a record of the job is damaged */
+  /** @throws LogCorruptError if a record of the job is corrupt */
   job(idText: string): JobDetail | undefined {
     const { table, log, payloads, storeTag } = this.#parts;
     const id = parseId(storeTag, idText);
@@ -116,7 +116,7 @@ export class JobReader {
     return { queue, state, result, resultLost, attemptLog: attempts };
   }
 
-  /** Ready jobs of its queue that are handed out before it. */
+  /** Counts the ready jobs in the same queue that will be claimed before this one. */
   #ahead(slot: number): Total {
     const { table } = this.#parts;
     const { columns } = table;
@@ -166,7 +166,7 @@ export class JobReader {
     };
   }
 
-  /** A job in a list. */
+  /** Returns the job's summary for lists. */
   row(slot: number): JobRow {
     const { table, storeTag } = this.#parts;
     const { columns } = table;
@@ -193,7 +193,7 @@ export class JobReader {
     };
   }
 
-  /** For lists and searches: `undefined` if the record is damaged, so that one job does not fail the page. */
+  /** For lists and searches. Returns `undefined` if the record is corrupt, so that one job does not fail the page. */
   payload(slot: number): Payload | undefined {
     try {
       return payloadIn(this.#parts.payloads.of(slot));
@@ -202,7 +202,9 @@ export class JobReader {
     }
   }
 
-  /** Of dead jobs and those that wait for a retry. A damaged record costs the list only this one text. */
+  /**
+   * Returns the last error of a dead or retrying job. A corrupt record yields `undefined` instead of failing the list.
+   */
   lastError(slot: number): JobError | undefined {
     const { table, log } = this.#parts;
     const { columns } = table;

@@ -43,13 +43,13 @@ export interface SearchParts {
 const PLAN_SLICE_JOBS = 20_000;
 const PLAN_SAMPLES = 5;
 
-/** Jobs of a planned piece, and where the next one begins. */
+/** The jobs of one batch of a planned action, and the cursor of the next batch. */
 export interface FoundPiece {
   readonly ids: readonly number[];
   readonly next: string | undefined;
 }
 
-/** What operators look for, a slice of work at a time. Changes nothing. */
+/** Read-only searches and plans. Each call does one bounded slice of work. */
 export class JobSearch {
   readonly #parts: SearchParts;
   readonly #matcher: JobMatcher;
@@ -59,7 +59,10 @@ export class JobSearch {
     this.#matcher = new JobMatcher(parts);
   }
 
-  /** One page, or what one slice finds of it. @throws CursorInvalidError */
+  /**
+   * Returns one page, or as much of it as one slice finds.
+   * @throws CursorInvalidError
+   */
   browse(filter: JobFilter, page: PageRequest): Page<JobRow> {
     const { cursor, limit, withPayload, scanMax = LIMITS.pageScanDefault } = page;
     const wanted = this.#matcher.scanFilter(filter, { withPayload });
@@ -85,7 +88,10 @@ export class JobSearch {
     };
   }
 
-  /** What one slice counts of a plan. @throws InvalidArgumentError, CursorInvalidError */
+  /**
+   * Counts one slice of a plan.
+   * @throws InvalidArgumentError, CursorInvalidError
+   */
   plan({ planned, asOf: text, cursor, jobsMax }: EnginePlan): PlanPart {
     const { table } = this.#parts;
     const asOf = text === undefined ? this.#now() : this.asOf(text);
@@ -105,7 +111,10 @@ export class JobSearch {
     };
   }
 
-  /** Jobs that match and have not changed since the plan. @throws InvalidArgumentError, CursorInvalidError */
+  /**
+   * Returns the next batch of jobs that match and have not changed since the plan.
+   * @throws InvalidArgumentError, CursorInvalidError
+   */
   piece({ all, asOf, limit, cursor }: PlannedBatch): FoundPiece {
     const { table, storeTag } = this.#parts;
     const wanted = this.#matcher.scanFilter(all, { asOf: this.asOf(asOf) });
@@ -133,11 +142,14 @@ export class JobSearch {
     return { atMs: clock.now(), belowId: table.shownBelowId, location: log.nextLocation };
   }
 
-  /** The moment of a plan. @throws InvalidArgumentError */
+  /**
+   * Parses the `asOf` of a plan.
+   * @throws InvalidArgumentError
+   */
   asOf(text: string): AsOf {
     const asOf = parseAsOf(text);
     if (asOf !== undefined && asOf.location <= this.#parts.log.nextLocation) return asOf;
-    throw new InvalidArgumentError('selection.asOf', text, 'what plan gave');
+    throw new InvalidArgumentError('selection.asOf', text, 'a value returned by plan()');
   }
 
   #slice(jobs: number): ScanBudget {
@@ -151,7 +163,7 @@ export class JobSearch {
     return belowId;
   }
 
-  /** Of jobs with one error that is known, the counters know how many they are. */
+  /** The total for a search. A filter by error fingerprint gets an exact total from the counters. */
   #found(filter: JobFilter, found: number, isAll: boolean): Total {
     const counted = this.#matcher.countByError(filter);
     if (counted !== undefined) return { value: counted, relation: 'exact' };
@@ -173,7 +185,7 @@ export class JobSearch {
     return { asOf: asOfText(asOf), states: all, queues, samples, scanned: slots.length };
   }
 
-  /** By the counters: exact, and free of charge. */
+  /** Reads exact totals from the counters, without a scan. */
   #counted(wanted: ScanFilter): Pick<PlanPart, 'states' | 'queues' | 'scanned'> {
     const states: Partial<Record<JobState, number>> = {};
     const queues: { queue: string; count: number }[] = [];

@@ -2,8 +2,8 @@ import type { JobTable } from '../../state/jobs/job-table.js';
 import { letTimePass } from '../wall-clock-deadlines.js';
 
 /**
- * Makes a table that has been led through a whole log fit for the first call: does what a replay puts off, and what time has done.
- * @param idFloor of the log: lower ids were given out, also where no record is left of them
+ * Prepares a replayed table for its first call: completes deferred work and applies the time that has passed.
+ * @param idFloor Ids below this have been issued, even if no record of them remains.
  */
 export function finishReplay(table: JobTable, idFloor: number, nowMs: number): void {
   table.nextId = Math.max(table.nextId, idFloor);

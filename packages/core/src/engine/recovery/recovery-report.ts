@@ -8,8 +8,8 @@ import type { Commits } from '../commit/commits.js';
 import type { Settling } from '../leases/settling.js';
 
 /**
- * Ends every lease that a replay left open, since its process is gone: the attempt counts. Durable when it returns, so that a job
- * that ends its process again and again comes to its last attempt.
+ * Fails every lease that is still open after a replay, because its process is gone. The attempt counts and is durable
+ * on return, so a job that keeps crashing the process eventually runs out of attempts.
  */
 export function failInterruptedLeases(
   table: JobTable,
@@ -72,7 +72,7 @@ export function storageReport(
   };
 }
 
-/** A segment, and what compaction would have to write of it again. */
+/** Adds to a segment's report the bytes that compaction would have to rewrite. */
 export function withLive(segment: SegmentReport, kept: RetainedBytes): SegmentReport {
   return { ...segment, liveBytes: kept.of(segment.number), rememberedBytes: kept.facts.of(segment.number) };
 }

@@ -2,7 +2,10 @@ import type { LogRecord } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { decodeRemembered, isPlainRequest } from '../../state/records/remembered-record.js';
 
-/** Applies a REMEMBERED that is read back. @throws RecordError */
+/**
+ * Applies a REMEMBERED record (request ids and dedupe windows) during replay.
+ * @throws RecordError
+ */
 export function restoreRemembered(table: JobTable, record: LogRecord): void {
   const { location } = record;
   if (isPlainRequest(record)) {

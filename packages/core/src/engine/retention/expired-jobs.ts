@@ -20,10 +20,10 @@ export interface ExpiredJobParts {
   readonly clock: Clock;
 }
 
-/** Jobs that are cancelled in one turn for their age; the next turn follows at once. */
+/** Expired jobs cancelled per turn. If more remain, the next turn follows immediately. */
 const EXPIRED_BATCH = 10_000;
 
-/** Cancels jobs that nobody has started in time. */
+/** Cancels jobs that were not started within their `expiresInMs`. */
 export class ExpiredJobs {
   readonly #parts: ExpiredJobParts;
 
@@ -31,7 +31,7 @@ export class ExpiredJobs {
     this.#parts = parts;
   }
 
-  /** Cancels the first of those that are due, in one record. */
+  /** Cancels one batch of expired jobs, in one record. */
   cancelDue(): void {
     const { table, clock } = this.#parts;
     const { expiries } = table;
@@ -51,7 +51,7 @@ export class ExpiredJobs {
     for (const slot of slots) {
       const id = columns.id[slot]!;
       encodeActionItem(writer, parts, id, columns.history[slot]!);
-      // Those that stand behind it in its queue can be seen now.
+      // The jobs behind this one in its queue may be claimable now.
       table.waiting.wake(table.shapeOf(slot).lane.queue);
       if (events.isOn) events.job('cancelled', slot);
       ends.failed(slot, 'cancelled');

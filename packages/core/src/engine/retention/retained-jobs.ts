@@ -17,12 +17,12 @@ export interface RetainedJobParts {
   readonly clock: Clock;
 }
 
-/** Jobs that are forgotten in one turn: a millisecond or so; the next turn follows at once. */
+/** Jobs deleted per turn, which takes about a millisecond. If more remain, the next turn follows immediately. */
 export const FORGET_SLICE_JOBS = 1000;
-/** Keys that are looked at in one turn: no longer than that, if all their windows are over. */
+/** Dedupe keys swept per turn. This also takes about a millisecond if all of them have expired. */
 const SWEEP_SLICE_KEYS = 2000;
 
-/** Forgets jobs that came to their end and have been kept for long enough, and later the windows of their keys, in small steps. */
+/** Enforces retention in small steps: deletes finished jobs that are due, and expired dedupe windows. */
 export class RetainedJobs {
   readonly #parts: RetainedJobParts;
 
@@ -30,7 +30,7 @@ export class RetainedJobs {
     this.#parts = parts;
   }
 
-  /** The part of the work that belongs to this turn. */
+  /** Does this turn's share of the work. */
   forgetDue(): void {
     const { table, clock } = this.#parts;
     const { columns } = table;
