@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events';
 import { expect, it, vi } from 'vitest';
 import { listenForAbort } from './abort-listener.js';
 
-it('tells of an abort only while it listens', () => {
+it('reports an abort only while it is listening', () => {
   const stopping = new AbortController();
   const [heard, unheard] = [vi.fn(), vi.fn()];
   listenForAbort(stopping.signal, heard);
@@ -12,7 +12,7 @@ it('tells of an abort only while it listens', () => {
   expect([heard.mock.calls.length, unheard.mock.calls.length]).toEqual([1, 0]);
 });
 
-it('leaves a listener that does not lead to its call any more, whoever keeps it', () => {
+it('drops its callback when stopped, even if the listener itself is retained', () => {
   const { signal } = new AbortController();
   const onAbort = vi.fn();
   const stop = listenForAbort(signal, onAbort);

@@ -6,18 +6,18 @@ import type { LogStoreClient } from './log-store-client.js';
 import { LogViewStore } from './log-view-store.js';
 import type { HealthListener } from './supervisor/health-report.js';
 
-/** The part of a reading that the view looks at without being asked. */
+/** A stub client with only the members that the view uses on its own. */
 function reading(
   detail: string,
   close: () => Promise<void> = async () => {},
   onHealthChange: (listener: HealthListener) => void = () => {},
 ): LogStoreClient {
   const health = (): StoreHealth => ({ status: 'open', detail, reopened: 0 });
-  // Only a whole client has its private fields.
-  return { capabilities: {}, health, close, onHealthChange } as unknown as LogStoreClient; // only what a view calls
+  // The cast is needed because the class has private fields.
+  return { capabilities: {}, health, close, onHealthChange } as unknown as LogStoreClient;
 }
 
-it('a reading whose thread is lost while it is closed troubles nobody: the next one is shown by then', async () => {
+it("ignores the loss of a replaced replay's thread while closing it", async () => {
   const unhandled: unknown[] = [];
   const note = (reason: unknown) => unhandled.push(reason);
   process.on('unhandledRejection', note);
@@ -34,7 +34,7 @@ it('a reading whose thread is lost while it is closed troubles nobody: the next 
     fingerprint: () => String(readings.length),
     clock,
     everyMs: 100,
-    because: 'A test looks at it.',
+    because: 'Opened by a test.',
   });
   await clock.advance(100);
   await nextTurn();
@@ -43,7 +43,7 @@ it('a reading whose thread is lost while it is closed troubles nobody: the next 
   await view.close();
 });
 
-it('a reading whose thread is lost is of the moment at which that read the log again', async () => {
+it('advances asOfMs when a lost replay thread rereads the log', async () => {
   const clock = new VirtualClock();
   let tell: HealthListener = () => {};
   const lossy = reading('lossy', undefined, (listener) => {
@@ -52,7 +52,7 @@ it('a reading whose thread is lost is of the moment at which that read the log a
   const startMs = clock.now();
   const view = await LogViewStore.open({
     ...{ read: async () => lossy, fingerprint: () => 'same', clock, everyMs: 60_000 },
-    because: 'A test looks at it.',
+    because: 'Opened by a test.',
   });
   await clock.advance(1000);
   tell({ status: 'failed', detail: 'Its thread ended.', reopened: 0 });

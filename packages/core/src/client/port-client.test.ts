@@ -4,7 +4,7 @@ import { PortClient } from './port-client.js';
 
 const NOTHING = { opened: () => {}, refused: () => {}, notice: () => {}, ended: () => {}, fatal: () => {} };
 
-/** A port whose far end always has an answer ready, and that hands out one message after the other, as Node does, while there is one. */
+/** A port whose host replies instantly. Like Node, it delivers messages back to back for as long as there are any. */
 class PromptPort implements Port {
   posted: { readonly calls: readonly { readonly call: number }[] }[] = [];
   #tell: (message: unknown) => void = () => {};
@@ -29,13 +29,13 @@ class PromptPort implements Port {
     this.#tell({ kind: 'opened', greeting: undefined });
   }
 
-  /** Answers what was posted until nothing is. @returns how many messages it handed out in a row */
+  /** Replies to posted calls until none are left. Returns how many messages it delivered in a row. */
   async handOut(): Promise<number> {
     let count = 0;
     for (let message = this.posted.shift(); message !== undefined; message = this.posted.shift()) {
       this.#tell({ kind: 'answers', answers: message.calls.map(({ call }) => ({ call, answer: undefined })) });
       count++;
-      // What Node runs before it hands out the next one.
+      // Node runs the nextTick queue between two messages.
       await new Promise<void>((resolve) => process.nextTick(() => process.nextTick(resolve)));
     }
     return count;
@@ -53,7 +53,7 @@ function attached() {
   return { client, port };
 }
 
-it('lets the event loop come round though each answer leads to a call that is answered at once', async () => {
+it('yields to the event loop when every result triggers another call', async () => {
   const { client, port } = attached();
   let answers = 0;
   const ask = (): void => {
@@ -76,7 +76,7 @@ it('lets the event loop come round though each answer leads to a call that is an
   expect(await port.handOut()).toBeGreaterThan(8);
 });
 
-/** Each answer leads to a call that is sent at once, as a full batch is. */
+/** Every result triggers a call that is flushed immediately, like a full batch. */
 async function rowOfLargeCalls() {
   const { client, port } = attached();
   const errors: unknown[] = [];
@@ -91,18 +91,18 @@ async function rowOfLargeCalls() {
   return { client, port, errors, inRow: await port.handOut() };
 }
 
-it('lets it come round after few calls where they are large, also if these do not wait for the end of their turn', async () => {
+it('yields after a few calls if they are large, even when they are flushed immediately', async () => {
   expect((await rowOfLargeCalls()).inRow).toBe(2);
 });
 
-it('hears an answer that was put off before it gives up a far end that is gone', async () => {
+it('processes a deferred result when it drains the port of a lost host', async () => {
   const { client, port, errors } = await rowOfLargeCalls();
   expect(errors).toEqual([undefined]);
   client.drain(port, NOTHING);
   expect(errors).toEqual([undefined, undefined]);
 });
 
-it('sends without waiting for the event loop where messages come one by one', async () => {
+it('does not yield when messages arrive one at a time', async () => {
   const { client, port } = attached();
   for (let lone = 0; lone < 200; lone++) {
     const answered = new Promise<void>((resolve) => {

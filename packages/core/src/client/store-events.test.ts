@@ -7,7 +7,7 @@ import { type PullEvents, StoreEvents } from './store-events.js';
 const EVENT = { kind: 'resumed', queue: 'mail', actor: 'olga', cursor: '000001.00000000001', atMs: 1 } as const;
 const LOST = new StoreFailedError('rejected', 'The engine was lost.');
 
-/** Answers each pull with the next of these; what was asked is kept. */
+/** Replies to each poll with the next of the given results, and records the requests. */
 function listenTo(answers: (HoldfastError | EventsPage)[]) {
   const asked: EngineEvents[] = [];
   const events = new StoreEvents({}, undefined, (request, settled) => {
@@ -26,8 +26,8 @@ async function all(events: StoreEvents): Promise<string[]> {
   return kinds;
 }
 
-describe('the events of a store', () => {
-  it('are asked for from where the last page ended, until the store is closed', async () => {
+describe('store events', () => {
+  it('are polled from the end of the previous page until the store closes', async () => {
     const { asked, events } = listenTo([
       { events: [], cursor: '000001.00000000000' },
       { events: [EVENT], cursor: EVENT.cursor },
@@ -40,19 +40,19 @@ describe('the events of a store', () => {
     ]);
   });
 
-  it('go on after the engine was lost, with a gap also where the place was not known yet', async () => {
+  it('continue after the engine was lost, reporting a gap even without a cursor', async () => {
     const { asked, events } = listenTo([LOST, { events: [{ ...EVENT, kind: 'gap' }], cursor: EVENT.cursor }, LOST]);
     expect(await all(events)).toEqual(['gap']);
     expect(asked.map(({ after }) => after)).toEqual([undefined, '000000.00000000000', EVENT.cursor, EVENT.cursor]);
   });
 
-  it('end with the error when the engine stays lost, or refuses', async () => {
+  it('end with an error if the engine stays lost or rejects the poll', async () => {
     await expect(all(listenTo([LOST, LOST, LOST, LOST]).events)).rejects.toBe(LOST);
     const refused = new CursorInvalidError();
     await expect(all(listenTo([refused]).events)).rejects.toBe(refused);
   });
 
-  it('are told each once, in order, to several calls of next that wait at the same time', async () => {
+  it('are delivered once and in order to concurrent next() calls', async () => {
     const { pulls, events } = heldListener();
     pulls[0]?.settled(undefined, { events: [], cursor: eventAt(0).cursor });
     const told = [events.next(), events.next(), events.next()];
@@ -65,7 +65,7 @@ describe('the events of a store', () => {
     expect((await Promise.all(told)).map(({ value }) => value)).toEqual([eventAt(1), eventAt(2), eventAt(3)]);
   });
 
-  it('end for all calls of next that wait when the listener returns, and no question is left open', async () => {
+  it('end all pending next() calls and cancel the poll on return()', async () => {
     const { pulls, events } = heldListener();
     pulls[0]?.settled(undefined, { events: [], cursor: eventAt(0).cursor });
     const told = [events.next(), events.next()];
@@ -78,7 +78,7 @@ describe('the events of a store', () => {
     expect(pulls.filter(({ isGivenUp }) => !isGivenUp)).toEqual([pulls[0]]);
   });
 
-  it('tell an error once; afterwards the iteration is over', async () => {
+  it('throw an error once and then end', async () => {
     const { events } = listenTo([new CursorInvalidError()]);
     const [first, second] = await Promise.allSettled([events.next(), events.next()]);
     expect(first.status).toBe('rejected');
@@ -97,7 +97,7 @@ interface HeldPull {
   isGivenUp: boolean;
 }
 
-/** What is asked is answered by the test. */
+/** A listener whose polls the test completes manually. */
 function heldListener() {
   const pulls: HeldPull[] = [];
   const events = new StoreEvents({}, undefined, ({ after }, settled) => {
@@ -110,7 +110,7 @@ function heldListener() {
   return { pulls, events };
 }
 
-/** All that follows from what has happened so far has happened. */
+/** Waits until all pending microtasks have run. */
 function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -2,7 +2,7 @@ import { StoreFailedError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { failureOf } from './engine-failure.js';
 
-it('says once what a failure of the log means for a call', () => {
-  const cause = new StoreFailedError('unknown', 'The disk refused a write.');
+it('does not repeat the outcome sentence when it wraps a log failure', () => {
+  const cause = new StoreFailedError('unknown', 'A write failed.');
   expect(failureOf(cause).unknown).toMatchObject({ message: cause.message, cause });
 });

@@ -10,7 +10,7 @@ function idleTimer() {
   return { clock, call, stallMs, timer: new EngineTimer(clock, metrics, call) };
 }
 
-it('calls at once for a time long past, and takes the time before it was set for no stall', () => {
+it('fires immediately for a time in the past without counting a stall', () => {
   const { timer, call, stallMs } = idleTimer();
   timer.setFor(0);
   timer.catchUp();
@@ -18,7 +18,7 @@ it('calls at once for a time long past, and takes the time before it was set for
   expect(stallMs()).toBe(0);
 });
 
-it.each([0, 1])('counts a stall from when it was due, though it is set again (%i ms sooner)', (soonerMs) => {
+it.each([0, 1])('measures a stall from the original due time when it is set again (%i ms sooner)', (soonerMs) => {
   const { clock, timer, stallMs } = idleTimer();
   timer.setFor(1);
   clock.stall(30);
@@ -27,7 +27,7 @@ it.each([0, 1])('counts a stall from when it was due, though it is set again (%i
   expect(stallMs()).toBe(30);
 });
 
-it('counts each stall from the time that it was set for', () => {
+it('measures each stall from its own due time', () => {
   const { clock, timer, stallMs } = idleTimer();
   for (const lateMs of [20, 30]) {
     timer.setFor(clock.monotonicMs() + 100);

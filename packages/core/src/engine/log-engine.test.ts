@@ -7,7 +7,7 @@ describe('time', () => {
   it('notices within a minute that the wall clock was set forward', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ delayMs: 3_600_000 });
-    // Until nothing but the job's time is waited for.
+    // Advance until the job's start time is the only deadline.
     rig.advance(300);
     rig.clock.setWall(3_600_000);
     rig.advance(60_000);
@@ -26,12 +26,12 @@ describe('time', () => {
     rig.enqueue({ delayMs: 10_000 });
     rig.advance(300);
     expect(rig.clock.timers).toBe(1);
-    // In half a second before the second of the job: its bucket is taken apart then.
+    // The timer fires up to about 1.5 s early, when the job's one-second bucket is split up.
     expect(rig.clock.nextTimerMs).toBeGreaterThan(9700 - 1536);
     expect(rig.clock.nextTimerMs).toBeLessThanOrEqual(9700);
   });
 
-  it('proves the last commit with one idle frame', () => {
+  it('confirms the last commit with one idle frame', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const before = Number(rig.engine.storage().durableSeq);
@@ -42,12 +42,12 @@ describe('time', () => {
   });
 });
 
-describe('a failure in the midst of a call', () => {
-  it('is answered to that call as well, once, as unknown', () => {
+describe('a failure in the middle of a call', () => {
+  it('fails that call once, with an unknown outcome', () => {
     const rig = new EngineHarness();
     const large = Array.from({ length: 9 }, () => ({ payload: 'p'.repeat(1_000_000) }));
     const before = rig.startEnqueue(...large);
-    // It finds no room behind the first one, so that is written at once.
+    // The second call does not fit into the pending frame, so that frame is written immediately.
     rig.files.plan = { atStep: rig.files.steps, fault: 'EIO' };
     const calls = [before, rig.startEnqueue(...large), newCapture<unknown>()] as const;
     rig.engine.pause({ queue: 'mail', by: { actor: 'olga' } }, captureIn(calls[2]));
@@ -61,8 +61,8 @@ describe('a failure in the midst of a call', () => {
   });
 });
 
-describe('identity', () => {
-  it('never gives out an id or a token again, also when all was acked and forgotten', () => {
+describe('ids and tokens', () => {
+  it('are never reused, even after all jobs were acked and deleted', () => {
     const rig = new EngineHarness({ completedKept: 0 });
     let lastId = 0;
     let lastToken = 0;
@@ -82,7 +82,7 @@ describe('identity', () => {
 });
 
 describe('an id floor in the log', () => {
-  it('holds also where no record of those ids is left', () => {
+  it('applies even if no record of those ids remains', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     rig.close();
@@ -95,8 +95,8 @@ describe('an id floor in the log', () => {
   });
 });
 
-describe('the end', () => {
-  it('closes in order: pending work is answered, later calls are refused', () => {
+describe('closing and failure', () => {
+  it('completes pending calls on close and rejects later ones', () => {
     const rig = new EngineHarness();
     const enqueued = rig.startEnqueue({});
     const { answer: waiting } = rig.startClaim({ waitMs: 1000 });
@@ -117,7 +117,7 @@ describe('the end', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('answers what is pending as unknown when the disk fails, and refuses what comes later', () => {
+  it('fails pending writes as unknown when the disk fails, and rejects later calls', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     rig.files.plan = { atStep: rig.files.steps + 1, fault: 'EIO' };
@@ -143,7 +143,7 @@ describe('the end', () => {
     expect(rig.claim().length).toBeGreaterThan(0);
   });
 
-  it('goes on when one payload cannot be read: that job is dead and says why', () => {
+  it('marks a job with a corrupt payload as dead and keeps running', () => {
     const rig = new EngineHarness();
     const ids = rig.enqueue({ payload: '"first"' }, { payload: '"second"' });
     rig.reopen('closed');
@@ -154,7 +154,7 @@ describe('the end', () => {
     expect(rig.fatal).toEqual([]);
   });
 
-  it('tries a job again whose payload the system did not give, and takes no attempt of those behind it', () => {
+  it('retries a job after a payload read error, without costing later jobs an attempt', () => {
     const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {});
     rig.reopen('closed');
@@ -178,8 +178,8 @@ describe('the end', () => {
   });
 });
 
-describe('an open that ends former leases', () => {
-  it('says that it cannot open, whichever of its steps the disk refuses', () => {
+describe('an open that fails interrupted leases', () => {
+  it('throws StoreOpenError whichever disk operation fails', () => {
     for (let step = 0, isOver = false; !isOver; step++) {
       const rig = new EngineHarness();
       rig.enqueue({});

@@ -24,7 +24,7 @@ function snapshot(rig: EngineHarness, target = TARGET): Answer<SnapshotReport> {
   return answer;
 }
 
-/** The store that the backup opens as; it knows the jobs of `ids`. */
+/** Opens the backup as a store. */
 function open(rig: EngineHarness): LogEngine {
   return LogEngine.open({
     log: { directory: TARGET, segmentBytes: 1024 * 1024 },
@@ -50,7 +50,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     return rig;
   }
 
-  it('holds all that was answered before, and opens apart from the store', () => {
+  it('contains everything completed before it, and opens independently of the store', () => {
     const rig = rigOf();
     const ids = rig.enqueue(...Array.from({ length: 30 }, () => ({})));
     rig.ack(rig.claim({ limit: 1 })[0]!);
@@ -63,7 +63,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(known(copy, rig, ids)).toEqual(ids);
     expect(copy.job(rig.text(ids[0]!))?.state).toBe('completed');
     expect(copy.job(rig.text(later!))).toBeUndefined();
-    // Neither ids nor tokens of the store are given out by the copy.
+    // The copy must not issue the store's tokens.
     const enqueued = newCapture<{ firstId: number }>();
     const shape = { queue: 'mail', name: 'send', priority: 0, maxAttempts: 5 };
     const backoff = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
@@ -77,7 +77,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(rig.ack(held!)).toEqual(['ok']);
   });
 
-  it('is not disturbed by jobs that come and segments that go meanwhile', () => {
+  it('is unaffected by concurrent enqueues and compaction', () => {
     const rig = rigOf();
     const ids = rig.enqueue(...Array.from({ length: 20 }, () => ({})));
     const answer = start(rig);
@@ -97,7 +97,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(0);
   });
 
-  it('opens whole or not at all, wherever it is cut off', () => {
+  it('opens completely or not at all, wherever it is interrupted', () => {
     let whole = 0;
     let steps = 0;
     for (let step = 0; steps === 0; step++) {
@@ -130,7 +130,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     expect(steps).toBeGreaterThan(5);
   });
 
-  it.each(['EIO', 'ENOSPC'] as const)('that fails (%s) leaves nothing behind, and the store goes on', (fault) => {
+  it.each(['EIO', 'ENOSPC'] as const)('that fails (%s) leaves nothing behind, and the store keeps running', (fault) => {
     const rig = rigOf();
     const [id] = rig.enqueue({});
     const sealing = snapshotSteps(canLink);
@@ -143,7 +143,7 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
     resultOf(snapshot(rig));
   });
 
-  /** Steps on the disk before the copy begins to be made, with one more. */
+  /** Counts the disk operations up to the start of the copy. */
   function snapshotSteps(links: boolean): number {
     const rig = rigOf();
     rig.files.canLink = links;
@@ -161,14 +161,14 @@ describe.each([true, false])('a snapshot of a store (links: %s)', (canLink) => {
 });
 
 describe('a snapshot', () => {
-  it('is refused where something is, and in the store itself', () => {
+  it('is rejected for a non-empty target or one inside the store', () => {
     const rig = new EngineHarness();
     resultOf(snapshot(rig));
     expect(snapshot(rig).error).toMatchObject({ code: 'SNAPSHOT_FAILED', target: TARGET });
     expect(snapshot(rig, '/store/backup').error?.message).toContain('is inside the store');
   });
 
-  it('that is a copy makes it durable a piece at a time, so that nobody waits for the disk to take a whole segment', () => {
+  it('that copies files syncs them in chunks, so that no call waits for a whole segment', () => {
     const rig = new EngineHarness({ segmentBytes: 8 * PIECE_BYTES });
     rig.files.canLink = false;
     for (let call = 0; call < 5; call++) rig.enqueue({ payload: 'p'.repeat(PIECE_BYTES) });
@@ -186,7 +186,7 @@ describe('a snapshot', () => {
     expect(most).toBeLessThan(1.1 * PIECE_BYTES);
   });
 
-  it('is given up when the store closes', () => {
+  it('is aborted when the store closes', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const answer = start(rig);

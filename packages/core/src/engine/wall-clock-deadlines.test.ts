@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { EngineHarness } from '../../test/model/engine-harness.js';
 import { DUE_BATCH } from './wall-clock-deadlines.js';
 
-describe('what time has done before an open', () => {
-  it('is there for the very first call: no ready job counts as scheduled, no pause as going on', () => {
+describe('time that passed before an open', () => {
+  it('has made due jobs ready and ended pauses before the first call', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ delayMs: 10 });
     rig.pause('mail', 10);
@@ -14,7 +14,7 @@ describe('what time has done before an open', () => {
     expect(rig.state(id!)).toBe('ready');
   });
 
-  it('is there for all jobs, also where more are due than a turn makes ready', () => {
+  it('applies to all jobs, even if more are due than fit into one batch', () => {
     const rig = new EngineHarness();
     rig.enqueue(...Array.from({ length: DUE_BATCH }, () => ({ delayMs: 10 })));
     rig.enqueue({ delayMs: 11 });

@@ -7,7 +7,7 @@ type EchoCalls = { readonly echo: { args: string; answer: string } };
 
 const HEAVY = 16 * 1024;
 
-/** What happens to the calls of one message, in order: each call, the ends of turns, and the answers as they arrive in messages. */
+/** Sends one message and returns the sequence of handled calls and turn ends, followed by the result messages. */
 async function happenings(message: Omit<CallsMessage<EchoCalls>, 'kind'>): Promise<string[]> {
   const [near, far] = openPortPair();
   const seen: string[] = [];
@@ -48,14 +48,14 @@ function call(number: number, weight: number, args = `call ${number}`) {
   return { call: number, method: 'echo', args, weight } as const;
 }
 
-it('answers small calls together, at the end of one turn', async () => {
+it('returns the results of small calls together at the end of one turn', async () => {
   expect(await happenings({ calls: [call(1, 10), call(2, 10)] })).toEqual([
     ...['call 1', 'call 2', 'turn ends'],
     'answers call 1, call 2',
   ]);
 });
 
-it('ends a turn and answers it when enough was taken up, so that the other side has something to do meanwhile', async () => {
+it('ends a turn early once its calls are heavy enough', async () => {
   const calls = [call(1, HEAVY / 2), call(2, HEAVY / 2), call(3, 10), call(4, HEAVY), call(5, 10)];
   expect(await happenings({ calls })).toEqual([
     ...['call 1', 'call 2', 'turn ends', 'call 3', 'call 4', 'turn ends', 'call 5', 'turn ends'],
@@ -63,7 +63,7 @@ it('ends a turn and answers it when enough was taken up, so that the other side 
   ]);
 });
 
-it('ends a turn also for what is no call: a cancel, a sign of life', async () => {
+it('also ends a turn after a cancel or a pong', async () => {
   expect(await happenings({ calls: [call(1, HEAVY)], pong: 7 })).toEqual([
     ...['call 1', 'turn ends', 'pong', 'turn ends'],
     'answers call 1',

@@ -46,7 +46,7 @@ describe('errors that cross a thread', () => {
     expect(crossed.cause).toMatchObject({ message: 'EIO' });
   });
 
-  it('say that the store failed when they are no error of Holdfast', () => {
+  it('become StoreFailedError if they are not Holdfast errors', () => {
     const crossed = fromErrorData(toErrorData(new TypeError('x is not a function')));
     expect(crossed).toBeInstanceOf(StoreFailedError);
     expect(crossed).toMatchObject({ outcome: 'unknown', message: expect.stringContaining('x is not a function') });

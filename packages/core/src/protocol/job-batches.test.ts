@@ -53,7 +53,7 @@ function cross(jobs: readonly EngineJob[]): EngineJob[] {
 }
 
 describe('enqueue batch', () => {
-  it('gives back the jobs that were added', () => {
+  it('round-trips its jobs', () => {
     fc.assert(
       fc.property(fc.array(anyJob), (jobs) => {
         expect(cross(jobs)).toEqual(jobs);
@@ -61,13 +61,13 @@ describe('enqueue batch', () => {
     );
   });
 
-  it('names each shape once and gives jobs of one shape one object', () => {
+  it('sends each shape once, and gives jobs of one shape the same object', () => {
     const jobs = cross([0, 1, 0, 1].map((index) => ({ shape: SHAPES[index]!, payload: '' })));
     expect(jobs[0]!.shape).toBe(jobs[2]!.shape);
     expect(jobs[1]!.shape).toBe(jobs[3]!.shape);
   });
 
-  it('turns shapes of different messages into one object where they are equal', () => {
+  it('interns equal shapes from different messages', () => {
     const interner = new ShapeInterner();
     const intern = (shape: JobShape) =>
       interner.intern(shape.queue, shape.name, shape.priority, shape.maxAttempts, shape.backoff, () => shape);
@@ -77,7 +77,7 @@ describe('enqueue batch', () => {
     );
   });
 
-  it('tells which jobs are scheduled only if some are', () => {
+  it('omits the scheduled column if no job is scheduled', () => {
     expect(writeEnqueued({ firstId: 7, scheduled: Uint8Array.of(0, 0) })).toEqual({ firstId: 7 });
     expect(writeEnqueued({ firstId: 7, scheduled: Uint8Array.of(0, 1) })).toEqual({
       firstId: 7,
@@ -89,7 +89,7 @@ describe('enqueue batch', () => {
 describe('claimed batch', () => {
   const writer = new ClaimedBatchWriter();
 
-  it('gives the jobs as the contract has them', () => {
+  it('decodes to LeasedJob objects', () => {
     const anyClaimed = fc.record({
       id: fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }),
       token: fc.integer({ min: 1, max: 2 ** 32 - 1 }).map((counter) => makeToken(2 ** 21 - 1, counter)),
@@ -106,7 +106,7 @@ describe('claimed batch', () => {
     );
   });
 
-  it('gives each payload of bytes a buffer of its own, which can be kept or sent on without the others', () => {
+  it('gives each binary payload its own buffer', () => {
     const whole = { shape: SHAPES[0]!, attempt: 1, enqueuedAtMs: 1, extras: undefined };
     const payloads = [new Uint8Array(3).fill(7), 'text', new Uint8Array(1000).fill(8), new Uint8Array(0)];
     const jobs = payloads.map((payload, index) => ({
@@ -173,7 +173,7 @@ describe('settle batches', () => {
     expect(readExtendBatch(extensions.take())).toEqual([{ id: 1, token: 2, leaseMs: 3 }]);
   });
 
-  it('say what became of each item', () => {
+  it('carry the result of each item', () => {
     const answers = ['ok', 'missing', 'stale'] as const;
     const batch = structuredClone(writeSettled(answers));
     expect(answers.map((_, index) => settleAnswerAt(batch, index))).toEqual(answers);

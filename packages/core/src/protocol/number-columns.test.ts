@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DoubleColumn, RareColumn, WordColumn } from './number-columns.js';
 
-it('gives what was added, however much, and begins anew', () => {
+it('returns any number of values and then starts empty', () => {
   for (const column of [new DoubleColumn(), new WordColumn()]) {
     for (const count of [1000, 3, 0, 70]) {
       for (let number = 0; number < count; number++) column.push(number * 7);
@@ -11,7 +11,7 @@ it('gives what was added, however much, and begins anew', () => {
   }
 });
 
-it('gives a copy that later batches leave alone', () => {
+it('returns a copy that later batches do not change', () => {
   const column = new WordColumn();
   column.push(1);
   const taken = column.take();
@@ -20,7 +20,7 @@ it('gives a copy that later batches leave alone', () => {
   expect(taken.buffer.byteLength).toBe(4);
 });
 
-it('forgets what was cut off, and no more than there was', () => {
+it('discards values from the given count on, if there are any', () => {
   const column = new DoubleColumn();
   for (const number of [1, 2, 3]) column.push(number);
   column.cutTo(5);
@@ -29,7 +29,7 @@ it('forgets what was cut off, and no more than there was', () => {
   expect([...column.take()]).toEqual([1, 9]);
 });
 
-it('says which items have no number, or that none has', () => {
+it('marks missing values with NaN, and returns undefined if all are missing', () => {
   const column = new RareColumn();
   column.put(0, undefined);
   expect(column.take(3)).toBeUndefined();
@@ -42,7 +42,7 @@ it('says which items have no number, or that none has', () => {
   expect(column.take(2)).toBeUndefined();
 });
 
-it('forgets rare numbers that were cut off', () => {
+it('discards sparse values from the given count on', () => {
   const column = new RareColumn();
   column.put(2, 7);
   column.cutTo(1);

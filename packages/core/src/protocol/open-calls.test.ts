@@ -5,7 +5,7 @@ import { OpenCalls } from './open-calls.js';
 
 const VALUE_NUMBERS = 2000;
 
-it('gives what belongs to a call once', () => {
+it("returns a call's value only until it is taken", () => {
   const calls = new OpenCalls<string>();
   calls.add(1, 'one');
   calls.add(2, 'two');
@@ -22,12 +22,12 @@ it('gives what belongs to a call once', () => {
   expect([calls.size, calls.takeAll()]).toEqual([0, []]);
 });
 
-it('keeps nothing of the calls that are over, however old it is itself', () => {
+it('does not retain finished calls, even when it is in the old generation', () => {
   setFlagsFromString('--expose-gc');
   const collect: (options?: { readonly type: 'minor' }) => void = runInNewContext('gc');
   const calls = new OpenCalls<number[]>();
   let last = 0;
-  // One is always open, as claims are.
+  // One call is always pending, as with claims.
   const pass = (): void => {
     calls.add(++last, new Array<number>(VALUE_NUMBERS).fill(last));
     calls.take(last - 1);

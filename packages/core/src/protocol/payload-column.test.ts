@@ -15,7 +15,7 @@ function readAll(column: PayloadColumn): (Payload | undefined)[] {
   return Array.from(column.lengths, () => reader.next());
 }
 
-/** As between two threads. */
+/** Clones the column as a port between threads would. */
 function crossed(column: PayloadColumn): PayloadColumn {
   return structuredClone(column, { transfer: [...buffersOf(column)] });
 }
@@ -28,7 +28,7 @@ const anyPayload = fc.oneof(
 );
 
 describe('payload column', () => {
-  it('gives back what was added, whatever it is', () => {
+  it('round-trips payloads of every kind', () => {
     fc.assert(
       fc.property(fc.array(anyPayload), (payloads) => {
         expect(readAll(crossed(columnOf(payloads)))).toEqual(payloads);
@@ -41,7 +41,7 @@ describe('payload column', () => {
     expect(readAll(crossed(columnOf(payloads)))).toEqual(payloads);
   });
 
-  it('forgets what was cut off, also bytes', () => {
+  it('discards entries from the given count on, including binary ones', () => {
     const writer = new PayloadColumnWriter();
     for (const payload of ['kept', bytes(3), 'cut', bytes(5000)]) writer.add(payload);
     writer.cutTo(2);
@@ -49,7 +49,7 @@ describe('payload column', () => {
     expect(readAll(crossed(writer.take()))).toEqual(['kept', bytes(3), bytes(2)]);
   });
 
-  it('holds what it held before when bytes cannot be copied', () => {
+  it('is unchanged when a binary payload cannot be copied', () => {
     class Longer extends Uint8Array {
       override get length(): number {
         return 3;
@@ -63,7 +63,7 @@ describe('payload column', () => {
     expect(readAll(writer.take())).toEqual([bytes(10), bytes(4)]);
   });
 
-  it('is not changed when the caller uses its buffer again', () => {
+  it('is not changed when the caller reuses its buffer', () => {
     const writer = new PayloadColumnWriter();
     const buffer = bytes(4);
     writer.add(buffer);
@@ -71,7 +71,7 @@ describe('payload column', () => {
     expect(readAll(writer.take())).toEqual([bytes(4)]);
   });
 
-  it('copies only the bytes that were given, not the pool that they are a view of', () => {
+  it('copies only the given bytes, not the pool behind them', () => {
     const column = columnOf([Buffer.from('abc')]);
     expect(column.bytes?.buffer.byteLength).toBe(3);
   });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openPortPair } from './port-pair.js';
 
-it('delivers copies in order, in a later turn, and lets the reader take what has already arrived', async () => {
+it('delivers copies in order and asynchronously, and supports receive()', async () => {
   const [one, other] = openPortPair();
   const seen: unknown[] = [];
   const message = { list: [1] };
@@ -15,7 +15,7 @@ it('delivers copies in order, in a later turn, and lets the reader take what has
   expect(seen).toEqual([{ list: [1] }, 'second', 'third', undefined]);
 });
 
-it('moves buffers and refuses what could not cross a thread', () => {
+it('transfers buffers and rejects values that cannot be cloned', () => {
   const [one] = openPortPair();
   const bytes = new Uint8Array(4);
   one.post({ bytes }, [bytes.buffer]);

@@ -10,7 +10,7 @@ function queue(name: string, fromMs: number, enqueued: readonly number[], failed
   return { name, counts: COUNTS, retrying: 0, oldestReadyAtMs: 7, throughput };
 }
 
-it('brings queues through as they were', () => {
+it('round-trips queue summaries', () => {
   const queues = [
     queue('a', 10_000, [1, 2, 4_294_967_295]),
     queue('b', 20_000, NOTHING, [0, 9, 0]),
@@ -20,7 +20,7 @@ it('brings queues through as they were', () => {
   expect(unpackQueues(structuredClone(packQueues([])))).toEqual([]);
 });
 
-it('carries a series once that many queues have', () => {
+it('sends a series shared by many queues once', () => {
   const queues = Array.from({ length: 1000 }, (_, number) =>
     queue(`queue-${number}`, 0, number === 7 ? [1, 2, 3] : NOTHING),
   );

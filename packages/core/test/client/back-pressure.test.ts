@@ -10,32 +10,28 @@ it.each([
   { bound: 'jobs', jobs: new Array<typeof JOB>(10_000).fill(JOB), calls: 100, hasIds: false },
   { bound: 'bytes', jobs: MEBIBYTE, calls: 256, hasIds: false },
   { bound: 'bytes under request ids', jobs: MEBIBYTE, calls: 256, hasIds: true },
-])(
-  'refuses enqueues while too many $bound wait, and nothing else',
-  { timeout: 120_000 },
-  async ({ jobs, calls, hasIds }) => {
-    const rig = new ClientHarness();
-    const store = await rig.open();
-    const taken = Array.from({ length: calls }, (_, call) =>
-      store.enqueue(jobs, hasIds ? { requestId: `request ${call}` } : undefined),
-    );
-    const beyond = [
-      store.enqueue([JOB]),
-      store.enqueue([JOB], { requestId: 'late' }),
-      store.ack([{ id: 'abcde-1', token: 'x' }]),
-    ];
-    expect(await Promise.allSettled(beyond)).toMatchObject([
-      { reason: REFUSAL },
-      { reason: REFUSAL },
-      { status: 'fulfilled' },
-    ]);
-    await Promise.all(taken);
-    expect(rig.engine.enqueued.length).toBe(calls * jobs.length);
-    expect(await store.enqueue([JOB])).toHaveLength(1);
-  },
-);
+])('rejects only enqueues while too many $bound are pending', { timeout: 120_000 }, async ({ jobs, calls, hasIds }) => {
+  const rig = new ClientHarness();
+  const store = await rig.open();
+  const taken = Array.from({ length: calls }, (_, call) =>
+    store.enqueue(jobs, hasIds ? { requestId: `request ${call}` } : undefined),
+  );
+  const beyond = [
+    store.enqueue([JOB]),
+    store.enqueue([JOB], { requestId: 'late' }),
+    store.ack([{ id: 'abcde-1', token: 'x' }]),
+  ];
+  expect(await Promise.allSettled(beyond)).toMatchObject([
+    { reason: REFUSAL },
+    { reason: REFUSAL },
+    { status: 'fulfilled' },
+  ]);
+  await Promise.all(taken);
+  expect(rig.engine.enqueued.length).toBe(calls * jobs.length);
+  expect(await store.enqueue([JOB])).toHaveLength(1);
+});
 
-it('no longer counts enqueues that were lost with their engine', { timeout: 120_000 }, async () => {
+it('stops counting enqueues that were lost with their engine', { timeout: 120_000 }, async () => {
   const rig = new ClientHarness();
   const store = await rig.open();
   rig.engine.holding = true;

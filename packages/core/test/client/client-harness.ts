@@ -10,19 +10,19 @@ import { FakeEngine } from './fake-engine.js';
 /** A client with fake engines behind an in-process port, on virtual time. */
 export class ClientHarness {
   readonly clock = new LeapingClock();
-  /** One for each start; the last one is running. */
+  /** One per start. The last one is running. */
   readonly engines: FakeEngine[] = [];
-  /** Thrown by the coming starts, one each. */
+  /** Errors for the next starts to throw, one each. */
   readonly openErrors: unknown[] = [];
-  /** What the client runs once its thread has caught up: called by the test. */
+  /** Callbacks that the client passed to `afterOverdueWork`. The test runs them. */
   readonly whenCaughtUp: (() => void)[] = [];
-  /** What each start was told about the store that was open before. */
+  /** The `previousStoreTag` of each start. */
   readonly previousStoreTags: (string | undefined)[] = [];
-  /** Coming starts never say a word. */
+  /** If set, newly started engines never send a message. */
   mute = false;
-  /** Engines that are started from now on are not gone before this, whoever ends them. */
+  /** If set, newly started engines do not exit before this resolves, even when killed. */
   lingerUntil: Promise<void> | undefined;
-  /** Why engines that are started from now on take no jobs. */
+  /** The `full` value of newly started engines. */
   fullWhenOpened: string | undefined;
   #hooks: EngineHooks | undefined;
   #kill: (() => void) | undefined;
@@ -57,7 +57,7 @@ export class ClientHarness {
     return this.#hooks;
   }
 
-  /** As when the thread is terminated. */
+  /** Simulates terminating the engine thread. */
   killEngine(): void {
     this.#kill?.();
   }
@@ -72,7 +72,7 @@ export class ClientHarness {
   }
 }
 
-/** Virtual time that can also pass while this thread does nothing. */
+/** A virtual clock that can also jump ahead without running timers. */
 class LeapingClock extends VirtualClock {
   #leaptMs = 0;
 
@@ -91,5 +91,5 @@ function muteEngine(): EngineProcess {
   const gone = new Promise<string>((resolve) => {
     end = resolve;
   });
-  return { port, gone, kill: () => end('It was ended.'), hold: () => {} };
+  return { port, gone, kill: () => end('The engine was killed.'), hold: () => {} };
 }

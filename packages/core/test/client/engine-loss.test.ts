@@ -11,7 +11,7 @@ import { ClientHarness } from './client-harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
-/** An engine that has said that it failed, and whose thread stays until `vanish`. */
+/** Opens a store whose engine has reported a failure, but whose thread lingers until `vanish` is called. */
 async function failAndLinger() {
   const rig = new ClientHarness();
   let vanish = () => {};
@@ -36,7 +36,7 @@ describe('an engine that cannot be opened', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
-  it('is given up after the time allowed, naming the option', async () => {
+  it('times out with an error that names openTimeoutMs', async () => {
     const rig = new ClientHarness();
     rig.mute = true;
     const opening = expect(rig.open()).rejects.toThrow(/openTimeoutMs/);
@@ -46,7 +46,7 @@ describe('an engine that cannot be opened', () => {
   });
 });
 
-/** How a promise was settled; neither field while it was not. */
+/** Records how a promise settles. Neither field is set while it is pending. */
 function endOf<Value>(promise: Promise<Value>): { value?: Value; error?: unknown } {
   const end: { value?: Value; error?: unknown } = {};
   promise.then(
@@ -56,7 +56,7 @@ function endOf<Value>(promise: Promise<Value>): { value?: Value; error?: unknown
   return end;
 }
 describe('an engine whose disk is full', () => {
-  it('makes the store full, and open again, without a reopen', async () => {
+  it('changes the health to full and back without a reopen', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const healths: StoreHealth[] = [];
@@ -73,7 +73,7 @@ describe('an engine whose disk is full', () => {
     await store.close();
   });
 
-  it('is asked all the same, and closed in order', async () => {
+  it('still receives calls and closes gracefully', async () => {
     const rig = new ClientHarness();
     rig.fullWhenOpened = '7 bytes are left.';
     const store = await rig.open();
@@ -84,7 +84,7 @@ describe('an engine whose disk is full', () => {
     expect(rig.engine.told).toContain('close');
   });
 
-  it('may have room when it is opened again', async () => {
+  it('is no longer full after a reopen with free space', async () => {
     const rig = new ClientHarness();
     rig.fullWhenOpened = '7 bytes are left.';
     const store = await rig.open();
@@ -99,7 +99,7 @@ describe('an engine whose disk is full', () => {
 });
 
 describe('an engine that is lost', () => {
-  it('leaves no call without an answer when it is lost, nor when the store is closed meanwhile', async () => {
+  it('settles every call, including those waiting when the store is closed', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.holding = true;
@@ -115,7 +115,7 @@ describe('an engine that is lost', () => {
     for (const { error } of waiting) expect(error).toMatchObject({ code: 'STORE_CLOSED' });
   });
 
-  it('is opened again with the store that it had before', async () => {
+  it('is reopened with the previous store tag', async () => {
     const rig = new ClientHarness();
     await rig.open();
     expect(rig.previousStoreTags).toEqual([undefined]);
@@ -125,7 +125,7 @@ describe('an engine that is lost', () => {
     expect(rig.previousStoreTags).toEqual([undefined, rig.engine.storeTag]);
   });
 
-  it('settles what was under way as unknown, what changes nothing as rejected, and comes back', async () => {
+  it('fails writes in flight as unknown, and is reopened', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const healths: StoreHealth[] = [];
@@ -138,7 +138,7 @@ describe('an engine that is lost', () => {
     expect(store.health()).toMatchObject({
       status: 'failed',
       reopened: 0,
-      detail: expect.stringContaining('opened again'),
+      detail: expect.stringContaining('reopening'),
     });
     const later = store.enqueue([JOB]);
     await rig.clock.advance(100);
@@ -149,17 +149,17 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
-  it('is lost for its pending calls as soon as it says that it failed', async () => {
+  it('fails its pending calls as soon as it reports a failure', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.onEnqueue = () => rig.hooks.onFatal(new StoreFailedError('unknown', 'fdatasync failed with EIO.'));
     await expect(store.enqueue([JOB])).rejects.toThrow('fdatasync failed with EIO.');
-    expect(store.health().detail).toMatch(/^fdatasync failed with EIO\. It is opened again/);
+    expect(store.health().detail).toMatch(/^fdatasync failed with EIO\. The store is reopening/);
     await rig.clock.advance(100);
     expect(await store.enqueue([JOB])).toHaveLength(1);
   });
 
-  it('counts as failed while its thread hangs on the disk, and is opened again only once that is gone', async () => {
+  it('counts as failed while its thread hangs, and is reopened only after the thread exits', async () => {
     const { rig, store, vanish } = await failAndLinger();
     expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('EIO') });
     const waiting = endOf(store.enqueue([JOB]));
@@ -172,7 +172,7 @@ describe('an engine that is lost', () => {
     expect(store.health()).toEqual({ status: 'open', reopened: 1 });
   });
 
-  it('is waited for by a close, after it has failed, so that the lock is free then', async () => {
+  it('delays close until its thread has exited and the lock is free', async () => {
     const { rig, store, vanish } = await failAndLinger();
     const closing = store.close();
     await settled();
@@ -183,7 +183,7 @@ describe('an engine that is lost', () => {
     expect(rig.engines).toHaveLength(1);
   });
 
-  it('breaks off when a handler meets an error of its own, because its state cannot be trusted', async () => {
+  it('is restarted when a write throws an internal error', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.onEnqueue = () => {
@@ -195,7 +195,7 @@ describe('an engine that is lost', () => {
     expect(store.health().status).toBe('open');
   });
 
-  it('survives a question that fails: only its asker is told', async () => {
+  it('is not caused by a failing query, which fails only its caller', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     await expect(store.storage()).rejects.toThrow('this fake keeps nothing');
@@ -203,7 +203,7 @@ describe('an engine that is lost', () => {
     expect(rig.engines).toHaveLength(1);
   });
 
-  it('is opened again with growing pauses; calls wait ten seconds and are then rejected', async () => {
+  it('is reopened with backoff, while calls wait ten seconds and are then rejected', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.openErrors.push(...Array.from({ length: 9 }, () => new StoreOpenError('/data/queue', 'no such device')));
@@ -227,7 +227,7 @@ describe('an engine that is lost', () => {
     expect(await store.enqueue([JOB])).toHaveLength(1);
   });
 
-  it('stays failed when its log is damaged', async () => {
+  it('stays failed when its log is corrupt', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.openErrors.push(new LogCorruptError('0000000001.segment', 512, 'its CRC is wrong'));
@@ -244,7 +244,7 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
-  it('does not keep a claim that was aborted meanwhile', async () => {
+  it('does not resend a claim that was aborted meanwhile', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.killEngine();
@@ -265,7 +265,7 @@ describe('an engine that is lost', () => {
     expect(rig.engine.told).toEqual([]);
   });
 
-  it('while it closes is told to whoever closes it, and leaves no timer', async () => {
+  it('during close rejects the close and leaves no timer', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.close = () => rig.killEngine();
@@ -274,7 +274,7 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
-  it('just before it is asked to close is told to whoever closes it', async () => {
+  it('just before close rejects the close', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onFatal(new StoreFailedError('unknown', 'fdatasync failed with EIO.'));
@@ -285,7 +285,7 @@ describe('an engine that is lost', () => {
     expect(rig.clock.timers).toBe(0);
   });
 
-  it('is not opened again when whoever hears of the loss closes the store', async () => {
+  it('is not reopened if a health listener closes the store', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     store.onHealthChange(() => void store.close());
@@ -295,7 +295,7 @@ describe('an engine that is lost', () => {
     expect(rig.engines).toHaveLength(1);
   });
 
-  it('can be closed while it is being opened again', async () => {
+  it('can be closed while it is reopening', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.killEngine();

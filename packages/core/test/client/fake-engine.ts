@@ -35,22 +35,21 @@ import type {
 import type { HostedEngine } from '../../src/host/store-call-handlers.js';
 import { listedJobs } from './listed-jobs.js';
 
-/** What a fake engine was told, in order: a word for each call. */
 export type Told = string;
 
 /**
- * An engine that notes what it is told and answers at the end of each turn what a test wants; it keeps no jobs. It shows what passes
- * between client and engine, which the engine's own answers would hide.
+ * An engine without jobs that logs its calls and returns canned results at the end of each turn. It shows what passes
+ * between client and engine, which a real engine would hide. It implements only the calls that tests make.
  */
 export class FakeEngine implements HostedEngine {
   readonly storeTag: string;
   readonly told: Told[] = [];
   readonly enqueued: EngineJob[] = [];
-  /** Claims that were not answered, with what answers them. */
+  /** The callbacks of pending claims. */
   readonly claims: Done<readonly ClaimedJob[]>[] = [];
-  /** While true, enqueues stay without an answer. */
+  /** While true, enqueues do not complete. */
   holding = false;
-  /** Called with each enqueue. */
+  /** Called on every enqueue. */
   onEnqueue: () => void = () => {};
   leaseRows: LeaseRow[] = [];
   full: string | undefined;
@@ -219,7 +218,7 @@ export class FakeEngine implements HostedEngine {
     done();
   }
 
-  /** Id 0 is how a foreign id arrives. */
+  /** An id from another store arrives as 0. */
   #settle(word: string, items: readonly { readonly id: number }[], done: SettleDone): void {
     this.told.push(`${word} ${items.length}`);
     this.#due.push(() =>

@@ -6,7 +6,7 @@ import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { SimFileSystem } from '../sim/sim-file-system.js';
 
-/** More than the engine shows at once. */
+/** More queues than one call lists. */
 const VERY_MANY = 2500;
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 1000, worker: 'w' };
 
@@ -28,7 +28,7 @@ class InThreadHarness {
     );
   }
 
-  /** The process ends and another one starts: nothing of the first one goes on. */
+  /** Simulates killing the process and starting a new one. */
   async reopen(): Promise<JobStore> {
     this.clock.dropTimers();
     this.disk.kill();
@@ -36,7 +36,7 @@ class InThreadHarness {
     return this.open();
   }
 
-  /** Lets messages cross and syncs end until the promise is settled. */
+  /** Delivers messages and finishes syncs until the promise settles. */
   async until<Value>(promise: Promise<Value>): Promise<Value> {
     let settled = false;
     const mark = () => {
@@ -47,13 +47,13 @@ class InThreadHarness {
       await new Promise((resolve) => setImmediate(resolve));
       this.fileSystem.finishSyncs();
     }
-    if (!settled) throw new Error('The promise is not settled by messages and syncs alone.');
+    if (!settled) throw new Error('The promise did not settle from messages and syncs alone.');
     return promise;
   }
 }
 
-describe('the whole store in one thread', () => {
-  it('answers other calls between the parts of a very long list of queues', async () => {
+describe('the in-thread store', () => {
+  it('serves other calls between the chunks of a very long queue list', async () => {
     const rig = new InThreadHarness();
     const store = await rig.open();
     const names = Array.from({ length: VERY_MANY }, (_, number) => `queue-${number}`);
@@ -74,7 +74,7 @@ describe('the whole store in one thread', () => {
     expect(named.map(({ name }) => name)).toEqual(names.sort());
   });
 
-  it('takes a job from enqueue over claim to ack, and waits for the disk only to enqueue', async () => {
+  it('runs a job from enqueue to ack, waiting for the disk only on enqueue', async () => {
     const rig = new InThreadHarness();
     const store = await rig.open();
     const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
@@ -85,7 +85,7 @@ describe('the whole store in one thread', () => {
     await rig.until(store.close());
   });
 
-  it('does not answer an enqueue before its sync has ended', async () => {
+  it('does not resolve an enqueue before its sync has finished', async () => {
     const rig = new InThreadHarness();
     const store = await rig.open();
     let answered = false;
@@ -97,7 +97,7 @@ describe('the whole store in one thread', () => {
     await rig.until(enqueued);
   });
 
-  it('does what is due also while calls keep its thread from coming to its timers', async () => {
+  it('runs overdue work even when calls keep its timers from firing', async () => {
     const rig = new InThreadHarness();
     const store = await rig.open();
     await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
@@ -107,7 +107,7 @@ describe('the whole store in one thread', () => {
     expect(await store.leaseExpiries()).toHaveLength(1);
   });
 
-  it('ends a lease once the application has shown that it is alive', async () => {
+  it('expires a lease once the application has responded to a ping', async () => {
     const rig = new InThreadHarness();
     const store = await rig.open();
     const [job] = await rig.until(store.enqueue([{ queue: 'mail', name: 'send', payload: 'x' }]));
@@ -122,7 +122,7 @@ describe('the whole store in one thread', () => {
     expect(await store.ack([{ id: leased!.id, token: leased!.token }])).toEqual(['stale']);
   });
 
-  it('has all answered jobs again after its process was killed, and counts what was started', async () => {
+  it('keeps all confirmed jobs after a kill, and counts the interrupted attempts', async () => {
     const rig = new InThreadHarness();
     const first = await rig.open();
     const jobs = await rig.until(

@@ -2,7 +2,7 @@ import type { EngineJob, EngineJobs } from '../../src/engine/engine-calls.js';
 import { countOf, shapeOf } from '../../src/engine/enqueue/engine-jobs.js';
 import { PayloadColumnReader } from '../../src/protocol/payload-column.js';
 
-/** Jobs that crossed in columns, one by one. */
+/** Converts columnar jobs back to objects. */
 export function listedJobs(jobs: EngineJobs): EngineJob[] {
   const payloads = new PayloadColumnReader(jobs.payloads);
   return Array.from({ length: countOf(jobs) }, (_, index) => ({

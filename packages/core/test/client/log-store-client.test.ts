@@ -27,13 +27,13 @@ function claimedJob(number: number): ClaimedJob {
 }
 
 describe('calls of one turn', () => {
-  it('may be more than a function takes arguments', async () => {
+  it('may outnumber the arguments that a function accepts', async () => {
     const store = await new ClientHarness().open();
     const answers = await Promise.all(Array.from({ length: 150_000 }, () => store.job('abcde-1')));
     expect(answers).toHaveLength(150_000);
   });
 
-  it('are one call to the engine for each kind, settling first, and each gets its own answer', async () => {
+  it('are merged per kind, with lease calls first, and each get their own result', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const answers = await Promise.all([
@@ -58,7 +58,7 @@ describe('calls of one turn', () => {
     ]);
   });
 
-  it('leave an enqueue with a request id a call of its own, in its place among the others', async () => {
+  it('keep an enqueue with a request id separate and in order', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const answers = await Promise.all([
@@ -71,7 +71,7 @@ describe('calls of one turn', () => {
     expect(answers.flat().map(({ id }) => id)).toEqual(['abcde-1', 'abcde-2', 'abcde-3', 'abcde-4', 'abcde-5']);
   });
 
-  it('are answered for the jobs that they had, whatever their caller does with its list meanwhile', async () => {
+  it('return results for the original jobs even if the caller modifies its array', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const lists = [
@@ -84,7 +84,7 @@ describe('calls of one turn', () => {
     expect((await Promise.all(calls)).map(({ length }) => length)).toEqual([2, 2]);
   });
 
-  it('are merged also when they are made by promises that follow from each other', async () => {
+  it('are merged across chained promise callbacks', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const layered = async (layers: number): Promise<unknown> => {
@@ -95,14 +95,14 @@ describe('calls of one turn', () => {
     expect(rig.engine.told).toEqual(['enqueue 100']);
   });
 
-  it('need no engine when there is nothing in them', async () => {
+  it('do not reach the engine if they are empty', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     expect(await Promise.all([store.enqueue([]), store.ack([]), store.release([])])).toEqual([[], [], []]);
     expect(rig.engine.told).toEqual([]);
   });
 
-  it('leave the others alone when one of them is refused', async () => {
+  it('are unaffected when one of them is rejected', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const [good, bad, also] = await Promise.allSettled([
@@ -119,7 +119,7 @@ describe('calls of one turn', () => {
 });
 
 describe('claim', () => {
-  it('answers the leased jobs', async () => {
+  it('returns the leased jobs', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
@@ -150,14 +150,14 @@ describe('claim', () => {
     expect(rig.engine.told).toEqual(['claim 10', 'cancel']);
   });
 
-  it('is not even asked for when its signal has aborted before', async () => {
+  it('is not sent if its signal is already aborted', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     expect(await store.claim({ ...CLAIM, signal: AbortSignal.abort() })).toEqual([]);
     expect(rig.engine.told).toEqual([]);
   });
 
-  it('hands back what was leased to it before the abort arrived', async () => {
+  it('releases jobs that were leased before the abort arrived', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const abort = new AbortController();
@@ -170,8 +170,8 @@ describe('claim', () => {
   });
 });
 
-describe('a sign of life', () => {
-  it('is given after the calls that were made before it, and only then leases end', async () => {
+describe('the pong', () => {
+  it('follows earlier calls, and only then do leases expire', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onLeasesDue();
@@ -185,7 +185,7 @@ describe('a sign of life', () => {
     expect(rig.engine.told).toEqual(['extend 1', 'expire']);
   });
 
-  it('is measured: how long the application let the engine wait', async () => {
+  it('has its delay reported as applicationStallMsMax', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.hooks.onLeasesDue();
@@ -196,7 +196,7 @@ describe('a sign of life', () => {
     expect((await store.metrics()).applicationStallMsMax).toBe(3000);
   });
 
-  it('comes after leases that this thread got late were extended', async () => {
+  it('follows the extension of leases that this thread received late', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
@@ -212,7 +212,7 @@ describe('a sign of life', () => {
 });
 
 describe('close', () => {
-  it('lets what was asked before it finish, hands leases back, and is done only once', async () => {
+  it('lets earlier calls finish, releases leases, and runs only once', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const claim = store.claim(CLAIM);
@@ -226,7 +226,7 @@ describe('close', () => {
     expect(store.health()).toMatchObject({ status: 'closed' });
   });
 
-  it('refuses what comes after it', async () => {
+  it('rejects later calls', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const closing = store.close();
@@ -238,7 +238,7 @@ describe('close', () => {
     await store.close();
   });
 
-  it('ends in bounded time when the engine does not', async () => {
+  it('times out if the engine does not close', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     rig.engine.close = () => {};
@@ -250,8 +250,8 @@ describe('close', () => {
   });
 });
 
-describe('acts of operators', () => {
-  it('are checked, told to the engine, and answered in texts', async () => {
+describe('operator actions', () => {
+  it('are validated, sent to the engine, and return string ids', async () => {
     const rig = new ClientHarness();
     const store = await rig.open();
     const by = { actor: 'olga' };

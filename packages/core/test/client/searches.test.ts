@@ -5,7 +5,7 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const SEARCH = { state: 'dead', errorText: 'refused' } as const;
 const PAGE = { limit: 10 };
 
-it('asks for one slice at a time, however many search, and keeps no other call waiting for them', async () => {
+it('sends one search slice at a time across all searches, without delaying other calls', async () => {
   const rig = new ClientHarness();
   const store = await rig.open();
   const searches = Array.from({ length: 20 }, () => [store.browse(SEARCH, PAGE), store.plan!({ all: SEARCH })]);
@@ -15,7 +15,7 @@ it('asks for one slice at a time, however many search, and keeps no other call w
   expect(rig.engine.told).toHaveLength(43);
 });
 
-it('answers each search that waits for its turn when the store closes', async () => {
+it('settles every queued search when the store closes', async () => {
   const rig = new ClientHarness();
   const store = await rig.open();
   const searches = Promise.allSettled([1, 2, 3].map(() => store.browse(SEARCH, PAGE)));

@@ -18,25 +18,25 @@ import { expectEqual } from './expect-equal.js';
 const MAX_ATTEMPTS = 3;
 const FINGERPRINT = '5a'.repeat(16);
 
-/** What the outside of the store knows of a job. */
+/** What a client knows about a job. */
 interface KnownJob {
   readonly payload: string;
-  /** The enqueue was answered, or named by a duplicate: the job may never be lost. */
+  /** The enqueue was confirmed, directly or by a duplicate, so the job must never be lost. */
   stored: boolean;
   key?: string | undefined;
-  /** `final`: seen as completed after an open, so it can never run again. */
+  /** `final` means seen as completed after an open, so the job can never run again. */
   ack: 'none' | 'answered' | 'final';
-  /** Attempts that were handed out and that a later open must count. */
+  /** Attempts that were claimed, and that a later open must count. */
   attempts: number;
-  /** An act that was answered, or seen after an open: it holds for ever. */
+  /** A cancel or removal that was confirmed, or seen after an open. It is permanent. */
   gone: 'cancelled' | 'removed' | undefined;
-  /** Such acts that have no answer yet: the next open says. */
+  /** Number of unconfirmed cancels and removals. The next open decides their outcome. */
   going: number;
 }
 
 /**
- * A store whose process or machine ends at any step, or whose disk fails, again and again, on one disk. All that was answered is kept
- * here and compared after each open; nothing is ever forgotten or released, so every stored job must be there.
+ * A randomized run in which the process, the machine or the disk fails repeatedly at arbitrary steps. All confirmed
+ * results are recorded and compared after each open. Retention deletes nothing, so every stored job must be present.
  */
 export class CrashRun {
   readonly rig: EngineHarness;
@@ -48,10 +48,10 @@ export class CrashRun {
   refusedAsFull = 0;
   refusedOpens = 0;
   readonly #known = new Map<number, KnownJob>();
-  /** Whether the queue is paused; `undefined` while an answer is missing. */
+  /** `undefined` while a pause or resume is unconfirmed. */
   #paused: boolean | undefined = false;
   #pauseCalls = 0;
-  /** Payloads that were enqueued without an answer yet: each may come up once, or never. */
+  /** Payloads of unconfirmed enqueues. Each may appear at most once. */
   readonly #unknown = new Set<string>();
   readonly #payloads = new Set<string>();
   readonly #enqueues: {
@@ -71,7 +71,7 @@ export class CrashRun {
     this.rig = new EngineHarness({ seed, completedKept: 1e6, ...sizes });
   }
 
-  /** One process, until it ends in some way; then the next one opens. */
+  /** Runs one process until it fails or its turns are over, then reopens the store and checks it. */
   live(turns: number): void {
     const { rig } = this;
     const { random } = rig;
@@ -87,7 +87,7 @@ export class CrashRun {
     this.#end();
   }
 
-  /** After the last fault every job comes to its end. */
+  /** Runs every job to completion, without further faults. */
   drain(): void {
     this.rig.disk.capacityBytes = Number.POSITIVE_INFINITY;
     this.rig.advance(10_000);
@@ -126,7 +126,7 @@ export class CrashRun {
     this.#check(powerLost || (broken && !rig.files.ended));
   }
 
-  /** On a disk that is full again and again, at last with room. */
+  /** Reopens the store. If the disk is too full for that, frees it and retries. */
   #reopen(how: 'crashed' | 'killed', plan: FaultPlan | undefined): void {
     const { rig } = this;
     try {
@@ -140,7 +140,7 @@ export class CrashRun {
     }
   }
 
-  /** @returns whether the step came to its end before its process did */
+  /** Returns whether the simulated process survived the step. */
   #unlessEnded(step: () => void): boolean {
     try {
       step();
@@ -162,7 +162,7 @@ export class CrashRun {
     this.#noteEnqueues();
   }
 
-  /** Somebody else fills the disk, or makes room. */
+  /** Simulates another process filling or freeing the disk. */
   #fillOrFree(): void {
     const { disk, random } = this.rig;
     if (random.chance(0.1)) {
@@ -172,7 +172,7 @@ export class CrashRun {
     if (random.chance(0.1)) disk.capacityBytes = Number.POSITIVE_INFINITY;
   }
 
-  /** Makes a call. @returns what looks at its answer when the turn has ended */
+  /** Makes a random call. Returns a function that checks its result after the turn. */
   #call(): () => void {
     const { rig } = this;
     const { random } = rig;
@@ -203,7 +203,7 @@ export class CrashRun {
     return () => {};
   }
 
-  /** Cancels or removes a job. Durable when answered. */
+  /** Applies a random operator action. It is durable once confirmed. */
   #act(): () => void {
     const { random } = this.rig;
     const ids = [...this.#known].flatMap(([id, { stored, gone }]) => (stored && gone === undefined ? [id] : []));
@@ -217,7 +217,7 @@ export class CrashRun {
     const { kind } = act;
     const isEnd = kind === 'cancel' || kind === 'remove';
     if (isEnd) known.going++;
-    // It gives its key up.
+    // A transferred job releases its dedupe key.
     if (kind === 'transfer') known.key = undefined;
     this.rig.engine.act(act, this.rig.ids(id), { actor: 'olga' }, (error, outcome) => {
       if (error !== undefined || !isEnd) return;
@@ -235,7 +235,7 @@ export class CrashRun {
     this.#paused = undefined;
     const call = ++this.#pauseCalls;
     const done = (error: unknown) => {
-      // A later one holds already, though it is not answered yet.
+      // Ignore the result if a later call has already been applied.
       if (error === undefined && call === this.#pauseCalls) this.#paused = paused;
     };
     const by = { actor: 'olga' };
@@ -264,7 +264,7 @@ export class CrashRun {
     return this.#send(unique, id);
   }
 
-  /** A request that was made before must not store its payloads again, whether it was answered or not: `#meet` finds it out. */
+  /** A repeated request must not store its payloads again, whether or not it was confirmed. `#observe` checks that. */
   #send(payloads: readonly string[], requestId?: string): () => void {
     const shape = { ...SHAPE, maxAttempts: MAX_ATTEMPTS };
     const answer = newCapture<EnqueueResult>();
@@ -275,7 +275,7 @@ export class CrashRun {
     return () => {};
   }
 
-  /** Of each key one job is live, but for what runs once more; a job that a duplicate names is never lost. */
+  /** Each key has at most one live job, except with `runOnceMore`. A job reported by a duplicate is never lost. */
   #enqueueKeyed(): () => void {
     const { random, engine } = this.rig;
     const key = `key ${random.below(4)}`;
@@ -317,7 +317,7 @@ export class CrashRun {
   #noteEnqueues(): void {
     for (const call of this.#enqueues.splice(0)) {
       const { payloads, answer, isRequest } = call;
-      // What was rejected never appears, unless it is asked for again.
+      // A rejected enqueue must never appear, unless its request is repeated.
       const isOver = answer.error?.outcome === 'rejected' && !isRequest;
       if (isOver) for (const payload of payloads) this.#unknown.delete(payload);
       if (answer.error?.code === 'STORE_FULL') this.refusedAsFull++;
@@ -330,7 +330,7 @@ export class CrashRun {
     }
   }
 
-  /** A job of this id and payload is seen. No phantom, no id twice, no payload twice. */
+  /** Records a sighting of a job, and checks that it was enqueued and that neither its id nor its payload is reused. */
   #meet(id: number, payload: string): KnownJob {
     let known = this.#known.get(id);
     if (known === undefined) {
@@ -354,7 +354,7 @@ export class CrashRun {
     this.#held = [...this.#held.slice(-9), job];
   }
 
-  /** @param mayLose the disk may have lost what was written and not synced: answered acks and attempts */
+  /** @param mayLose Whether the disk may have lost unsynced writes, such as confirmed acks and attempts. */
   #check(mayLose: boolean): void {
     const states = new Map<string, number>();
     for (const row of this.#allRows()) {
@@ -377,7 +377,7 @@ export class CrashRun {
     expectEqual(new Map(counted), states);
   }
 
-  /** What an open says about an act that was never answered is so from then on. */
+  /** The state after an open decides unconfirmed actions for good. */
   #noteActs(known: KnownJob, state: string | undefined): void {
     if (known.going > 0 && state === 'cancelled') known.gone = 'cancelled';
     if (known.going > 0 && state === undefined) known.gone = 'removed';

@@ -8,7 +8,7 @@ const PROCESSES = 12;
 
 const SIZES = {
   'segments of 64 KiB': { segmentBytes: 64 * 1024 },
-  'a disk that is full at times': {
+  'an intermittently full disk': {
     segmentBytes: 1500,
     compactionStepJobs: 2,
     reserveBytes: 4096,
@@ -18,7 +18,7 @@ const SIZES = {
 };
 
 for (const [what, sizes] of Object.entries(SIZES)) {
-  it(`keeps all that was answered through crashes and failing disks: ${what} (seed ${seed}, ${LIVES} stores)`, {
+  it(`keeps confirmed writes through crashes and disk faults: ${what} (seed ${seed}, ${LIVES} stores)`, {
     timeout: 300_000,
   }, () => {
     const sum = {
@@ -39,7 +39,7 @@ for (const [what, sizes] of Object.entries(SIZES)) {
         for (let process = 0; process < PROCESSES; process++) crash.live(15);
         crash.drain();
       } catch (error) {
-        throw new Error(`HOLDFAST_SEED=${seed + life} HOLDFAST_RUNS=1 shows it again`, { cause: error });
+        throw new Error(`Reproduce with HOLDFAST_SEED=${seed + life} HOLDFAST_RUNS=1`, { cause: error });
       }
       sum.opens += crash.opens;
       sum.faults += crash.faults;
@@ -52,7 +52,7 @@ for (const [what, sizes] of Object.entries(SIZES)) {
       sum.refusedAsFull += crash.refusedAsFull;
       sum.refusedOpens += crash.refusedOpens;
     }
-    // The lives are rough enough: processes ended or disks failed in the midst of work, and the machine took back unsynced acks.
+    // Check that the runs were harsh enough to mean something.
     expect(sum.opens).toBeGreaterThan(LIVES * PROCESSES);
     expect(sum.faults).toBeGreaterThan(LIVES);
     expect(sum.acted).toBeGreaterThan(LIVES);
@@ -61,7 +61,7 @@ for (const [what, sizes] of Object.entries(SIZES)) {
     if ('fullAtTimes' in sizes) expect(Math.min(sum.fills, sum.refusedAsFull)).toBeGreaterThan(LIVES);
     console.log(`${what}: ${JSON.stringify(sum)}`);
     if (sizes.segmentBytes < 64 * 1024) expect(sum.movedJobs).toBeGreaterThan(LIVES);
-    // Each new segment makes the acks before it durable: with tiny ones few are left to be lost.
+    // Every rotation syncs the earlier acks, so with tiny segments few can be lost.
     else expect(sum.lostAcks).toBeGreaterThan(0);
   });
 }

@@ -3,13 +3,13 @@ import { LIMITS } from '../../src/limits.js';
 import type { SeededRandom } from '../sim/seeded-random.js';
 
 const KIB = 1024;
-/** Where a length needs another byte, a buffer ends, or other code takes over. */
+/** Sizes at which a length needs another byte, a buffer ends, or a different code path is taken. */
 const EDGES = [0, 256, 384, ...[1, 4, 8, 16, 64, 128, 256, 512].map((count) => count * KIB)];
-/** The heads of frame and record count towards some edges. */
+/** Frame and record headers count towards some of these sizes. */
 const HEADS_BYTES = 200;
 const LETTERS = ['a', 'b', 'é', '€', '😀'];
 
-/** Contents whose sizes lie at and around limits and the ends of buffers. */
+/** Generates content with sizes at and around limits and buffer boundaries. */
 export class EdgeSizes {
   readonly #random: SeededRandom;
 
@@ -24,7 +24,7 @@ export class EdgeSizes {
     return Math.max(min, Math.min(max, edge + apart));
   }
 
-  /** Of exactly so many bytes, as a payload is. */
+  /** Returns a string of exactly `bytes` UTF-8 bytes. */
   text(bytes: number): string {
     const word = `${this.#random.below(2 ** 32).toString(36)}${this.#random.pick(LETTERS)}`;
     const wordBytes = Buffer.byteLength(word);

@@ -49,7 +49,7 @@ const TURNS_MAX = 10_000;
 
 type SimpleAct = Exclude<JobAction['kind'], 'reprioritise' | 'transfer'>;
 
-/** What a callback was called with; `called` counts how often. */
+/** Captures the arguments of a callback, and how often it was called. */
 export interface Answer<Value> {
   called: number;
   error: HoldfastError | undefined;
@@ -58,27 +58,27 @@ export interface Answer<Value> {
 
 export interface HarnessOptions {
   readonly seed?: number;
-  /** With a store on it already, perhaps. */
+  /** An existing disk, which may already hold a store. */
   readonly disk?: SimDisk;
   readonly completedKept?: number;
-  /** Instead of `completedKept`, with which nothing is forgotten for its age. */
+  /** Overrides `completedKept`, which has no age limits. */
   readonly retention?: RetentionOptions;
   readonly segmentBytes?: number;
   readonly compactionStepJobs?: number;
   readonly reserveBytes?: number;
-  /** For random lives: the disk is full at some times, and has room at others. */
+  /** For randomized runs: fill and free the disk at random. */
   readonly fullAtTimes?: boolean;
-  /** Calls `expireLeases` as soon as leases are due; default true. */
+  /** Whether to call `expireLeases` as soon as leases are overdue. Default: true. */
   readonly alive?: boolean;
 }
 
-/** An engine on a simulated disk and a virtual clock, with short calls for tests. */
+/** An engine on a simulated disk and a virtual clock, with synchronous shortcuts for its calls. */
 export class EngineHarness {
   readonly clock = new VirtualClock();
   readonly disk: SimDisk;
   readonly random: SeededRandom;
   readonly fatal: HoldfastError[] = [];
-  /** Of the next open. */
+  /** Used by the next open. */
   options: HarnessOptions;
   leasesDue = 0;
   fullChanges = 0;
@@ -95,7 +95,7 @@ export class EngineHarness {
     this.engine = this.#open();
   }
 
-  /** The former engine ends without a word (or `closed` in order), and the next one opens. */
+  /** Stops the engine, abruptly unless `how` is `closed`, and opens a new one. */
   reopen(how: 'killed' | 'crashed' | 'closed' = 'killed', plan?: FaultPlan): void {
     if (how === 'closed') this.close();
     this.clock.stall(1);
@@ -110,17 +110,17 @@ export class EngineHarness {
     let closed = 0;
     this.engine.close(() => closed++);
     this.settle();
-    if (closed !== 1) throw new Error(`close was answered ${closed} times`);
+    if (closed !== 1) throw new Error(`close completed ${closed} times`);
   }
 
-  /** Ends the turn and lets syncs end until nothing is under way. */
+  /** Ends the turn and finishes the syncs that it leads to. */
   settle(): void {
     this.engine.endTurn();
     this.files.finishSyncs();
     this.files.finishSyncs();
   }
 
-  /** Time passes; syncs that begin on the way end at once. */
+  /** Advances the clock, then finishes pending syncs. */
   advance(ms: number): void {
     this.clock.advanceNow(ms);
     this.files.finishSyncs();
@@ -134,7 +134,7 @@ export class EngineHarness {
     return jobs.map((_, index) => each?.ids[index] ?? firstId + index);
   }
 
-  /** As `enqueue`, with the whole answer to each job. */
+  /** Like `enqueue`, but returns each job's full result. */
   tryEnqueue(...jobs: Partial<EngineJob>[]): { id: number; state: string; outcome: string }[] {
     const answer = this.startEnqueue(...jobs);
     this.settle();
@@ -212,7 +212,7 @@ export class EngineHarness {
     return this.#now((answer) => this.engine.resume({ queue, by }, captureIn(answer)));
   }
 
-  /** Changes one byte of the first file that holds the text. */
+  /** Flips one bit in the first file that contains the text. */
   damage(text: string): void {
     for (const inode of this.disk.directory('/store').current.values()) {
       const at = Buffer.from(inode.current).indexOf(text);
@@ -220,7 +220,7 @@ export class EngineHarness {
       inode.current[at]! ^= 1;
       return;
     }
-    throw new Error(`no file holds ${text}`);
+    throw new Error(`no file contains ${text}`);
   }
 
   text(id: number): string {
@@ -235,12 +235,12 @@ export class EngineHarness {
     return this.job(id)?.state;
   }
 
-  /** A call whose answer is looked at when its turn has ended. */
+  /** Makes a call and runs turns until it completes. */
   #now<Value>(call: (answer: Answer<Value>) => void): Value {
     const answer = newCapture<Value>();
     call(answer);
     this.settle();
-    // Acts on many jobs go on in the next turns.
+    // An action on many jobs takes several turns.
     for (let turn = 0; turn < TURNS_MAX && answer.called === 0; turn++) this.advance(0);
     return resultOf(answer);
   }
@@ -271,7 +271,7 @@ export class EngineHarness {
   }
 }
 
-/** An answer of either form, job by job. */
+/** Expands either form of an enqueue result to one entry per job. */
 export function eachOf({ firstId, scheduled, each }: EnqueueResult): { id: number; state: string; outcome: string }[] {
   if (each === undefined) {
     return Array.from(scheduled, (waits, index) => {
@@ -297,6 +297,7 @@ export function captureIn<Value>(answer: Answer<Value>) {
 
 export function resultOf<Value>(answer: Answer<Value>): Value {
   if (answer.error !== undefined) throw answer.error;
-  if (answer.called !== 1 || answer.value === undefined) throw new Error(`answered ${answer.called} times`);
+  if (answer.called !== 1 || answer.value === undefined)
+    throw new Error(`expected one result, but the callback ran ${answer.called} times`);
   return answer.value;
 }

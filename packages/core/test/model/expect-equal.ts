@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 
-/** `toEqual` for what is compared at each step of many lives, where `expect` itself costs more than the step. */
+/** A faster `toEqual` for the inner loops of randomized runs, where `expect` would dominate the run time. */
 export function expectEqual(actual: unknown, expected: unknown): void {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 }

@@ -11,7 +11,9 @@ const given = process.env.HOLDFAST_SEED;
 const seed = given === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(given);
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 60);
 
-/** A clock that is set back makes an engine remember that a job was due, which the log does not say. */
+/**
+ * Excludes clock changes: after the clock is set back, the engine remembers that a job was due, but the log does not.
+ */
 const operations = fc.array(
   operation.filter(({ act }) => act !== 'setWall'),
   { minLength: 10, maxLength: 40, size: 'max' },
@@ -26,7 +28,7 @@ function viewOf({ files, clock, options, engine }: EngineHarness, previousStoreT
   });
 }
 
-/** All that is shown, but for what is only in the memory of an engine: extensions, and the figures of its run. */
+/** Everything observable, except what only a running engine knows: lease extensions and its metrics. */
 function shownBy(engine: Pick<LogView, 'browse' | 'job' | 'queues' | 'leases' | 'deadGroups'>) {
   const { rows, total, next } = engine.browse({}, { limit: 200 });
   return {
@@ -35,7 +37,7 @@ function shownBy(engine: Pick<LogView, 'browse' | 'job' | 'queues' | 'leases' | 
     rows: rows.map((row) => ({ ...row, lease: row.lease?.token })),
     queues: engine
       .queues()
-      // The engine still lists a queue of which compaction has let the last record go; its next open does not.
+      // The engine lists a queue until its next open, even after compaction has dropped the queue's last record.
       .filter(({ counts, paused }) => paused !== undefined || Object.values(counts).some((count) => count > 0))
       .map(({ throughput: _, ...queue }) => queue),
     leases: engine
@@ -46,7 +48,7 @@ function shownBy(engine: Pick<LogView, 'browse' | 'job' | 'queues' | 'leases' | 
   };
 }
 
-/** Which of its jobs a group names is no part of what is durable: after a compaction another one may have died last. But dead they are. */
+/** A group's samples are not durable and may differ after a compaction, so only check that they are dead. */
 function deadGroupsOf(engine: Pick<LogView, 'job' | 'deadGroups'>) {
   const { groups, ...rest } = engine.deadGroups({}, { limit: 100 });
   return {
@@ -58,9 +60,8 @@ function deadGroupsOf(engine: Pick<LogView, 'job' | 'deadGroups'>) {
   };
 }
 
-/** Whatever an engine has done so far, its log shows the same jobs to who only reads it. */
 it.each([64 * 1024, 1000])(
-  `shows what the engine shows, at every step (segments of %i bytes, seed ${seed}, ${RUNS} lives)`,
+  `shows the same as the engine after every step (segments of %i bytes, seed ${seed}, ${RUNS} runs)`,
   {
     timeout: 300_000,
   },
@@ -82,7 +83,7 @@ it.each([64 * 1024, 1000])(
   },
 );
 
-it('lets jobs become due and pauses end by its clock, without a new reading', () => {
+it('makes jobs due and ends pauses as time passes, without rereading the log', () => {
   const { rig } = new ModelRun(1);
   rig.enqueue({ delayMs: 1000 });
   rig.engine.pause({ queue: 'mail', forMs: 2000, by: { actor: 'grace' } }, () => {});
@@ -95,9 +96,9 @@ it('lets jobs become due and pauses end by its clock, without a new reading', ()
   expect(view.queues()[0]?.paused).toBeUndefined();
 });
 
-it('refuses another store in the place of the one that it showed', () => {
+it('rejects a different store in the same directory', () => {
   const { rig } = new ModelRun(1);
   const view = viewOf(rig);
   expect(viewOf(rig, view.storeTag).storeTag).toBe(view.storeTag);
-  expect(() => viewOf(rig, 'zzzzz')).toThrow('another store');
+  expect(() => viewOf(rig, 'zzzzz')).toThrow('a different store');
 });

@@ -17,11 +17,11 @@ const RETENTION: RetentionOptions = {
 };
 const NO_PAUSE = { sinceMs: undefined, untilMs: undefined };
 
-/** An engine and its model, led through the same life. Throws where they differ. */
+/** Applies the same operations to an engine and to its model, and throws if they differ. */
 export class ModelRun {
   readonly rig: EngineHarness;
   readonly model = new NaiveEngine(checkedRetention(RETENTION));
-  /** Every lease that was ever handed out. */
+  /** Every lease issued so far. */
   readonly #handles: { readonly id: number; readonly token: number }[] = [];
   #lastToken = 0;
   #payloads = 0;
@@ -38,7 +38,7 @@ export class ModelRun {
     this.#compareDetails();
   }
 
-  /** J7, J8: the states are those of the model, and the counters are a recount of them. */
+  /** Checks that job states match the model, and that the counters match a recount. */
   compare(): void {
     const rows = this.#rows();
     const modelled = this.model.jobs.map((job) => ({
@@ -68,7 +68,7 @@ export class ModelRun {
     }
   }
 
-  /** The live bytes of each segment are a recount of the records that hold the jobs, and these hold all that was noted. */
+  /** Checks that each segment's live bytes match its jobs' records, and that the notes match the model. */
   #compareDetails(): void {
     const { engine } = this.rig;
     const { segments, compaction } = engine.storage();
@@ -184,7 +184,6 @@ export class ModelRun {
         ...{ delayMs, expiresInMs, dedupe, payload },
       })),
     );
-    // J4, J13
     expect(answers).toEqual(this.model.enqueue(named, this.#time));
   }
 
@@ -194,7 +193,6 @@ export class ModelRun {
     const facts = ({ id, attempts, payload }: NaiveJob) => ({ id, attempt: attempts + 1, payload });
     expect(jobs.map(({ id, attempt, payload }) => ({ id, attempt, payload }))).toEqual(wanted.map(facts));
     for (const [index, job] of jobs.entries()) {
-      // J3, J4
       expect(job.token).toBeGreaterThan(this.#lastToken);
       this.#lastToken = job.token;
       this.model.lease(wanted[index]!, job.token, this.#time.monotonicMs + leaseMs);
@@ -218,7 +216,6 @@ export class ModelRun {
     expect(this.rig.act('redrive', selection).done).toBe(done);
   }
 
-  /** J12 */
   #operate({ kind, priority, on }: Extract<Operation, { act: 'act' }>): void {
     const { jobs } = this.model;
     const chosen =
@@ -233,7 +230,7 @@ export class ModelRun {
     expect(outcome).toEqual(this.model.act(kind, priority, chosen, this.#time));
   }
 
-  /** Leases end on the way, and jobs expire and are forgotten, each at its time. */
+  /** Advances the model through each lease expiry, job expiry and retention deadline in order. */
   #advance(ms: number): void {
     const { model } = this;
     const { wallMs, monotonicMs } = this.#time;
@@ -257,7 +254,7 @@ export class ModelRun {
     this.rig.settle();
   }
 
-  /** All that was written is on the disk 50 ms later; what the clock does meanwhile is written again. */
+  /** Waits out the lazy sync, and repeats if timers wrote more meanwhile. */
   #becomeDurable(): void {
     const windowMs = LIMITS.lazySyncMs + 1;
     let writes = true;
@@ -269,7 +266,7 @@ export class ModelRun {
     }
   }
 
-  /** A lease of the past or the present; one that never was when there is none yet. */
+  /** Picks a current or past lease, or an invalid one if there are none yet. */
   #handle(pick: number): { readonly id: number; readonly token: number } {
     return this.#handles[pick % Math.max(1, this.#handles.length)] ?? { id: 4711, token: 1 };
   }

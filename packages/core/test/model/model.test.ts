@@ -3,12 +3,14 @@ import { expect, it } from 'vitest';
 import { ModelRun } from './model-run.js';
 import { operation } from './operations.js';
 
-/** HOLDFAST_SEED replays a run; a failure prints its seed and the shortest life that shows it. */
+/**
+ * HOLDFAST_SEED replays a run. A failure prints its seed and the shortest sequence of operations that reproduces it.
+ */
 const given = process.env.HOLDFAST_SEED;
 const seed = given === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(given);
 const RUNS = Number(process.env.HOLDFAST_RUNS ?? 400);
 
-it(`lives as the naive model does (seed ${seed}, ${RUNS} lives)`, { timeout: 300_000 }, () => {
+it(`behaves like the naive model (seed ${seed}, ${RUNS} runs)`, { timeout: 300_000 }, () => {
   let steps = 0;
   fc.assert(
     fc.property(fc.array(operation, { minLength: 5, maxLength: 60, size: 'max' }), (operations) => {
@@ -23,7 +25,7 @@ it(`lives as the naive model does (seed ${seed}, ${RUNS} lives)`, { timeout: 300
   expect(steps).toBeGreaterThan(RUNS);
 });
 
-it(`lives the same while segments are tiny and compaction never rests (seed ${seed}, ${RUNS} lives)`, {
+it(`behaves like the naive model with tiny segments and constant compaction (seed ${seed}, ${RUNS} runs)`, {
   timeout: 300_000,
 }, () => {
   const sum = { moved: 0, freed: 0 };

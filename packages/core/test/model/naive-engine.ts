@@ -2,7 +2,7 @@ import { type ActionOutcome, type JobState, LIFECYCLE, type Retention, type Sett
 import { boundsOf, type CheckedDedupe, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { type NaiveNote, NaiveNotes } from './naive-notes.js';
 
-/** A job as the model sees it: an object with everything in it. */
+/** A job in the model. */
 export interface NaiveJob {
   readonly id: number;
   queue: string;
@@ -12,20 +12,20 @@ export interface NaiveJob {
   enqueuedAtMs: number;
   payload: string;
   key: string | undefined;
-  /** When the window of the key is over; 0 without one. */
+  /** When the dedupe window ends; 0 if there is none. */
   keyUntilMs: number;
   takesKey: boolean;
-  /** Until it is first leased; 0: it may wait for ever. */
+  /** 0 if the job never expires or has been leased. */
   expiresAtMs: number;
   state: JobState;
   attempts: number;
   runAtMs: number;
   rankAtMs: number;
-  /** The last record said that it has to wait, so a replay finds it scheduled until the wall clock says otherwise. */
+  /** The last record scheduled the job, so a replay finds it scheduled until the wall clock reaches its start time. */
   waits: boolean;
   token: number;
   deadlineMs: number;
-  /** The order in which jobs of its queue that came to an end are forgotten, and when that was. */
+  /** The order in which finished jobs are deleted. */
   endedOrder: number;
   endedAtMs: number;
   readonly notes: NaiveNotes;
@@ -56,13 +56,13 @@ export interface NaiveEnqueued {
 export interface NaivePause {
   readonly sinceMs: number;
   readonly untilMs: number | undefined;
-  /** Not over yet. */
+  /** Whether the pause is still in effect. */
   holds: boolean;
 }
 
 export type NaiveAction = 'cancel' | 'remove' | 'runNow' | 'reprioritise' | 'transfer';
 
-/** Where a transfer goes: drawn with the priority, so that an operation needs no more fields. */
+/** Derives the target queue of a transfer from the priority, so that operations need no extra field. */
 export function targetOf(priority: number): string {
   return priority % 2 === 0 ? 'a' : 'b';
 }
@@ -70,8 +70,8 @@ export function targetOf(priority: number): string {
 export const BACKOFF_MS = 700;
 
 /**
- * The same promises as the engine's, kept in one array with linear searches and no log: what is obviously right, to compare with. Its
- * backoff is fixed.
+ * A reference model of the engine: one array, linear searches and no log, so that it is obviously correct. It uses a
+ * fixed backoff.
  */
 export class NaiveEngine {
   jobs: NaiveJob[] = [];
@@ -80,7 +80,7 @@ export class NaiveEngine {
   #ends = 0;
   readonly pauses = new Map<string, NaivePause>();
   readonly #retention: Retention;
-  /** Keys that completed jobs take, whether they are remembered or not. */
+  /** Dedupe windows of completed jobs, whether or not those jobs are retained. */
   readonly #windows = new Map<string, { readonly id: number; readonly untilMs: number }>();
 
   constructor(retention: Retention) {
@@ -108,7 +108,7 @@ export class NaiveEngine {
     });
   }
 
-  /** A new job, also in the place of one that had this id. */
+  /** Adds a job, replacing any job with this id. */
   #put(id: number, { delayMs, expiresInMs, dedupe, payload = '', ...spec }: NaiveSpec, wallMs: number): JobState {
     const runAtMs = wallMs + delayMs;
     const state = delayMs > 0 ? 'scheduled' : 'ready';
@@ -138,7 +138,7 @@ export class NaiveEngine {
     return state;
   }
 
-  /** Jobs that a claim must get, in order. The caller then says which tokens they got. */
+  /** Returns the jobs that a claim must get, in order. The caller then passes their tokens to `lease`. */
   claimable(queues: readonly string[], names: readonly string[] | undefined, limit: number): NaiveJob[] {
     return this.jobs
       .filter(
@@ -161,7 +161,7 @@ export class NaiveEngine {
     job.deadlineMs = deadlineMs;
   }
 
-  /** All items are answered by what was before the call; the same ack twice is `ok` twice. */
+  /** Results reflect the state before the call, so a repeated ack is `ok` both times. */
   ack(refs: readonly { readonly id: number; readonly token: number }[], { wallMs }: NaiveTime): SettleResult[] {
     const answers = refs.map(({ id, token }): SettleResult => {
       const job = this.#find(id);
@@ -265,7 +265,7 @@ export class NaiveEngine {
     return this.pauses.get(queue)?.holds === true && this.pauses.delete(queue);
   }
 
-  /** What the wall clock does by itself: expiries first, then ends of pauses and jobs that become due. */
+  /** Applies the passage of time: expiries first, then ends of pauses, due jobs and retention. */
   due({ wallMs }: NaiveTime): void {
     const expired = this.jobs.filter(
       ({ state, expiresAtMs }) =>
@@ -278,7 +278,7 @@ export class NaiveEngine {
     for (const group of this.#ended()) this.#forget(group, wallMs);
   }
 
-  /** Wall-clock time at which a job may expire or be forgotten next. */
+  /** Wall-clock time of the next job expiry or retention deadline. */
   nextWallMs(): number {
     const waiting = this.jobs.filter(({ state }) => state === 'scheduled' || state === 'ready');
     const expiries = waiting.filter(({ expiresAtMs }) => expiresAtMs > 0).map(({ expiresAtMs }) => expiresAtMs);
@@ -298,7 +298,7 @@ export class NaiveEngine {
   }
 
   reopen({ wallMs }: NaiveTime): void {
-    // That a pause ended by itself is not recorded: a clock that was set back since makes it hold again.
+    // The end of a timed pause is not logged, so the pause applies again if the clock was set back.
     for (const pause of this.pauses.values()) pause.holds = (pause.untilMs ?? wallMs + 1) > wallMs;
     const leased = this.jobs.filter(({ state }) => state === 'leased');
     for (const job of leased.sort((one, other) => one.token - other.token)) this.#endAttempt(job, 'backoff', wallMs);
@@ -325,7 +325,7 @@ export class NaiveEngine {
     this.jobs = this.jobs.filter((other) => other !== ended[0]);
   }
 
-  /** Jobs that came to an end, by queue and state, in order. */
+  /** Returns the finished jobs grouped by queue and state, in the order they ended. */
   #ended(): NaiveJob[][] {
     const groups = new Map<string, NaiveJob[]>();
     for (const job of this.jobs) {
@@ -341,7 +341,10 @@ export class NaiveEngine {
     return ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(endedAtMs, ageMs);
   }
 
-  /** Too many, and too old; one that ended in what is the future now goes with the first that is too old after it. */
+  /**
+   * Applies the count and age limits. A job that ended in what is now the future is deleted with the first later job
+   * that is too old.
+   */
   #forget(group: readonly NaiveJob[], wallMs: number): void {
     const { queue, state } = group[0]!;
     const tooMany = group.length - (boundsOf(retentionOf(this.#retention, queue), state)?.count ?? 0);

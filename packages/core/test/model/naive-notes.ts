@@ -1,13 +1,12 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 
-/** What a note says. */
 export interface NaiveNote {
   readonly progress: string | undefined;
   readonly lines: readonly string[];
   readonly droppedLines: number;
 }
 
-/** What the attempts of a job have told, in order: all of it. */
+/** All notes of a job's attempts, in order. */
 export class NaiveNotes {
   readonly #attempts: { progress: string | undefined; lines: string[]; dropped: number }[] = [];
 
@@ -22,7 +21,7 @@ export class NaiveNotes {
     attempt.dropped += droppedLines;
   }
 
-  /** As a store shows it: the last lines of all attempts together, as many as fit. */
+  /** Returns the notes as a store shows them: the most recent lines across all attempts, up to the limits. */
   shown() {
     const all = this.#attempts.flatMap(({ lines }, attempt) => lines.map((text) => ({ attempt, text }))).reverse();
     const bytesUpTo = (index: number) =>

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { NaiveSpec } from './naive-engine.js';
 import type { NaiveNote } from './naive-notes.js';
 
-/** One step of a random life. Numbers named `pick` choose among what there is then. */
+/** One step of a randomized run. A `pick` selects among the jobs or leases that exist at that point. */
 export type Operation =
   | { readonly act: 'enqueue'; readonly specs: readonly NaiveSpec[] }
   | {
@@ -77,7 +77,7 @@ const told = fc.record({
   droppedLines: fc.constantFrom(0, 0, 7),
 });
 
-/** Operations by weight: lives in which jobs come, run and end. */
+/** The weights favour runs in which jobs are enqueued, claimed and finished. */
 export const operation: fc.Arbitrary<Operation> = fc.oneof(
   {
     weight: 6,

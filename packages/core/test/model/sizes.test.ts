@@ -11,7 +11,7 @@ const ROUNDS = 4;
 const BY = { actor: 'olga' };
 const PLAIN = { queue: 'mail', name: 'send' };
 
-/** What the store was given of a job. */
+/** The data that was stored for a job. */
 interface Given {
   readonly job: NewJob;
   result?: Payload;
@@ -19,7 +19,7 @@ interface Given {
   lines?: LogLine[];
 }
 
-/** A store that is given contents of all sizes, and has to give back every byte. */
+/** Stores content of many sizes, and checks that every byte comes back. */
 class SizedRun {
   readonly #random = new SeededRandom(seed);
   readonly #sizes = new EdgeSizes(this.#random);
@@ -32,7 +32,10 @@ class SizedRun {
     this.#store = store;
   }
 
-  /** Each a byte longer than the one before, so that one ends at each of the last bytes of the buffers that the first has left behind. */
+  /**
+   * Enqueues payloads that grow by one byte each, so that they end on each of the last bytes of the buffers sized by
+   * the first.
+   */
   async creep(): Promise<void> {
     const from = 128 * 1024 + this.#random.below(140 * 1024);
     for (let more = 0; more < 12; more++)
@@ -62,7 +65,7 @@ class SizedRun {
     }
   }
 
-  /** Removes most jobs, so that the others are moved. @returns how many were */
+  /** Removes most jobs so that compaction moves the rest. Returns how many were moved. */
   async compact(): Promise<number> {
     const ids = [...this.#given.keys()].filter(() => this.#random.chance(0.75));
     await this.#store.remove({ ids }, BY);
@@ -105,7 +108,7 @@ class SizedRun {
     for (const [index, { id }] of answers.entries()) this.#given.set(id, { job: jobs[index]! });
   }
 
-  /** As many lines as are kept, one by one. */
+  /** Logs as many lines as are retained, one per note. */
   async #note({ id, token }: LeaseRef): Promise<LogLine[]> {
     const bytes = this.#sizes.size(LIMITS.logLineBytesMax, 1);
     const length = Math.min(LIMITS.logLinesMax, Math.floor(LIMITS.logBytesMax / bytes));
@@ -126,12 +129,12 @@ class SizedRun {
   }
 }
 
-/** `toEqual` takes seconds for a mebibyte, and would print all of it. */
+/** `toEqual` takes seconds for a mebibyte, and would print all of it on failure. */
 function expectSame(what: string, found: unknown, given: unknown): void {
   expect(isDeepStrictEqual(found, given), what).toBe(true);
 }
 
-it(`gives back every byte at sizes around all limits and buffers (HOLDFAST_SEED=${seed})`, async () => {
+it(`returns every byte at sizes around all limits and buffer boundaries (HOLDFAST_SEED=${seed})`, async () => {
   const rig = new LogStoreHarness({ segmentBytes: 512 * 1024 });
   const life = new SizedRun(rig, await rig.open());
   let moved = 0;

@@ -8,10 +8,10 @@ import { openLogView } from '@holdfast/core/view';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 
-const BECAUSE = 'A test looks at it.';
+const BECAUSE = 'Opened by a test.';
 const JOB = { queue: 'mail', name: 'send', payload: '{"to":"ada"}' };
 const BY = { actor: 'grace' };
-/** Small segments, so that a test sees some come and go. */
+/** Small, so that tests see segments created and deleted. */
 const SEGMENT_BYTES = 64 * 1024;
 
 async function own(directory: string): Promise<JobStore> {
@@ -34,7 +34,7 @@ async function until(condition: () => Promise<boolean> | boolean): Promise<void>
   while (!(await condition())) await delay(5);
 }
 
-/** Of every file: name, size, time of its last change, contents. */
+/** Returns the name, inode, size, modification time and hash of every file. */
 function stateOf(directory: string): string[] {
   return readdirSync(directory)
     .sort()
@@ -45,7 +45,7 @@ function stateOf(directory: string): string[] {
     });
 }
 
-/** All that a page of the dashboard could ask for, without what time changes. */
+/** Everything that the dashboard could query, without the fields that change with time. */
 async function shownBy(store: JobStore) {
   const { rows, total } = await store.browse({}, { limit: 100 });
   const jobs = await Promise.all(rows.map(({ id }) => store.job(id)));
@@ -62,7 +62,7 @@ async function shownBy(store: JobStore) {
   };
 }
 
-/** A store with a job in each state, and with acts behind it. */
+/** Adds jobs in several states and pauses a queue. */
 async function fill(store: JobStore): Promise<void> {
   await store.enqueue([JOB, JOB, { ...JOB, maxAttempts: 1 }, { ...JOB, maxAttempts: 2 }, { ...JOB, priority: 9 }]);
   await store.enqueue([{ ...JOB, delayMs: 3_600_000, dedupe: { key: 'k', onConflict: 'keep' } }]);
@@ -79,7 +79,7 @@ async function fill(store: JobStore): Promise<void> {
   await store.pause('slow', BY);
 }
 
-it('shows what the owner shows, while that has the log open', async () => {
+it('shows the same as the owner while the owner has the log open', async () => {
   const directory = scratchDirectory();
   const owner = await own(directory);
   await fill(owner);
@@ -92,11 +92,11 @@ it('shows what the owner shows, while that has the log open', async () => {
   const [report, own_] = [await shown.storage(), await owner.storage()];
   expect(report).toMatchObject({ kind: 'log', storeId: own_.storeId, bytes: own_.bytes, segments: own_.segments });
   expect(own_.recovery.kind).toBe('new');
-  // How the owner ended, or will end, nobody can tell from a log that is open.
+  // A reader of an open log cannot tell how the owner's run ends.
   expect(report.recovery).toMatchObject({ kind: 'read', epoch: own_.recovery.epoch });
 });
 
-it('counts a lease from its beginning, because extensions are not in the log', async () => {
+it('measures a lease from its start, because extensions are not logged', async () => {
   const directory = scratchDirectory();
   const owner = await own(directory);
   await owner.enqueue([JOB]);
@@ -107,7 +107,7 @@ it('counts a lease from its beginning, because extensions are not in the log', a
   expect(shown?.extensions).toBe(0);
 });
 
-it('shows what the owner writes later, and of which moment that is', async () => {
+it('picks up later writes and advances asOfMs', async () => {
   const directory = scratchDirectory();
   const owner = await own(directory);
   const shown = await view(directory);
@@ -122,7 +122,7 @@ it('shows what the owner writes later, and of which moment that is', async () =>
   await until(async () => (await shown.job(id))?.state === 'completed');
 });
 
-it('goes on while segments are sealed, compacted and removed, and loses no call to a new reading', async () => {
+it('keeps serving calls while segments are sealed, compacted and deleted', async () => {
   const directory = scratchDirectory();
   const owner = await own(directory);
   const kept = await owner.enqueue([{ ...JOB, queue: 'kept' }]);
@@ -156,8 +156,8 @@ it('goes on while segments are sealed, compacted and removed, and loses no call 
   expect(readdirSync(directory)).not.toContain(first);
 });
 
-describe('everything that would change something', () => {
-  it('is refused, with the reason, and nothing is written into the directory', async () => {
+describe('every write', () => {
+  it('is rejected with the reason, and leaves the directory unchanged', async () => {
     const directory = scratchDirectory();
     const owner = await openLogStore({ directory });
     const [{ id } = { id: '' }] = await owner.enqueue([JOB]);
@@ -198,8 +198,8 @@ describe('everything that would change something', () => {
   });
 });
 
-describe('a log that cannot be read', () => {
-  it('fails the open, and no directory is made', async () => {
+describe('an unreadable log', () => {
+  it('fails the open without creating the directory', async () => {
     const directory = join(scratchDirectory(), 'none');
     await expect(openLogView({ directory, because: BECAUSE })).rejects.toMatchObject({ code: 'ENOENT' });
     await expect(openLogView({ directory: scratchDirectory(), because: BECAUSE })).rejects.toBeInstanceOf(
@@ -207,7 +207,7 @@ describe('a log that cannot be read', () => {
     );
   });
 
-  it('leaves what was shown, says so, and is shown again when it is mended', async () => {
+  it('keeps the previous data, reports the failure, and recovers once the log is repaired', async () => {
     const directory = scratchDirectory();
     const owner = await openLogStore({ directory });
     const [{ id } = { id: '' }] = await owner.enqueue([JOB]);

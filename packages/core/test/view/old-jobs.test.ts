@@ -4,7 +4,7 @@ import { openLogView } from '@holdfast/core/view';
 import { expect, it, onTestFinished } from 'vitest';
 import { scratchDirectory } from '../thread/scratch-directory.js';
 
-/** More than one slice of the engine visits. */
+/** More jobs than one slice scans. */
 const NEWER_JOBS = 60_000;
 const BATCH = 10_000;
 const NEWER = { queue: 'mail', name: 'send', payload: '{"to":"ada"}' };
@@ -26,7 +26,7 @@ it('lists and finds jobs behind many newer ones, in a store and in a view of its
   for (let done = 0; done < NEWER_JOBS; done += BATCH) await owner.enqueue(new Array(BATCH).fill(NEWER));
   const recent = await owner.enqueue([OLD, { ...OLD, queue: 'recent', name: 'other', payload: '{}' }]);
   const ids = [...old, ...recent.slice(0, 1)].map(({ id }) => id).reverse();
-  const view = await openLogView({ directory, because: 'A test reads it.' });
+  const view = await openLogView({ directory, because: 'Opened by a test.' });
   onTestFinished(() => view.close());
 
   for (const store of [owner, view]) {

@@ -7,7 +7,7 @@ import { EnqueueBatching } from './enqueue-batching.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' };
 
-/** What a program without types may pass. */
+/** Simulates a caller without type checking. */
 function untyped<Value>(value: unknown): Value {
   return value as Value;
 }
@@ -19,7 +19,7 @@ function jobsOf(...jobs: NewJob[]) {
   return listedJobs(batching.take().args);
 }
 
-it('weighs nothing of a call that was refused', () => {
+it('does not count the weight of a rejected call', () => {
   const batching = new EnqueueBatching(() => 'abcde');
   batching.append(JOB, 0);
   const { count, weight } = batching;
@@ -31,7 +31,7 @@ it('weighs nothing of a call that was refused', () => {
 });
 
 it.each([{ headers: { ['n'.repeat(100)]: 'v'.repeat(100) } }, { dedupe: { key: 'k'.repeat(200) } }])(
-  'weighs headers and keys as it weighs payloads (%#)',
+  'counts headers and dedupe keys towards the weight (%#)',
   (beside) => {
     const batching = new EnqueueBatching(() => 'abcde');
     batching.append(JOB, 0);
@@ -42,7 +42,7 @@ it.each([{ headers: { ['n'.repeat(100)]: 'v'.repeat(100) } }, { dedupe: { key: '
 );
 
 describe('a job', () => {
-  it('gets the defaults of the contract', () => {
+  it('gets the default options', () => {
     expect(jobsOf(JOB)[0]?.shape).toEqual({
       queue: 'mail',
       name: 'send',
@@ -52,7 +52,7 @@ describe('a job', () => {
     });
   });
 
-  it('shares its shape with those of its kind only', () => {
+  it('shares its shape object only with jobs of an equal shape', () => {
     const jobs = jobsOf(JOB, { ...JOB, priority: 1 }, JOB, { ...JOB, maxAttempts: null }, { ...JOB, priority: 1 });
     expect(jobs[0]?.shape).toBe(jobs[2]?.shape);
     expect(jobs[1]?.shape).toBe(jobs[4]?.shape);
@@ -69,7 +69,7 @@ describe('a job', () => {
     expect(jobs.map(({ shape }) => shape.backoff.baseMs)).toEqual([1, 99]);
   });
 
-  it('has the payload that was checked, also where a getter gives another one each time', () => {
+  it('keeps the validated payload even if a getter returns a different one each time', () => {
     const payloads: unknown[] = ['{}', Symbol('not checked')];
     const job = {
       ...JOB,
@@ -83,7 +83,7 @@ describe('a job', () => {
     expect(listedJobs(batching.take().args)).toMatchObject([{ payload: '{}' }]);
   });
 
-  it('has the backoff of its own name, though all else is alike', () => {
+  it('keeps its named backoff when the rest of the shape matches the previous job', () => {
     const named = { kind: 'named' as const, baseMs: 1000, maxMs: 60_000, jitter: 'full' as const };
     const [one, other] = jobsOf(
       { ...JOB, backoff: { ...named, name: 'slowly' } },
@@ -92,13 +92,13 @@ describe('a job', () => {
     expect([one?.shape.backoff.name, other?.shape.backoff.name]).toEqual(['slowly', 'quickly']);
   });
 
-  it('is refused for a misspelt name in its backoff, though all else is as in the job before', () => {
+  it('is rejected for a misspelt backoff property when the rest of the shape matches the previous job', () => {
     const backoff = { kind: 'exponential' as const, baseMs: 1000 };
     const misspelt = { ...backoff, maxMS: 5000 };
     expect(() => jobsOf({ ...JOB, backoff }, { ...JOB, backoff: misspelt })).toThrow('backoff.maxMS');
   });
 
-  it('starts at a whole millisecond, never early', () => {
+  it('has its start time rounded up to a whole millisecond', () => {
     expect(jobsOf({ ...JOB, delayMs: 0.1 }, { ...JOB, runAtMs: 5.5 })).toMatchObject([{ delayMs: 1 }, { runAtMs: 6 }]);
   });
 
@@ -124,7 +124,7 @@ describe('a job', () => {
     ['backoff.jitter', { backoff: { ...BACKOFF, jitter: true } }],
     ['backoff.baseMs', { backoff: { ...BACKOFF, baseMs: 0.5 } }],
     ['backoff.maxMs', { backoff: { ...BACKOFF, maxMs: 2 ** 32 } }],
-  ])('is refused for its %s: %o', (field, change) => {
+  ])('is rejected for an invalid %s: %o', (field, change) => {
     try {
       jobsOf(JOB, { ...JOB, ...untyped<object>(change) });
     } catch (error) {
@@ -132,17 +132,17 @@ describe('a job', () => {
       expect(error).toMatchObject({ index: 1, field });
       return;
     }
-    expect.unreachable('The job was taken.');
+    expect.unreachable('The job was accepted.');
   });
 
-  it('may have the largest payload, in a text of any kind', () => {
+  it('may have a payload of the maximum size, ASCII or not', () => {
     const texts = ['a'.repeat(LIMITS.payloadBytesMax), 'ä'.repeat(LIMITS.payloadBytesMax / 2)];
     expect(jobsOf(...texts.map((payload) => ({ ...JOB, payload }))).map(({ payload }) => payload)).toEqual(texts);
   });
 });
 
 describe('a call', () => {
-  it('is refused when it has too many jobs, too many bytes, or is no list', () => {
+  it('is rejected if it has too many jobs or bytes, or is not an array', () => {
     const batching = new EnqueueBatching(() => 'abcde');
     const many = new Array<NewJob>(LIMITS.enqueueJobsMax + 1).fill(JOB);
     expect(() => batching.begin(many)).toThrow(InvalidArgumentError);
@@ -151,7 +151,7 @@ describe('a call', () => {
     expect(() => batching.begin(untyped(JOB))).toThrow(/must be an array of jobs/);
   });
 
-  it('answers with the id and state of each job', () => {
+  it('returns the id and state of each job', () => {
     const batching = new EnqueueBatching(() => 'abcde');
     const answer = { firstId: 35, scheduled: Uint8Array.of(0, 1) };
     expect(batching.result(answer, 0)).toEqual({ id: 'abcde-z', state: 'ready', outcome: 'created' });

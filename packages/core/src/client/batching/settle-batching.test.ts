@@ -9,7 +9,7 @@ const storeTag = () => 'abcde';
 const LEASE = { id: formatId('abcde', 7), token: formatToken(makeToken(1, 9)) };
 const ERROR = { class: 'Error', message: 'no' };
 
-/** What a program without types may pass. */
+/** Simulates a caller without type checking. */
 function untyped<Value>(value: unknown): Value {
   return value as Value;
 }
@@ -20,7 +20,7 @@ function failItem(error: FailItem['error'], next: unknown): FailItem {
 }
 
 describe('ids and tokens', () => {
-  it('cross as numbers; those of another store as 0', () => {
+  it('are sent as numbers, and as 0 if they belong to another store', () => {
     const batching = new AckBatching(storeTag);
     batching.append(LEASE, 0);
     batching.append({ id: formatId('other', 7), token: 'x' }, 1);
@@ -30,7 +30,7 @@ describe('ids and tokens', () => {
     ]);
   });
 
-  it('are refused when they are no texts', () => {
+  it('are rejected if they are not strings', () => {
     const batching = new AckBatching(storeTag);
     expect(() => batching.append(untyped({ ...LEASE, id: 7 }), 3)).toThrow(/^ack\[3\]\.id is 7/);
     expect(() => batching.append(untyped({ id: 'x' }), 3)).toThrow(/^ack\[3\]\.token is undefined/);
@@ -39,7 +39,7 @@ describe('ids and tokens', () => {
 });
 
 describe('settling', () => {
-  it('weighs nothing of a call that was refused', () => {
+  it('does not count the weight of a rejected call', () => {
     const batching = new AckBatching(storeTag);
     batching.append({ ...LEASE, result: '1' }, 0);
     const { count, weight } = batching;
@@ -55,20 +55,20 @@ describe('settling', () => {
     ['too long', 'a'.repeat(LIMITS.resultBytesMax + 1)],
     ['too long in bytes', new Uint8Array(LIMITS.resultBytesMax + 1)],
     ['a lone surrogate', '\ud800'],
-  ])('refuses a result that is %s', (_, result) => {
+  ])('rejects a result that is %s', (_, result) => {
     expect(() => new AckBatching(storeTag).append({ ...LEASE, result: untyped<Payload>(result) }, 2)).toThrow(
       /^ack\[2\]\.result is /,
     );
   });
 
-  it('refuses more items or more bytes of results than one call may have', () => {
+  it('rejects a call with too many items or result bytes', () => {
     const batching = new AckBatching(storeTag);
     expect(() => batching.begin(new Array(LIMITS.settleItemsMax + 1).fill(LEASE))).toThrow(/^ack\.length is 10001/);
     const results = new Array(65).fill({ ...LEASE, result: 'a'.repeat(LIMITS.resultBytesMax) });
     expect(() => batching.begin(results)).toThrow(/^The total size in bytes of the results in one ack is /);
   });
 
-  it('cuts error texts instead of refusing them', () => {
+  it('truncates error texts instead of rejecting them', () => {
     const batching = new FailBatching(storeTag);
     const error = { class: 'E'.repeat(300), message: 'm'.repeat(9000), stack: 's'.repeat(9000) };
     batching.append(failItem(error, 'dead'), 0);
@@ -78,13 +78,13 @@ describe('settling', () => {
     ]);
   });
 
-  it('refuses what should come next when it is no such thing', () => {
+  it('rejects an invalid `then`', () => {
     const failWith = (next: unknown) => new FailBatching(storeTag).append(failItem(ERROR, next), 1);
     expect(() => failWith('later')).toThrow(/^fail\[1\]\.then is "later"/);
     expect(() => failWith({ retryInMs: -1 })).toThrow(/^fail\[1\]\.then\.retryInMs is -1/);
   });
 
-  it('refuses durations that cannot be', () => {
+  it('rejects durations that are out of range', () => {
     expect(() => new ReleaseBatching(storeTag).append({ ...LEASE, delayMs: -1 }, 0)).toThrow(/^release\[0\]\.delayMs/);
     expect(() => new ExtendBatching(storeTag).append({ ...LEASE, leaseMs: 1 }, 0)).toThrow(/^extend\[0\]\.leaseMs/);
   });

@@ -4,7 +4,7 @@ import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model
 import { ACT_SLICE_JOBS } from './actions.js';
 
 describe('redrive', () => {
-  it('makes dead jobs ready with their attempts at 0, records who did it, and counts what it skipped', () => {
+  it('makes dead jobs ready with 0 attempts, records the actor, and counts skipped jobs', () => {
     const rig = new EngineHarness();
     const [a, b] = rig.enqueue({}, {});
     const [job] = rig.claim({ limit: 1 });
@@ -27,7 +27,7 @@ describe('redrive', () => {
     expect(rig.job(a!)!.attemptLog).toHaveLength(2);
   });
 
-  it('takes all dead jobs of a queue', () => {
+  it('selects all dead jobs of a queue', () => {
     const rig = new EngineHarness();
     rig.enqueue({}, {}, { shape: { ...SHAPE, queue: 'web' } });
     rig.fail(rig.claim({ queues: ['mail', 'web'] }), 'dead');
@@ -41,7 +41,7 @@ describe('redrive', () => {
 });
 
 describe('cancel', () => {
-  it('keeps scheduled, ready and leased jobs from running, and records who did it', () => {
+  it('stops scheduled, ready and leased jobs, and records the actor', () => {
     const rig = new EngineHarness();
     const [ready, scheduled, leased] = rig.enqueue({}, { delayMs: 500 }, { shape: { ...SHAPE, queue: 'web' } });
     const [job] = rig.claim({ queues: ['web'] });
@@ -64,7 +64,7 @@ describe('cancel', () => {
     check();
     rig.reopen('crashed');
     check();
-    // The token settles nothing from the act on, in the next run too.
+    // The token stays invalid after a reopen.
     expect(rig.extend({ ...job!, leaseMs: 1000 })).toEqual(['cancelled']);
     expect(rig.ack(job!)).toEqual(['cancelled']);
     expect(rig.fail(job!)).toEqual(['cancelled']);
@@ -72,7 +72,7 @@ describe('cancel', () => {
     check();
   });
 
-  it('is durable when it is answered', () => {
+  it('completes only when it is durable', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const answer = newCapture<ActionOutcome>();
@@ -83,7 +83,7 @@ describe('cancel', () => {
     expect(answer.value).toMatchObject({ done: 1 });
   });
 
-  it('ends the attempt that was under way, and no earlier one', () => {
+  it('does not change the outcome of an earlier attempt', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.fail(rig.claim(), { retryInMs: 10 });
@@ -91,7 +91,7 @@ describe('cancel', () => {
     expect(rig.job(id!)!.attemptLog.map(({ outcome }) => outcome)).toEqual(['failed']);
   });
 
-  it('remembers the last cancelled jobs of a queue', () => {
+  it('retains the most recently cancelled jobs of a queue', () => {
     const rig = new EngineHarness({ completedKept: 2 });
     const ids = rig.enqueue({}, {}, {}, {});
     rig.act('cancel', { all: { state: 'ready' } });
@@ -103,7 +103,7 @@ describe('cancel', () => {
 });
 
 describe('remove', () => {
-  it('forgets jobs of every state but leased, for good', () => {
+  it('permanently deletes jobs in every state except leased', () => {
     const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {}, {}, {}, { delayMs: 500 });
     const [completed, dead, leased] = rig.claim({ limit: 3 });
@@ -121,7 +121,7 @@ describe('remove', () => {
     expect([scheduled, ready, done, gone, cancelled]).toEqual([1, 0, 0, 0, 0]);
   });
 
-  it('makes room among the cancelled and the completed ones that are remembered', () => {
+  it('frees retention slots of cancelled and completed jobs', () => {
     const rig = new EngineHarness({ completedKept: 2 });
     const [a, b, c, d, e, f] = rig.enqueue({}, {}, {}, {}, {}, {});
     rig.act('cancel', rig.ids(a!, b!));
@@ -139,7 +139,7 @@ describe('remove', () => {
 });
 
 describe('runNow', () => {
-  it('makes scheduled jobs ready at once, behind those that were there', () => {
+  it('makes scheduled jobs ready behind those that already are', () => {
     const rig = new EngineHarness();
     const [later] = rig.enqueue({ delayMs: 60_000 });
     const [before] = rig.enqueue({});
@@ -153,7 +153,7 @@ describe('runNow', () => {
     expect(rig.job(later!)!.acts).toMatchObject([{ act: 'runNow', actor: 'olga' }]);
   });
 
-  it('lets a retry keep its place', () => {
+  it('keeps the rank of a retrying job', () => {
     const rig = new EngineHarness();
     const [first, second] = rig.enqueue({}, {});
     rig.fail(rig.claim({ limit: 1 }), { retryInMs: 60_000 });
@@ -180,7 +180,7 @@ describe('runNow', () => {
 describe('transfer', () => {
   const other = { ...SHAPE, queue: 'other' };
 
-  it('takes jobs that wait to another queue, each from where it is, and keeps their place through crashes', () => {
+  it('moves waiting jobs from several queues, and keeps their order after a crash', () => {
     const rig = new EngineHarness();
     const [a, b] = rig.enqueue({}, { delayMs: 10 });
     const [there] = rig.enqueue({ shape: other });
@@ -198,7 +198,7 @@ describe('transfer', () => {
 });
 
 describe('reprioritise', () => {
-  it('moves ready and scheduled jobs among the others', () => {
+  it('reorders ready and scheduled jobs', () => {
     const rig = new EngineHarness();
     const ids = rig.enqueue({}, {}, {}, { delayMs: 10 }, {});
     const [a, b, c, d, e] = ids;
@@ -219,13 +219,13 @@ describe('reprioritise', () => {
 });
 
 describe('a selection', () => {
-  it('counts an id that is named twice once', () => {
+  it('counts a repeated id once', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     expect(rig.act('cancel', rig.ids(id!, id!))).toEqual({ matched: 1, done: 1, skipped: {} });
   });
 
-  it('of a state that refuses the act is counted and skipped', () => {
+  it('is counted and skipped if its state does not allow the action', () => {
     const rig = new EngineHarness();
     rig.enqueue({}, {}, { shape: { ...SHAPE, name: 'other' } });
     expect(rig.act('redrive', { all: { state: 'ready', name: 'send' } })).toEqual({
@@ -236,7 +236,7 @@ describe('a selection', () => {
     expect(rig.act('redrive', { all: { state: 'dead' } })).toEqual({ matched: 0, done: 0, skipped: {} });
   });
 
-  it('of many jobs lets claims through, has one answer, and does not take jobs that come meanwhile', () => {
+  it('of many jobs lets claims through, completes once, and excludes jobs enqueued meanwhile', () => {
     const rig = new EngineHarness();
     const count = 6 * ACT_SLICE_JOBS;
     const many = Array.from({ length: count }, () => ({}));
@@ -248,15 +248,15 @@ describe('a selection', () => {
     const [claimed] = rig.claim({ limit: 1 });
     const [late] = rig.enqueue({});
     for (let turn = 0; turn < 10 && answer.called === 0; turn++) rig.advance(0);
-    // What was leased on the way is left alone, though leased jobs can be cancelled: it was not asked for.
+    // A job that was leased meanwhile is skipped: leased jobs can be cancelled, but only ready ones were selected.
     expect(answer.value).toEqual({ matched: count, done: count - 1, skipped: { leased: 1 } });
     expect(rig.ack(claimed!)).toEqual(['ok']);
     expect(rig.state(late!)).toBe('ready');
   });
 
-  it('skips what left its state before its turn, under the state that it is in then', () => {
+  it('reports a job that changed state meanwhile as skipped, under its new state', () => {
     const rig = new EngineHarness({ completedKept: 1e6 });
-    // The last one in the selection is the first one to be claimed.
+    // The last job in the selection is claimed first.
     const many = Array.from({ length: 6 * ACT_SLICE_JOBS - 1 }, () => ({ shape: { ...SHAPE, priority: 1 } }));
     rig.enqueue(...many, {});
     const answer = newCapture<ActionOutcome>();
@@ -269,7 +269,7 @@ describe('a selection', () => {
     expect(answer.value).toEqual({ matched: done + 1, done, skipped: { completed: 1 } });
   });
 
-  it('is worked off before a close ends', () => {
+  it('is fully processed before a close completes', () => {
     const rig = new EngineHarness({ completedKept: 1e6 });
     rig.enqueue(...Array.from({ length: 3 * ACT_SLICE_JOBS }, () => ({})));
     const answer = newCapture<ActionOutcome>();
@@ -281,7 +281,7 @@ describe('a selection', () => {
     expect([closed, answer.value?.done]).toEqual([1, 3 * ACT_SLICE_JOBS]);
   });
 
-  it('that a failing store could not finish is answered as unknown', () => {
+  it('has an unknown outcome if the store fails partway', () => {
     const rig = new EngineHarness();
     rig.enqueue(...Array.from({ length: 2 * ACT_SLICE_JOBS }, () => ({})));
     const answer = newCapture<ActionOutcome>();
@@ -294,7 +294,7 @@ describe('a selection', () => {
 });
 
 describe('clone', () => {
-  it('makes a linked job, durable, and leaves the other as it is', () => {
+  it('creates a durable, linked copy and leaves the original unchanged', () => {
     const rig = new EngineHarness();
     const shape = { ...SHAPE, priority: 3, maxAttempts: 2 };
     const [original] = rig.enqueue({ shape, payload: '{"a":1}' });
@@ -321,7 +321,7 @@ describe('clone', () => {
     ]);
   });
 
-  it('answers undefined for a job that is not there, and an error of its own for an unreadable payload', () => {
+  it('returns undefined for a missing job, and fails only this call for a corrupt payload', () => {
     const rig = new EngineHarness();
     expect(rig.clone(4711)).toBeUndefined();
     const [id] = rig.enqueue({ payload: '"unreadable"' });
@@ -331,7 +331,7 @@ describe('clone', () => {
     expect(rig.clone(id!, '{}')).toBe(id! + 1);
   });
 
-  it('tells its caller alone that the disk did not give what is cloned, and the engine goes on', () => {
+  it('fails only this call on a read error', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ extras: { headers: { traceparent: '00-1-2-01' } } });
     rig.reopen();

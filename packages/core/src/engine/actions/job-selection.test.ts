@@ -15,7 +15,7 @@ const READY_MAIL = { state: STATE.ready, queue: 'mail', name: undefined };
 const LEASE = { worker: 'w', atMs: 2000, leaseMs: 1000, deadlineMs: 3000 };
 let lastToken = 0;
 
-/** Jobs with the ids from 1 on: every third is of another queue, every fifth waits for its time. */
+/** Creates jobs with ids from 1. Every third is in another queue, and every fifth is scheduled. */
 function tableOf(jobs: number): JobTable {
   const table = new JobTable(retainLast(10));
   const shapes = ['mail', 'mail', 'web'].map((queue) => table.shapes.intern({ ...SHAPE, queue }));
@@ -30,7 +30,7 @@ function isScheduled(id: number): boolean {
   return id % 5 === 0;
 }
 
-/** Lets a job leave its state for another one or go, and brings one that has left it back. */
+/** Moves a job to another state or removes it. A leased job becomes ready again. */
 function change(table: JobTable, id: number, isGoing: boolean): void {
   const slot = table.ids.find(id);
   if (slot === NONE) return;
@@ -50,8 +50,8 @@ const meanwhile = fc.record({
   changes: fc.array(fc.tuple(fc.integer({ min: 1, max: JOBS }), fc.boolean()), { maxLength: 40 }),
 });
 
-describe('a choice of jobs', () => {
-  it('is that of the moment when it was made, whatever changes while it is looked for', () => {
+describe('a job selection', () => {
+  it('reflects the moment of its creation, whatever changes during the scan', () => {
     fc.assert(
       fc.property(fc.array(meanwhile, { maxLength: 20 }), (pieces) => {
         const table = tableOf(JOBS);
@@ -70,7 +70,7 @@ describe('a choice of jobs', () => {
     );
   });
 
-  it('of very many jobs goes in pieces, and the act takes what was there when it was called', () => {
+  it('of very many jobs is built incrementally and reflects the moment of the call', () => {
     const rig = new EngineHarness({ completedKept: 10 });
     const count = 2 * ACT_SLICE_LOOKS + 200;
     const many = Array.from({ length: count / 4 }, () => ({}));
@@ -87,7 +87,7 @@ describe('a choice of jobs', () => {
     expect(rig.state(late!)).toBe('ready');
   });
 
-  it('of several acts is that of the moment when each was called', () => {
+  it('reflects the moment of each call when several actions are pending', () => {
     const rig = new EngineHarness({ completedKept: 10 });
     const count = ACT_SLICE_LOOKS + 2;
     for (let batch = 0; batch < 2; batch++) rig.enqueue(...Array.from({ length: count / 2 }, () => ({})));

@@ -8,7 +8,7 @@ function pausedOf(rig: EngineHarness, queue: string) {
 }
 
 describe('pause', () => {
-  it('keeps the jobs of one queue from being claimed, by any name, and lets the others go on', () => {
+  it('blocks all claims on one queue and leaves the others running', () => {
     const rig = new EngineHarness();
     const [mail] = rig.enqueue({});
     const [web] = rig.enqueue({ shape: { ...SHAPE, queue: 'web' } });
@@ -23,7 +23,7 @@ describe('pause', () => {
     expect(rig.resume('mail')).toBe(false);
   });
 
-  it('lets a leased job end, and holds its retry', () => {
+  it('lets leased jobs finish, but holds their retries', () => {
     const rig = new EngineHarness();
     rig.enqueue({}, {});
     const [first, second] = rig.claim();
@@ -34,7 +34,7 @@ describe('pause', () => {
     expect(rig.claim()).toEqual([]);
   });
 
-  it('holds for claims that wait, which are served when it ends', () => {
+  it('blocks waiting claims until the queue is resumed', () => {
     const rig = new EngineHarness();
     rig.pause('mail');
     const { answer } = rig.startClaim({ waitMs: 60_000 });
@@ -45,7 +45,7 @@ describe('pause', () => {
     expect(answer.value).toMatchObject([{ id }]);
   });
 
-  it('is durable when answered and survives a restart, also that of a queue without jobs', () => {
+  it('completes when durable and survives a restart, even for an empty queue', () => {
     const rig = new EngineHarness();
     const answer = newCapture();
     rig.engine.pause({ queue: 'empty', by: BY }, captureIn(answer));
@@ -63,7 +63,7 @@ describe('pause', () => {
     expect(rig.claim({ queues: ['empty'] })).toHaveLength(1);
   });
 
-  it('ends by itself at its time, and serves who waits', () => {
+  it('ends automatically on time and serves waiting claims', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     expect(rig.pause('mail', 5000).untilMs).toBe(rig.clock.now() + 5000);
@@ -76,7 +76,7 @@ describe('pause', () => {
     expect(pausedOf(rig, 'mail')).toBeUndefined();
   });
 
-  it('ends while the store is closed, and goes on after a restart before its end', () => {
+  it('survives a restart before its end, and ends while the store is closed', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     rig.pause('mail', 5000);
@@ -87,7 +87,7 @@ describe('pause', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('ends when the wall clock is set beyond its end, within a minute', () => {
+  it('ends within a minute when the wall clock is set past its end', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     rig.pause('mail', 3_600_000);
@@ -98,7 +98,7 @@ describe('pause', () => {
     expect(answer.value).toHaveLength(1);
   });
 
-  it('that is asked for again has another end and reason, and began when the first one did', () => {
+  it('takes the new end and reason when repeated, but keeps its start time', () => {
     const rig = new EngineHarness();
     const { sinceMs } = rig.pause('mail', 1000);
     rig.advance(500);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
-/** An engine whose disk has shown that it is fast: the clock stands still while it syncs. */
+/** An engine that considers its disk fast, because the virtual clock does not advance during syncs. */
 function fastRig(): EngineHarness {
   const rig = new EngineHarness();
   for (let sync = 0; sync < 20; sync++) rig.enqueue({ shape: { ...SHAPE, queue: 'other' } });
@@ -9,7 +9,7 @@ function fastRig(): EngineHarness {
 }
 
 describe('a lone enqueue on a fast disk', () => {
-  it('is durable at the end of its turn, and handed to a claim that waits in the same', () => {
+  it('is durable at the end of its turn, and reaches a waiting claim in the same turn', () => {
     const rig = fastRig();
     const { answer: claim } = rig.startClaim({ waitMs: 1000 });
     rig.engine.endTurn();
@@ -21,7 +21,7 @@ describe('a lone enqueue on a fast disk', () => {
     expect(['ready', 'scheduled']).toContain(rig.state(answer.value!.firstId));
   });
 
-  it('is synced beside the engine while a job is leased, whose ack waits for no disk', () => {
+  it('is synced asynchronously while a job is leased, so that the ack is not delayed', () => {
     const rig = fastRig();
     rig.enqueue({});
     const [job] = rig.claim({ limit: 1 });
@@ -31,7 +31,7 @@ describe('a lone enqueue on a fast disk', () => {
     expect(rig.ack(job!)).toEqual(['ok']);
   });
 
-  it('is synced beside the engine with many others', () => {
+  it('is synced asynchronously if it is large', () => {
     const rig = fastRig();
     const answer = rig.startEnqueue({ payload: 'x'.repeat(300_000) });
     rig.engine.endTurn();
@@ -40,9 +40,9 @@ describe('a lone enqueue on a fast disk', () => {
     expect(answer.called).toBe(1);
   });
 
-  it('is synced by the engine however long the way to the other thread takes', () => {
+  it("is synced inline based on the disk's own latency, not the round trip to the sync thread", () => {
     const rig = new EngineHarness();
-    /** @returns whether the last of many was durable at the end of its turn */
+    /** Returns whether the last enqueue was durable at the end of its turn. */
     const enqueueMany = (): boolean => {
       let atOnce = true;
       for (let count = 0; count < 20; count++) {
@@ -60,7 +60,7 @@ describe('a lone enqueue on a fast disk', () => {
     expect(enqueueMany()).toBe(true);
   });
 
-  it('is unknown where its sync fails, and the engine ends', () => {
+  it('has an unknown outcome and stops the engine if its sync fails', () => {
     const rig = fastRig();
     const answer = rig.startEnqueue({});
     rig.files.plan = { atStep: rig.files.steps + 1, fault: 'EIO' };
@@ -69,8 +69,8 @@ describe('a lone enqueue on a fast disk', () => {
   });
 });
 
-describe('a sync beside the engine', () => {
-  it('is told at the end of a turn, though the engine is not free to be told in between', () => {
+describe('an asynchronous sync', () => {
+  it('is picked up at the end of a turn, even if the engine never returns to its event loop', () => {
     const rig = new EngineHarness();
     const answer = rig.startEnqueue({});
     rig.engine.endTurn();

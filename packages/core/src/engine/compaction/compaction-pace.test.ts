@@ -6,7 +6,7 @@ const HASTE = 20;
 const ENQUEUE_BYTES = 300;
 const CLEARED_BYTES = 2000;
 
-/** Of the last of these steps, one each millisecond: how much it may look at, which goes with its time. */
+/** Runs one step per millisecond and returns the last step's slot budget, which is proportional to its time budget. */
 function lastBudget(writtenBeforeEach: readonly number[]): number {
   const clock = new VirtualClock();
   const pace = new CompactionPace(clock, 1000);
@@ -26,11 +26,11 @@ function lastBudget(writtenBeforeEach: readonly number[]): number {
 const trickle = (ms: number) => new Array<number>(ms).fill(ENQUEUE_BYTES);
 const SHORT = lastBudget(trickle(1));
 
-it('keeps steps short beside one who writes little, however far the log is beyond its bound', () => {
+it('keeps steps short under a light write load, however far the log exceeds its bound', () => {
   expect(lastBudget(trickle(1000))).toBe(SHORT);
 });
 
-it('makes steps long after a flood, and short again within half a second', () => {
+it('lengthens steps after a burst, and shortens them again within half a second', () => {
   expect(lastBudget([0, 1e9, ...trickle(100)])).toBeGreaterThan(SHORT);
   expect(lastBudget([0, 1e9, ...trickle(500)])).toBe(SHORT);
 });

@@ -8,7 +8,7 @@ function keyed(key: string, onConflict: Conflict = 'keep', forMs = 0): Partial<E
   return { dedupe: { key, onConflict, forMs } };
 }
 
-/** Jobs of other keys come and go until the segments of now are retired. */
+/** Runs unrelated jobs until all current segments are retired. */
 function retireSegments(rig: EngineHarness): void {
   const before = rig.engine.storage().segments.at(-1)!.file;
   for (let round = 0; round < 200; round++) {
@@ -23,7 +23,7 @@ function retireSegments(rig: EngineHarness): void {
 }
 
 describe('a duplicate', () => {
-  it('is answered when the job that it names is durable, and not before', () => {
+  it('completes only when the existing job is durable', () => {
     const rig = new EngineHarness();
     const first = rig.startEnqueue(keyed('a'));
     rig.engine.endTurn();
@@ -38,7 +38,7 @@ describe('a duplicate', () => {
     expect(third.called).toBe(1);
   });
 
-  it('is no duplicate where the machine did not keep the first', () => {
+  it('is created after all if a crash lost the first job', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const rig = new EngineHarness({ seed });
@@ -52,7 +52,7 @@ describe('a duplicate', () => {
     expect(outcomes).toContain('created');
   });
 
-  it('is none of a job that should have been cancelled for its age, though nobody has done it yet', () => {
+  it('is not detected against a job that has expired but is not cancelled yet', () => {
     const rig = new EngineHarness();
     const [old] = rig.enqueue({ ...keyed('a'), expiresInMs: 5000 });
     rig.clock.stall(5000);
@@ -65,7 +65,7 @@ describe('a duplicate', () => {
 });
 
 describe('a replaced job', () => {
-  it('is shown with its new payload at once, and handed out when that is durable', () => {
+  it('shows its new payload immediately, but is claimable only when that is durable', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ ...keyed('a'), payload: 'old', delayMs: 5000 });
     const answer = rig.startEnqueue({ ...keyed('a', 'replace'), payload: 'new' });
@@ -78,7 +78,7 @@ describe('a replaced job', () => {
     expect(claim.answer.value).toMatchObject([{ id, payload: 'new' }]);
   });
 
-  it('is handed out once after several replacements, and holds up no other job meanwhile', () => {
+  it('is claimed once after several replacements, and does not block other jobs', () => {
     const rig = new EngineHarness();
     const [id, other] = rig.enqueue(keyed('a'), {});
     for (const payload of ['second', 'third']) {
@@ -91,7 +91,7 @@ describe('a replaced job', () => {
     expect(rig.claim({ limit: 10 })).toMatchObject([{ id, payload: 'third' }]);
   });
 
-  it.each(['cancel', 'remove'] as const)('does not run after a %s that came before it was durable', (act) => {
+  it.each(['cancel', 'remove'] as const)('does not run after a %s that precedes the sync', (act) => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue(keyed('a'));
     rig.startEnqueue(keyed('a', 'replace'));
@@ -100,7 +100,7 @@ describe('a replaced job', () => {
     expect(rig.claim({ limit: 10 })).toMatchObject([{ id: next }]);
   });
 
-  it('is the old one again where the machine did not keep the new one', () => {
+  it('reverts to the old payload if a crash lost the new one', () => {
     const payloads = new Set<unknown>();
     for (let seed = 0; seed < 20; seed++) {
       const rig = new EngineHarness({ seed });
@@ -114,7 +114,7 @@ describe('a replaced job', () => {
     expect(['old', 'new']).toEqual(expect.arrayContaining([...payloads]));
   });
 
-  it('may not be durable itself yet', () => {
+  it('can be replaced before it is durable', () => {
     const rig = new EngineHarness();
     const first = rig.startEnqueue({ ...keyed('a'), payload: 'old' });
     rig.engine.endTurn();
@@ -127,7 +127,7 @@ describe('a replaced job', () => {
     expect(rig.engine.queues()).toMatchObject([{ counts: { scheduled: 1, ready: 0 } }]);
   });
 
-  it('takes the expiry of its replacement, and no other job loses its own', () => {
+  it('takes the expiry of its replacement without affecting other jobs', () => {
     const rig = new EngineHarness();
     const [other] = rig.enqueue({ expiresInMs: 3000 });
     rig.startEnqueue(
@@ -143,7 +143,7 @@ describe('a replaced job', () => {
     expect([2, 3].map((id) => rig.state(id))).toEqual(['cancelled', 'ready']);
   });
 
-  it('is known when the record of its enqueue was retired, and that of its replacement, too', () => {
+  it('survives the retirement of its enqueue and replace records', () => {
     const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
     const [id] = rig.enqueue({ ...keyed('a'), payload: 'old', delayMs: 1e9 });
     retireSegments(rig);
@@ -157,12 +157,12 @@ describe('a replaced job', () => {
   });
 });
 
-describe('a window', () => {
-  it('holds though the job is forgotten and its segments are retired', () => {
+describe('a dedupe window', () => {
+  it('holds after the job is deleted and its segments are retired', () => {
     for (const completedKept of [0, 1, 1000]) holdsItsWindow(completedKept);
   });
 
-  it('holds again when the clock is set back into it within a minute of its end', () => {
+  it('holds again if the clock is set back within a minute of its end', () => {
     const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
     const [id] = rig.enqueue(keyed('a', 'keep', 1000));
     rig.ack(...rig.claim());
@@ -173,13 +173,13 @@ describe('a window', () => {
   });
 });
 
-describe('a job that was removed where more were kept than now', () => {
+describe('a job that was removed before the retention was lowered', () => {
   function reopenKeepingNone(rig: EngineHarness): void {
     rig.options = { ...rig.options, completedKept: 0 };
     rig.reopen('closed');
   }
 
-  it.each([0, 1, 2])('has no window, and leaves those of others, after %i compactions', (compactions) => {
+  it.each([0, 1, 2])('loses its dedupe window while others keep theirs, after %i compactions', (compactions) => {
     const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 10 });
     const [removed, other] = rig.enqueue(keyed('a', 'keep', 1e9), keyed('b', 'keep', 1e9));
     rig.ack(...rig.claim({ limit: 2 }));
@@ -194,7 +194,7 @@ describe('a job that was removed where more were kept than now', () => {
     expect(answers).toMatchObject([{ outcome: 'created' }, { id: other, outcome: 'duplicate' }]);
   });
 
-  it('does not stand in the way of a shorter window that began after that', () => {
+  it('does not mask a shorter window that began later', () => {
     const rig = new EngineHarness({ completedKept: 10 });
     const [removed] = rig.enqueue(keyed('a', 'keep', 1e9));
     const leased = rig.claim();
@@ -207,7 +207,7 @@ describe('a job that was removed where more were kept than now', () => {
   });
 });
 
-it('a window stands beside a younger job with the key, and after it, when the records of both were retired', () => {
+it('a dedupe window outlasts a newer job with the same key, after the records of both were retired', () => {
   const rig = new EngineHarness();
   const [old] = rig.enqueue(keyed('a', 'keep', 10_000_000));
   const leased = rig.claim({ leaseMs: 1_000_000 });
@@ -220,9 +220,9 @@ it('a window stands beside a younger job with the key, and after it, when the re
   expect(rig.tryEnqueue(keyed('a'))).toMatchObject([{ id: old, outcome: 'duplicate' }]);
 });
 
-it('a window is not ended by an older one with its key that is written again behind it', () => {
+it('a dedupe window is not ended by an older one that compaction rewrites after it', () => {
   const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
-  // Its place in memory becomes that of the younger job, so that compaction comes to that one first.
+  // The newer job reuses this job's slot, so compaction reaches it first.
   const [first] = rig.enqueue({});
   rig.enqueue(keyed('a', 'keep', 1000));
   rig.ack(...rig.claim());
@@ -243,7 +243,7 @@ it.each([
   [0, 1e6, 1e9],
   [1000, 1e9, 1e6],
   [1000, 1e6, 1e9],
-])('the later of two windows stands while segments are retired: %i kept, %i and %i ms', (completedKept, ...forMs) => {
+])('the window that ends later survives segment retirement: %i retained, %i and %i ms', (completedKept, ...forMs) => {
   const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept });
   const [older, younger] = forMs.map((ms) => {
     rig.tryEnqueue(keyed('a', 'runOnceMore', ms));
@@ -261,7 +261,7 @@ it.each([
   expect(rig.tryEnqueue(keyed('a'))).toMatchObject([{ id }]);
 });
 
-it('a key stays taken when a completed job that had it before is forgotten', () => {
+it('a key stays taken when an earlier completed job with that key is deleted', () => {
   const rig = new EngineHarness({ completedKept: 1 });
   rig.enqueue(keyed('a', 'keep', 1000));
   rig.ack(...rig.claim());
@@ -277,7 +277,7 @@ it('a key stays taken when a completed job that had it before is forgotten', () 
   expect(rig.tryEnqueue(keyed('a'))).toEqual(duplicate);
 });
 
-it('a job that was redriven takes no key, also when it was moved', () => {
+it('a redriven job does not hold its key, even after compaction moved it', () => {
   const rig = new EngineHarness({ segmentBytes: 64 * 1024 });
   const [id] = rig.enqueue(keyed('a'));
   rig.fail(rig.claim(), 'dead');

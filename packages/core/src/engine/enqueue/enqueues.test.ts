@@ -8,7 +8,7 @@ setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
 describe('enqueue', () => {
-  it('answers when the records are durable, and not before', () => {
+  it('completes only when the records are durable', () => {
     const rig = new EngineHarness();
     const answer = rig.startEnqueue({ payload: '"a"' }, { payload: '"b"', delayMs: 5000 });
     expect(answer.called).toBe(0);
@@ -18,7 +18,7 @@ describe('enqueue', () => {
     expect(answer).toMatchObject({ called: 1, error: undefined, value: { scheduled: new Uint8Array([0, 1]) } });
   });
 
-  it('lets nobody see or claim a job before it is durable', () => {
+  it('hides a job from queries and claims until it is durable', () => {
     const rig = new EngineHarness();
     rig.startEnqueue({});
     rig.engine.endTurn();
@@ -31,7 +31,7 @@ describe('enqueue', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('loses a job whose write the machine did not keep, and keeps an answered one', () => {
+  it('keeps a confirmed job through a crash during a later enqueue', () => {
     const rig = new EngineHarness({ seed: 3 });
     const [kept] = rig.enqueue({});
     rig.startEnqueue({});
@@ -40,7 +40,7 @@ describe('enqueue', () => {
     expect(rig.state(kept!)).toBe('ready');
   });
 
-  it('keeps all jobs of a call or none, wherever the machine ends', () => {
+  it('keeps all jobs of a call or none after a crash', () => {
     const kept = new Set<number>();
     for (let seed = 0; seed < 60; seed++) {
       const rig = new EngineHarness({ seed });
@@ -52,7 +52,7 @@ describe('enqueue', () => {
     expect(kept).toEqual(new Set([0, 3]));
   });
 
-  it('makes enqueues wait in order when too much is before the disk', () => {
+  it('holds enqueues back, in order, when too much data is unsynced', () => {
     const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const payload = 'x'.repeat(1024 * 1024);
     const jobs = Array.from({ length: 12 }, () => ({ payload }));
@@ -64,16 +64,16 @@ describe('enqueue', () => {
     expect(answers.map(({ value }) => value?.firstId)).toEqual([1, 13, 25, 37, 49]);
   });
 
-  it('keeps nothing of calls that were answered, also where others wait for the disk at any time', async () => {
+  it('does not retain completed calls while others are always waiting for a sync', async () => {
     const rig = new EngineHarness();
     rig.enqueue({});
-    // While a job is leased, every sync is done beside the engine.
+    // While a job is leased, all syncs are asynchronous.
     rig.claim();
     const answers: WeakRef<object>[] = [];
     for (let turn = 0; turn < 100; turn++) {
       answers.push(new WeakRef(rig.startEnqueue({})));
       rig.engine.endTurn();
-      // Ends the sync of the turn before: this turn's enqueue waits for the next one.
+      // Finishes the previous turn's sync. This turn's enqueue waits for the next one.
       if (turn > 0) rig.files.finishSyncs();
     }
     await nextTurn();
@@ -81,7 +81,7 @@ describe('enqueue', () => {
     expect(answers.filter((answer) => answer.deref() !== undefined).length).toBeLessThan(10);
   });
 
-  it('takes a time that has passed as now', () => {
+  it('treats a start time in the past as now', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ runAtMs: 5 });
     expect(rig.job(id!)).toMatchObject({ state: 'ready', runAtMs: rig.clock.now() });

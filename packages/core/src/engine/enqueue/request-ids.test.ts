@@ -13,7 +13,7 @@ function start(rig: EngineHarness, id: string, payload = '{}', fingerprint = FIN
 }
 
 describe('a repeated request', () => {
-  it('is answered when the first one is durable, and not before', () => {
+  it('completes only when the original is durable', () => {
     const rig = new EngineHarness();
     const first = start(rig, 'one');
     rig.engine.endTurn();
@@ -28,7 +28,7 @@ describe('a repeated request', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('is a new one where the machine did not keep the first', () => {
+  it('is treated as new if a crash lost the original', () => {
     const rig = new EngineHarness({ seed: 3 });
     start(rig, 'one');
     rig.engine.endTurn();
@@ -39,7 +39,7 @@ describe('a repeated request', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('is refused with other jobs, also while the first is on its way', () => {
+  it('is rejected if its jobs differ, even while the original is pending', () => {
     const rig = new EngineHarness();
     start(rig, 'one');
     const other = start(rig, 'one', '{}', 'cd'.repeat(16));
@@ -49,7 +49,7 @@ describe('a repeated request', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('waits behind what waits for the disk', () => {
+  it('waits behind enqueues that are held back', () => {
     const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const payload = 'x'.repeat(1024 * 1024);
     for (let call = 0; call < 3; call++) rig.startEnqueue(...Array.from({ length: 12 }, () => ({ payload })));
@@ -61,7 +61,7 @@ describe('a repeated request', () => {
     expect(second.value).toEqual(first.value);
   });
 
-  it('is known when every segment that knew it was retired', () => {
+  it('is recognised after all of its original segments were retired', () => {
     const rig = new EngineHarness({ segmentBytes: 64 * 1024, completedKept: 0 });
     const firsts = Array.from({ length: 1200 }, (_, index) => start(rig, `request ${index}`));
     rig.settle();

@@ -5,8 +5,8 @@ import { JobColumns } from '../../state/jobs/job-columns.js';
 import { ShapeTable } from '../../state/jobs/shape-table.js';
 import { ShapeCache } from './shape-cache.js';
 
-describe('Shapes', () => {
-  it('hands out one object for a shape and a priority', () => {
+describe('ShapeCache', () => {
+  it('returns one object per shape and priority', () => {
     const table = new ShapeTable(new JobColumns(), retainLast(0));
     const shapes = new ShapeCache(table);
     const [one, two] = [shapes.intern(SHAPE), shapes.intern({ ...SHAPE, name: 'two' })];
@@ -16,7 +16,7 @@ describe('Shapes', () => {
     expect(given[3]).toEqual({ ...SHAPE, name: 'two', priority: 2 });
   });
 
-  it('knows a shape anew that the table has forgotten', () => {
+  it('interns a shape again after the table has dropped it', () => {
     const table = new ShapeTable(new JobColumns(), retainLast(0));
     const shapes = new ShapeCache(table);
     const early = { ...SHAPE, name: 'early' };
@@ -29,7 +29,7 @@ describe('Shapes', () => {
     expect(shapes.give(again, 0)).toEqual(early);
   });
 
-  it('runs more kinds of jobs in one call than shapes are remembered', () => {
+  it('handles more distinct shapes in one call than the cache holds', () => {
     const rig = new EngineHarness({ completedKept: 0 });
     const shapes = Array.from({ length: 3000 }, (_, number) => ({ ...SHAPE, name: `n${number}` }));
     for (let round = 0; round < 2; round++) {

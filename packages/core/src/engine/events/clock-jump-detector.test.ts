@@ -2,7 +2,7 @@ import { VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { ClockJumpDetector } from './clock-jump-detector.js';
 
-it('takes neither a stall nor small corrections for a jump', () => {
+it('does not report stalls or small corrections as jumps', () => {
   const clock = new VirtualClock();
   const watch = new ClockJumpDetector(clock);
   const looks = [watch.look()];
@@ -15,7 +15,7 @@ it('takes neither a stall nor small corrections for a jump', () => {
   expect(looks).toEqual([0, 0, 0, 0, 0]);
 });
 
-it('takes no stop of its thread in the middle of a look for a jump', () => {
+it('does not report a jump when the thread is suspended during a check', () => {
   const clock = new StoppedClock();
   const watch = new ClockJumpDetector(clock);
   watch.look();

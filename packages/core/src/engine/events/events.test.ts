@@ -10,13 +10,13 @@ function pull(rig: EngineHarness, request: Partial<EngineEvents> = {}) {
   return { answer, pending };
 }
 
-/** The place of now. */
+/** Returns the current cursor. */
 function cursor(rig: EngineHarness): string {
   return resultOf(pull(rig, { waitMs: 0 }).answer).cursor;
 }
 
-describe('events of an engine', () => {
-  it('come many with one answer', () => {
+describe('engine events', () => {
+  it('are delivered in batches', () => {
     const rig = new EngineHarness();
     const after = cursor(rig);
     rig.enqueue({}, {}, {});
@@ -31,7 +31,7 @@ describe('events of an engine', () => {
     ]);
   });
 
-  it('wait for the first one, and end without one in their time', () => {
+  it('are awaited until the first arrives or the poll times out', () => {
     const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.advance(1000);
@@ -46,7 +46,7 @@ describe('events of an engine', () => {
     expect(resultOf(later.answer).events).toEqual([]);
   });
 
-  it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('tell once that the wall clock was set by %i ms', (byMs) => {
+  it.each([3_600_000, -3_600_000, 10 * 365 * 86_400_000])('report once that the wall clock jumped by %i ms', (byMs) => {
     const rig = new EngineHarness();
     const { answer } = pull(rig);
     rig.clock.setWall(byMs);
@@ -58,7 +58,7 @@ describe('events of an engine', () => {
     expect(resultOf(later.answer).events).toEqual([]);
   });
 
-  it.each(['worked', 'rested'])('tell no new listener of a clock that was set before, in a store that %s', (did) => {
+  it.each(['worked', 'rested'])('do not report an earlier clock jump to a new listener, in a store that %s', (did) => {
     const rig = new EngineHarness();
     cursor(rig);
     rig.advance(61_000);
@@ -69,7 +69,7 @@ describe('events of an engine', () => {
     expect(resultOf(answer).events).toEqual([]);
   });
 
-  it('tell who comes back of a clock that was set meanwhile', () => {
+  it('report a clock jump to a returning listener', () => {
     const rig = new EngineHarness();
     const after = cursor(rig);
     rig.advance(1000);
@@ -77,7 +77,7 @@ describe('events of an engine', () => {
     expect(resultOf(pull(rig, { after }).answer).events).toMatchObject([{ kind: 'clockJumped', byMs: 3_600_000 }]);
   });
 
-  it('are remembered for a minute for who comes back, and not for ever', () => {
+  it('are kept for a minute for a returning listener', () => {
     const rig = new EngineHarness();
     const after = cursor(rig);
     rig.advance(59_000);
@@ -91,7 +91,7 @@ describe('events of an engine', () => {
     expect(late.events.map(({ kind }) => kind)).toEqual(['gap']);
   });
 
-  it('of another run of the store are a gap', () => {
+  it('report a gap for a cursor from before a reopen', () => {
     const rig = new EngineHarness();
     const after = cursor(rig);
     rig.reopen('killed');
@@ -107,7 +107,7 @@ describe('events of an engine', () => {
     expect(resultOf(answer).events).toEqual([]);
   });
 
-  it('are none where a pull is cancelled, which is answered at once: its call would be kept for ever', () => {
+  it('are empty for a cancelled poll, which completes immediately', () => {
     const rig = new EngineHarness();
     const { answer, pending } = pull(rig);
     pending.cancel();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../test/model/engine-harness.js';
 
 describe('claim', () => {
-  it('hands out payload, shape and token, and writes the attempt before it answers', () => {
+  it('returns payload, shape and token after writing the attempt', () => {
     const rig = new EngineHarness();
     const shape = { ...SHAPE, priority: 7, maxAttempts: null };
     const bytes = new Uint8Array([1, 2, 3]);
@@ -22,7 +22,7 @@ describe('claim', () => {
     expect(rig.job(text!)).toMatchObject({ state: 'scheduled', attempts: 1, lastError: { class: 'ProcessEnded' } });
   });
 
-  it('goes by priority, then by the time a job could first start, then by enqueue, over all lanes', () => {
+  it('orders jobs across lanes by priority, then earliest start time, then enqueue order', () => {
     const rig = new EngineHarness();
     const low = { ...SHAPE, priority: 9 };
     const other = { ...SHAPE, name: 'other' };
@@ -32,7 +32,7 @@ describe('claim', () => {
     expect(rig.claim().map(({ id }) => id)).toEqual([c, d, b, e, a]);
   });
 
-  it('takes only the asked names and queues', () => {
+  it('takes only the requested names and queues', () => {
     const rig = new EngineHarness();
     const [, b, c] = rig.enqueue(
       { shape: SHAPE },
@@ -52,7 +52,7 @@ describe('claim', () => {
     expect(rig.claim().map(({ id }) => id)).toEqual(ids);
   });
 
-  it('keeps the order of enqueue when the wall clock is set back', () => {
+  it('keeps the enqueue order when the wall clock is set back', () => {
     const rig = new EngineHarness();
     const [first] = rig.enqueue({});
     rig.clock.setWall(-3_600_000);
@@ -60,7 +60,7 @@ describe('claim', () => {
     expect(rig.claim().map(({ id }) => id)).toEqual([first, second]);
   });
 
-  it('hands out at most the payload bytes of one call, but at least one job', () => {
+  it('limits the payload bytes per claim', () => {
     const rig = new EngineHarness({ segmentBytes: 256 * 1024 * 1024 });
     const jobs = Array.from({ length: 12 }, () => ({ payload: 'x'.repeat(1024 * 1024) }));
     rig.enqueue(...jobs);
@@ -81,7 +81,7 @@ describe('a waiting claim', () => {
     expect(answer.called).toBe(1);
   });
 
-  it('ends empty when its time is over', () => {
+  it('returns no jobs when it times out', () => {
     const rig = new EngineHarness();
     const { answer } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
@@ -91,7 +91,7 @@ describe('a waiting claim', () => {
     expect(answer).toMatchObject({ called: 1, value: [] });
   });
 
-  it('ends at its time although the timer was set for something later', () => {
+  it('times out on time when the timer was set for something later', () => {
     const rig = new EngineHarness();
     rig.enqueue({ delayMs: 3_600_000 });
     rig.advance(200);
@@ -124,7 +124,7 @@ describe('a waiting claim', () => {
     woken(() => rig.act('redrive', { ids: [rig.text(expired.id)] }));
   });
 
-  it('is served in order of the calls', () => {
+  it('is served in call order', () => {
     const rig = new EngineHarness();
     const answers = [1, 2, 3].map(() => rig.startClaim({ waitMs: 1000, limit: 1 }).answer);
     rig.settle();
@@ -132,7 +132,7 @@ describe('a waiting claim', () => {
     expect(answers.map(({ value }) => value?.[0]?.id)).toEqual([...ids, undefined]);
   });
 
-  it('comes before a claim that is made when a job is handed back', () => {
+  it('takes a released job before a new claim does', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const [job] = rig.claim();
@@ -145,7 +145,7 @@ describe('a waiting claim', () => {
     expect(late.answer.value).toEqual([]);
   });
 
-  it('gets nothing after it was cancelled, and a cancelled one keeps nothing', () => {
+  it('leases nothing after it is cancelled, and releases what it had leased', () => {
     const rig = new EngineHarness();
     const { answer, pending } = rig.startClaim({ waitMs: 1000 });
     rig.settle();
@@ -161,7 +161,7 @@ describe('a waiting claim', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('passes by jobs of other names', () => {
+  it('ignores jobs with other names', () => {
     const rig = new EngineHarness();
     const picky = rig.startClaim({ waitMs: 1000, names: ['b'] });
     const any = rig.startClaim({ waitMs: 1000 });

@@ -4,7 +4,7 @@ import { parseToken } from '../../identity.js';
 import { EXPIRE_SLICE_LEASES } from './lease-expiry.js';
 
 describe('leases', () => {
-  it('expire by a timer with no claim around, and are told with worker and lateness', () => {
+  it('expire on a timer, and are reported with worker and lateness', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.claim({ leaseMs: 1000, worker: 'w9' });
@@ -20,7 +20,7 @@ describe('leases', () => {
     expect(rig.engine.metrics().totals).toMatchObject({ leaseExpiries: 1, failed: 1 });
   });
 
-  it('stand while nobody answers for the application, which is asked once a second', () => {
+  it('do not expire while the application is unresponsive, which is pinged once a second', () => {
     const rig = new EngineHarness({ alive: false });
     const [id] = rig.enqueue({});
     const [job] = rig.claim({ leaseMs: 1000 });
@@ -38,7 +38,7 @@ describe('leases', () => {
     expect(rig.leasesDue).toBe(7);
   });
 
-  it('stand where they ran out after the question: their extension may lie behind its answer', () => {
+  it('do not expire if they became overdue after the ping, since an extension may follow the pong', () => {
     const rig = new EngineHarness({ alive: false });
     const [first, second, third] = rig.enqueue({}, {}, {});
     rig.claim({ limit: 1, leaseMs: 1000 });
@@ -55,7 +55,7 @@ describe('leases', () => {
     expect([first, second, third].map((id) => rig.state(id!))).toEqual(['scheduled', 'leased', 'scheduled']);
   });
 
-  it('end some at a time where very many are over, and an extension that comes meanwhile still counts', () => {
+  it('expire in batches when many are overdue, and can be extended in between', () => {
     const rig = new EngineHarness({ alive: false });
     const count = 2 * EXPIRE_SLICE_LEASES + 10;
     rig.enqueue(...Array.from({ length: count }, () => ({})));
@@ -73,7 +73,7 @@ describe('leases', () => {
     expect(rig.leasesDue).toBe(2);
   });
 
-  it('last as long as their last extension says, whatever the wall clock does', () => {
+  it('follow their last extension regardless of the wall clock', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim({ leaseMs: 1000 });
@@ -89,7 +89,7 @@ describe('leases', () => {
     expect(rig.engine.leases(10)).toEqual([]);
   });
 
-  it('end with the process, are counted, and lead to dead after the last attempt', () => {
+  it('count as failed attempts after a kill, until the job is dead', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ shape: { ...SHAPE, maxAttempts: 3 } });
     for (let attempt = 1; attempt <= 3; attempt++) {

@@ -15,7 +15,7 @@ function leased(rig: EngineHarness) {
 }
 
 describe('notes', () => {
-  it('cost a job that has none nothing, and go with their lease', () => {
+  it('belong to one lease and end with it', () => {
     const rig = new EngineHarness();
     const one = leased(rig);
     const other = leased(rig);
@@ -28,7 +28,7 @@ describe('notes', () => {
     expect(rig.job(other.id)?.progress).toBeUndefined();
   });
 
-  it('are one step on the way back through the history, however many there are', () => {
+  it('count as one step in the history chain, however many there are', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const [first] = rig.claim();
@@ -46,7 +46,7 @@ describe('notes', () => {
     expect(rig.engine.browse({}, { limit: 1 }).rows[0]?.attempts).toBe(1);
   });
 
-  it('show the last error of a job whose later attempt told very much', () => {
+  it('do not hide the last error when a later attempt logs many lines', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const [first] = rig.claim();
@@ -58,7 +58,7 @@ describe('notes', () => {
     expect(rig.engine.browse({}, { limit: 1 }).rows[0]?.lastError?.message).toBe('the first');
   });
 
-  it('of a job that is moved while it runs go on where they were', () => {
+  it('are preserved when compaction moves a running job', () => {
     const rig = new EngineHarness({ segmentBytes: 300, compactionStepJobs: 1 });
     const ref = leased(rig);
     for (let step = 0; step < 30; step++) {
@@ -77,14 +77,14 @@ describe('notes', () => {
     expect(whole()).toMatchObject({ ...wanted, outcome: 'processEnded' });
   });
 
-  it('are refused while the disk has no room, and the lease lives on', () => {
+  it('are rejected on a full disk without ending the lease', () => {
     const rig = new EngineHarness({ reserveBytes: 64 * 1024 });
     rig.disk.capacityBytes = 1024 * 1024;
     rig.advance(100);
     const ref = leased(rig);
     rig.disk.capacityBytes -= rig.disk.freeBytes!;
     rig.advance(2000);
-    expect(() => rig.note({ ...ref, note: lines('no room') })).toThrow(StoreFullError);
+    expect(() => rig.note({ ...ref, note: lines('no space') })).toThrow(StoreFullError);
     expect(rig.ack(ref)).toEqual(['ok']);
     expect(rig.job(ref.id)?.attemptLog[0]?.lines).toBeUndefined();
   });

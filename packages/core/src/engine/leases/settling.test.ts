@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { captureIn, EngineHarness, newCapture, SHAPE } from '../../../test/model/engine-harness.js';
 
 describe('settling', () => {
-  it('acks once, says ok to the same ack again, and refuses every other token', () => {
+  it('accepts a repeated ack and rejects every other token', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim();
@@ -23,7 +23,7 @@ describe('settling', () => {
     expect(rig.ack(job!)).toEqual(['ok']);
   });
 
-  it('refuses the token of a lease that was followed by another', () => {
+  it('rejects the token of a superseded lease', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     const [old] = rig.claim();
@@ -34,7 +34,7 @@ describe('settling', () => {
     expect(rig.ack(live!)).toEqual(['ok']);
   });
 
-  it('runs a job again whose ack did not reach the disk, and refuses the late ack', () => {
+  it('reruns a job whose ack was lost in a crash, and rejects the late ack', () => {
     const rig = new EngineHarness({ seed: 5 });
     const [id] = rig.enqueue({});
     rig.advance(200);
@@ -58,7 +58,7 @@ describe('settling', () => {
     expect(rig.state(id!)).toBe('completed');
   });
 
-  it('answers an ack when it is written, and as unknown when that failed', () => {
+  it('completes an ack when it is written, with an unknown outcome if the write fails', () => {
     const rig = new EngineHarness();
     rig.enqueue({}, {});
     const [first, second] = rig.claim();
@@ -74,7 +74,7 @@ describe('settling', () => {
     expect(lost).toMatchObject({ called: 1, error: { code: 'STORE_FAILED', outcome: 'unknown' }, value: undefined });
   });
 
-  it('makes an ack durable within 50 ms although nobody waits for it', () => {
+  it('makes an ack durable within 50 ms even though no call waits for it', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const [job] = rig.claim();
@@ -84,7 +84,7 @@ describe('settling', () => {
     expect(rig.state(id!)).toBe('completed');
   });
 
-  it('retries with the backoff and is dead after the last attempt', () => {
+  it('retries with backoff and marks the job dead after the last attempt', () => {
     const rig = new EngineHarness();
     const shape = {
       ...SHAPE,
@@ -122,7 +122,7 @@ describe('settling', () => {
     expect(delays[50]).toBeLessThan(650);
   });
 
-  it('is dead at once when the handler says so, and cuts over-long error texts between characters', () => {
+  it('marks a job dead on request, and truncates long error texts at a character boundary', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     const error = { class: 'é'.repeat(200), message: `${'é'.repeat(5000)}`, stack: 's'.repeat(9000) };
@@ -134,7 +134,7 @@ describe('settling', () => {
     expect(attempt?.error?.stack).toBe('s'.repeat(8192));
   });
 
-  it('does not count a released attempt, and waits with a delay', () => {
+  it('does not count a released attempt, and applies the release delay', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.release({ ...rig.claim()[0]!, delayMs: 700 });

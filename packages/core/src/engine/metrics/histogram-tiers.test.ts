@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { HistogramTiers } from './histogram-tiers.js';
 
 describe('HistogramTiers', () => {
-  it('say the same in every step', () => {
+  it('gives the same totals at every resolution', () => {
     const tiers = new HistogramTiers();
     const start = 1_700_000_040_000;
     for (let ms = 0; ms < 90_000; ms += 37) tiers.record(start + ms, (ms * 7919) % 100_000);
@@ -17,7 +17,7 @@ describe('HistogramTiers', () => {
     expect(mergedHistogram(seconds!.slice(0, 10))).toEqual(mergedHistogram([tens![0]!]));
   });
 
-  it('show the second that is open in every step, and count it once', () => {
+  it('includes the current second once at every resolution', () => {
     const tiers = new HistogramTiers();
     for (const stepMs of [60_000, 1000, 10_000, 60_000]) {
       tiers.record(5000, 7);
@@ -27,7 +27,7 @@ describe('HistogramTiers', () => {
     expect(tiers.read(60_000, 6500)).toEqual([{ atMs: 0, count: 4, sum: 28, max: 7, buckets: [[7, 4]] }]);
   });
 
-  it('forget what is old, leave out steps without values, and follow a clock that is set back', () => {
+  it('drops old steps, omits empty ones, and handles a clock that is set back', () => {
     const tiers = new HistogramTiers();
     tiers.record(1000, 1);
     tiers.record(3000, 1);

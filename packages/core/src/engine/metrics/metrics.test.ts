@@ -7,7 +7,7 @@ import { Metrics } from './metrics.js';
 const START_MS = 1_700_000_000_000;
 
 describe('Metrics', () => {
-  it('has a point for each ten seconds in which something happened, and none for the others', () => {
+  it('has a point only for the ten-second steps with activity', () => {
     const metrics = new Metrics();
     for (let ms = 1; ms <= 100; ms++) metrics.synced(START_MS, ms);
     metrics.committed(START_MS, 10, 1000);
@@ -26,7 +26,7 @@ describe('Metrics', () => {
     expect(totals).toMatchObject({ commits: 2, bytesWritten: 4000 });
   });
 
-  it('shows the step that is under way, without ending it', () => {
+  it('includes the current step without closing it', () => {
     const metrics = new Metrics();
     metrics.synced(START_MS, 2);
     expect(metrics.read(START_MS + 1).syncLatency).toHaveLength(1);
@@ -34,7 +34,7 @@ describe('Metrics', () => {
     expect(metrics.read(START_MS + 3).syncLatency).toMatchObject([{ count: 2 }]);
   });
 
-  it('keeps an hour, and drops points of the future after the clock was set back', () => {
+  it('keeps an hour, and drops future points after the clock was set back', () => {
     const metrics = new Metrics();
     for (let step = 0; step < 400; step++) metrics.synced(START_MS + step * 10_000, 1);
     const { syncLatency } = metrics.read(START_MS + 399 * 10_000);
@@ -51,8 +51,8 @@ describe('Metrics', () => {
   });
 });
 
-describe('the histograms of an engine', () => {
-  it('say how long jobs waited and ran, and claims and enqueues waited', () => {
+describe('engine metrics', () => {
+  it('record the durations of waits, runs, claims and enqueues', () => {
     const rig = new EngineHarness();
     const read = (name: HistogramName) => rig.engine.histograms({ name, stepMs: 60_000 }).points;
     const waiting = rig.startClaim({ queues: ['mail'], waitMs: 60_000 });
@@ -76,7 +76,7 @@ describe('the histograms of an engine', () => {
     expect(mergedHistogram(read('commitRecords')).count).toBe(commits);
   });
 
-  it('are joined by counts of expired leases, by queue and worker', () => {
+  it('count expired leases by queue and worker', () => {
     const rig = new EngineHarness();
     rig.enqueue({}, {}, {});
     rig.claim({ limit: 2, leaseMs: 100, worker: 'one' });

@@ -23,7 +23,7 @@ function columnOf(payloads: readonly Payload[]) {
   return inColumns(payloads.map((payload) => ({ shape: SHAPE, payload }))).payloads;
 }
 
-/** As a record gets it, between bytes of others. */
+/** Copies a payload into the middle of a buffer and checks that the surrounding bytes are untouched. */
 function copied(encoded: EncodedPayloads, index: number): Buffer {
   const length = encoded.bytesOf(index);
   const buffer = new Uint8Array(length + 10).fill(7);
@@ -33,7 +33,7 @@ function copied(encoded: EncodedPayloads, index: number): Buffer {
 }
 
 describe('the payloads of a call', () => {
-  it('are encoded together as each of them alone, call after call', () => {
+  it('encode the same together as individually, across calls', () => {
     const encoded = new EncodedPayloads();
     fc.assert(
       fc.property(anyCall, (payloads) => {
@@ -45,7 +45,7 @@ describe('the payloads of a call', () => {
     );
   });
 
-  it('may be many and large, and small ones again', () => {
+  it('can be many, then large, then small again', () => {
     const encoded = new EncodedPayloads();
     for (const payloads of [new Array(5000).fill('ä'), ['b'.repeat(9 * 1024 * 1024)], ['c', 'd']]) {
       encoded.encode(columnOf(payloads));

@@ -20,7 +20,7 @@ import { extrasIn, Payloads, payloadIn } from './payloads.js';
 const BACKOFF = { kind: 'fixed' as const, baseMs: 1, maxMs: 1, jitter: 'none' as const };
 const SHAPE = { queue: 'q', name: 'n', priority: 0, maxAttempts: 5, backoff: BACKOFF };
 
-/** A table, a log that is a list of bodies, and the payloads over both. */
+/** `Payloads` over a job table and an in-memory list of records. */
 class PayloadHarness {
   readonly table = new JobTable(retainLast(10));
   readonly slots = new Map<number, number>();
@@ -43,7 +43,7 @@ class PayloadHarness {
     this.#call([id], [payload], extras);
   }
 
-  /** The jobs of one call, under the next ids. */
+  /** Adds the jobs of one call, with consecutive ids. */
   addAll(payloads: readonly (string | Uint8Array)[]): (readonly [number, string | Uint8Array])[] {
     const ids = payloads.map((_, index) => this.table.nextId + index);
     this.#call(ids, payloads);
@@ -76,7 +76,7 @@ class PayloadHarness {
     this.slots.set(id, this.table.enqueue(fields, shape, this.#bodies.length, buffer.length));
   }
 
-  /** The payload, and whether it came from memory. */
+  /** Returns the payload and where it was read from. */
   get(id: number): [string | Uint8Array, 'memory' | 'disk'] {
     const before = this.reads;
     const payload = this.payloads.of(this.slots.get(id)!);
@@ -84,7 +84,7 @@ class PayloadHarness {
   }
 }
 
-/** Of how many ids the places are known. */
+/** The size of the cache's index. */
 const IDS = 2 ** 17;
 
 const anyPayload = fc.oneof(
@@ -94,7 +94,7 @@ const anyPayload = fc.oneof(
 );
 
 describe('Payloads', () => {
-  it('keeps the youngest in memory up to a number of bytes and reads the others from the log', () => {
+  it('caches the newest payloads up to a byte limit and reads the others from the log', () => {
     const rig = new PayloadHarness(10 * 6);
     for (let id = 1; id <= 25; id++) rig.add(id, `"${1000 + id}"`);
     expect(rig.get(15)).toEqual(['"1015"', 'disk']);
@@ -102,7 +102,7 @@ describe('Payloads', () => {
     expect(rig.get(25)).toEqual(['"1025"', 'memory']);
   });
 
-  it('gives each job its own, of any kind and length, however often the memory was written over', () => {
+  it('returns the right payload of any kind and length, however often the cache wraps', () => {
     fc.assert(
       fc.property(fc.array(fc.array(anyPayload, { minLength: 1, maxLength: 5 }), { minLength: 40 }), (calls) => {
         const rig = new PayloadHarness(200);
@@ -113,7 +113,7 @@ describe('Payloads', () => {
     );
   });
 
-  it('keeps one that is large beside the memory for all on the disk alone', () => {
+  it('does not cache a payload that is large relative to the cache', () => {
     const rig = new PayloadHarness(400);
     rig.add(1, '"small"');
     rig.add(2, 'x'.repeat(101));
@@ -121,7 +121,7 @@ describe('Payloads', () => {
     expect([1, 2, 3].map((id) => rig.get(id)[1])).toEqual(['memory', 'disk', 'memory']);
   });
 
-  it('knows the places of a number of jobs, whatever their payloads', () => {
+  it('caches a limited number of jobs regardless of their size', () => {
     const rig = new PayloadHarness(1000);
     rig.add(1, 'old');
     rig.add(2, 'young');
@@ -133,7 +133,7 @@ describe('Payloads', () => {
     ]);
   });
 
-  it('forgets that of a job which has another one now', () => {
+  it('evicts the payload of a replaced job', () => {
     const rig = new PayloadHarness(1000);
     rig.add(1, 'old');
     rig.payloads.forget(1);
@@ -141,14 +141,14 @@ describe('Payloads', () => {
     expect(rig.get(1)).toEqual(['old', 'disk']);
   });
 
-  it('grows with its jobs before it gives anything up', () => {
+  it('grows before it evicts anything', () => {
     const rig = new PayloadHarness(16 * 1024 * 1024);
     const payloads = Array.from({ length: 5000 }, (_, index) => `"${'x'.repeat(index % 50)}${index}"`);
     const jobs = [...rig.addAll(payloads.slice(0, 2500)), ...rig.addAll(payloads.slice(2500))];
     for (const [id, payload] of jobs) expect(rig.get(id)).toEqual([payload, 'memory']);
   });
 
-  it('keeps what few jobs carry beside theirs', () => {
+  it('caches extras with their payload', () => {
     const rig = new PayloadHarness(1000);
     rig.add(1, 'a');
     rig.add(2, 'b', { timeoutMs: 7 });
@@ -159,7 +159,7 @@ describe('Payloads', () => {
     expect([1, 3, IDS + 2].map(extras)).toEqual([undefined, undefined, undefined]);
   });
 
-  it('keeps a copy of bytes', () => {
+  it('returns a copy of binary payloads', () => {
     const rig = new PayloadHarness(1000);
     rig.add(1, new Uint8Array([1, 2]));
     const [bytes] = rig.get(1);
@@ -167,7 +167,7 @@ describe('Payloads', () => {
     expect(rig.get(1)).toEqual([new Uint8Array([1, 2]), 'memory']);
   });
 
-  it('refuses a record that belongs to another job', () => {
+  it('rejects a record that belongs to another job', () => {
     const rig = new PayloadHarness(0);
     rig.add(1, 'a');
     rig.add(2, 'b');
@@ -176,14 +176,14 @@ describe('Payloads', () => {
   });
 });
 
-it('finds the options of a job that went to a queue whose name is longer by just their bytes', () => {
+it('finds the options of a job transferred to a queue whose name is longer by exactly their size', () => {
   const rig = new EngineHarness();
   const [id] = rig.enqueue({ extras: { timeoutMs: 5 } });
   rig.act({ kind: 'transfer', queue: 'mail-urgent' }, rig.ids(id!));
   expect(rig.job(rig.clone(id!)!)?.timeoutMs).toBe(5);
 });
 
-it('clones a plain job whose record is damaged, with another payload', () => {
+it('clones a job without options from a corrupt record if given a new payload', () => {
   const rig = new EngineHarness();
   const [id] = rig.enqueue({ payload: 'to be damaged' });
   rig.reopen('closed');
@@ -192,7 +192,7 @@ it('clones a plain job whose record is damaged, with another payload', () => {
   expect(rig.job(rig.clone(id!, 'mended')!)?.payload).toBe('mended');
 });
 
-it('leaves large headers on the disk, since the bound on bytes does not count them', () => {
+it('does not cache jobs with large headers, which the byte limit does not count', () => {
   const rig = new PayloadHarness(1024);
   rig.add(1, '1', { headers: { trace: 'x'.repeat(100) } });
   rig.add(2, '2', { headers: { trace: 'x'.repeat(8000) } });

@@ -3,7 +3,7 @@ import { retainLast } from '../../../test/model/retain-last.js';
 import { JobTable } from '../../state/jobs/job-table.js';
 import { deadGroupList } from './dead-group-list.js';
 
-it('shows a group with more names than a call takes arguments', () => {
+it('lists a group with more job names than a function accepts arguments', () => {
   const table = new JobTable(retainLast(1));
   const count = 150_000;
   for (let id = 1; id <= count; id++) table.deaths.enter('mail', `n${id}`, { class: 'Error', message: '' }, id, id);

@@ -23,14 +23,14 @@ describe('browse', () => {
     });
   });
 
-  it.each(['', 'x', 'zzzzz-1', '00000-1'])('refuses the cursor %j', (cursor) => {
+  it.each(['', 'x', 'zzzzz-1', '00000-1'])('rejects the cursor %j', (cursor) => {
     const rig = new EngineHarness();
     rig.enqueue({});
     expect(() => rig.engine.browse({}, { limit: 1, cursor })).toThrow(CursorInvalidError);
     expect(() => rig.engine.browse({}, { limit: 1, cursor: rig.text(3) })).toThrow(CursorInvalidError);
   });
 
-  it('shows the first line of the last error on retrying and dead jobs only, also behind a release', () => {
+  it('shows the first line of the last error only for retrying and dead jobs, even after a release', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({});
     rig.fail(rig.claim()[0]!, 'backoff', { class: 'Oops', message: 'first line\nsecond line' });
@@ -42,7 +42,7 @@ describe('browse', () => {
     expect(row()).toMatchObject({ id: rig.text(id!), attempts: 1, lastError: { message: 'first line' } });
   });
 
-  it('shows the last error behind many snoozes', () => {
+  it('shows the last error after many snoozes', () => {
     const rig = new EngineHarness();
     rig.enqueue({});
     rig.fail(rig.claim()[0]!, { retryInMs: 10 });
@@ -57,7 +57,7 @@ describe('browse', () => {
 describe('queues', () => {
   const inQueue = (queue: string) => ({ shape: { ...SHAPE, queue } });
 
-  it('come by name and in parts, also those that came after somebody looked', () => {
+  it('are paged by name, including queues created after an earlier listing', () => {
     const rig = new EngineHarness();
     rig.enqueue(inQueue('d'), inQueue('b'), inQueue('b2'));
     const names = (after?: string, limit?: number) => rig.engine.queues(after, limit).map(({ name }) => name);
@@ -73,7 +73,7 @@ describe('queues', () => {
     ]);
   });
 
-  it('are shown by name, those that there are', () => {
+  it('can be looked up by name, skipping unknown ones', () => {
     const rig = new EngineHarness();
     rig.enqueue(inQueue('b'), inQueue('a'), inQueue('c'));
     const [a, , c] = rig.engine.queues();
@@ -81,7 +81,7 @@ describe('queues', () => {
     expect(rig.engine.namedQueues([])).toEqual([]);
   });
 
-  it('share one throughput while nothing happens in them, so that nothing is computed for them', () => {
+  it('share one throughput series while they are idle', () => {
     const rig = new EngineHarness();
     rig.enqueue(inQueue('idle'), inQueue('rests'), inQueue('works'));
     rig.advance(600_000);
@@ -94,7 +94,7 @@ describe('queues', () => {
 });
 
 describe('job', () => {
-  it('tells the whole history over reopens, oldest first, and where the record is', () => {
+  it('returns the full history across reopens, oldest first, and the record location', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ payload: '{"a":1}' });
     const startMs = rig.clock.now();
@@ -126,7 +126,7 @@ describe('job', () => {
     expect(rig.engine.job('nonsense')).toBeUndefined();
   });
 
-  it('names file and place of a damaged record, and goes on', () => {
+  it('throws for a corrupt record without stopping the engine', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ payload: '"mark me"' });
     rig.reopen('closed');
@@ -138,7 +138,7 @@ describe('job', () => {
 });
 
 describe('queues and storage', () => {
-  it('tell counts, the longest wait and what happened lately, also after a reopen', () => {
+  it('report counts, the longest wait and recent throughput, also after a reopen', () => {
     const rig = new EngineHarness();
     rig.enqueue({ shape: { ...SHAPE, queue: 'b' } });
     rig.enqueue({}, {}, { delayMs: 60_000 });
@@ -166,8 +166,8 @@ describe('queues and storage', () => {
   });
 });
 
-describe('a log that makes no sense', () => {
-  /** Writes one more record into a closed store, as a stranger would. */
+describe('an inconsistent log', () => {
+  /** Appends a record to a closed store, bypassing the engine. */
   function append(kind: number, bodyBytes: number, flags: number, fill: (writer: BodyWriter) => void): EngineHarness {
     const rig = new EngineHarness();
     rig.enqueue({});
@@ -197,14 +197,14 @@ describe('a log that makes no sense', () => {
       (writer: BodyWriter) => writer.u64(1).u64(99).u64(1).u64(0).u64(1),
     ],
     ['a record that is too short', RECORD.release, 8, (writer: BodyWriter) => writer.u64(1)],
-  ])('is refused: %s', (_, kind, bodyBytes, fill) => {
+  ])('is rejected: %s', (_, kind, bodyBytes, fill) => {
     const rig = append(kind, bodyBytes, 0, fill);
     const before = rig.disk.contents();
     expect(() => rig.reopen('killed')).toThrow(LogCorruptError);
     expect(rig.disk.contents()).toEqual(before);
   });
 
-  it('is refused when it holds records of an unknown kind, unless they may be skipped', () => {
+  it('is rejected for an unknown record kind, unless the record is marked as skippable', () => {
     expect(() => append(77, 8, 0, (writer) => writer.u64(1)).reopen('killed')).toThrow(LogVersionError);
     const rig = append(77, 8, 1, (writer) => writer.u64(1));
     rig.reopen('killed');

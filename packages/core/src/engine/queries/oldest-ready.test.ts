@@ -21,7 +21,7 @@ const step = fc.record({
 });
 
 describe('oldestReadyAtMs', () => {
-  it('is the time of the ready job that could start first, whatever happened to it', () => {
+  it('is the earliest start time of the ready jobs after any sequence of operations', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.boolean(), (steps, onePriority) => {
         const rig = new EngineHarness();

@@ -18,7 +18,7 @@ import { restoreRemembered } from './restore-remembered.js';
 const SEGMENT = 2 ** 32;
 const BOUNDS = { requests: 4, jobs: 9 };
 
-/** As it is written where it is made. */
+/** A request as the enqueue path first writes it. */
 function request(id: string, jobs: number, scheduled = 0): Request {
   const answer = { firstId: 7, scheduled: new Uint8Array(jobs).fill(scheduled) };
   return { id, fingerprint: 'ab'.repeat(16), atMs: 5, order: 0, answer };
@@ -36,8 +36,8 @@ function tableOf(facts?: SegmentBytes): JobTable {
   return Object.assign(new JobTable(retainLast(0)), { requests: new RequestTable(BOUNDS, facts) });
 }
 
-describe('requests that are read back', () => {
-  it('are those that the live store knew, each where it was written last', () => {
+describe('replayed requests', () => {
+  it('match those of the live store, each at its latest location', () => {
     const anyStep = fc.record({
       jobs: fc.constantFrom(1, 1, 1, 2, 8),
       scheduled: fc.constantFrom(0, 0, 0, 0, 1),
@@ -67,7 +67,7 @@ describe('requests that are read back', () => {
     );
   });
 
-  it('are entered only if they are among the last', () => {
+  it('are indexed only if they are among the most recent', () => {
     const facts = new SegmentBytes();
     const table = tableOf(facts);
     const added = vi.spyOn(facts, 'add');
@@ -76,7 +76,7 @@ describe('requests that are read back', () => {
     expect(added.mock.calls.map(([location]) => location)).toEqual([998, 999, 1000, 1001]);
   });
 
-  it('are left unread only if they could be read, whichever bit of them is another', () => {
+  it('are decoded lazily only if they are valid, whichever bit is flipped', () => {
     const record = recordOf(request('one', 2), SEGMENT);
     expect(isPlainRequest(record)).toBe(true);
     for (let bit = 0; bit < record.buffer.length * 8; bit++) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EngineHarness } from '../../../test/model/engine-harness.js';
 
-describe('a job that nobody starts in time', () => {
+describe('a job that is not started in time', () => {
   it('is cancelled by a timer, with its cause and without an actor', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 5000 });
@@ -21,7 +21,7 @@ describe('a job that nobody starts in time', () => {
     check();
   });
 
-  it('is not handed out, also when the timer is late', () => {
+  it('cannot be claimed even if the timer is late', () => {
     const rig = new EngineHarness();
     const [old, young] = rig.enqueue({ expiresInMs: 5000 }, {});
     rig.clock.stall(5000);
@@ -29,7 +29,7 @@ describe('a job that nobody starts in time', () => {
     expect(rig.state(old!)).toBe('cancelled');
   });
 
-  it('is not handed out after a restart that came too late', () => {
+  it('cannot be claimed after a restart past its expiry', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 5000 });
     rig.clock.stall(5000);
@@ -38,7 +38,7 @@ describe('a job that nobody starts in time', () => {
     expect(rig.job(id!)).toMatchObject({ state: 'cancelled', cancelCause: 'expired' });
   });
 
-  it('is cancelled while it waits for its time, or in a paused queue', () => {
+  it('is cancelled while it is scheduled or its queue is paused', () => {
     const rig = new EngineHarness();
     const [scheduled] = rig.enqueue({ runAtMs: rig.clock.now() + 10_000, expiresInMs: 5000 });
     const [paused] = rig.enqueue({ expiresInMs: 5000 });
@@ -48,7 +48,7 @@ describe('a job that nobody starts in time', () => {
     expect(rig.engine.queues()[0]!.counts).toMatchObject({ scheduled: 0, ready: 0, cancelled: 2 });
   });
 
-  it('follows the wall clock when that is set', () => {
+  it('follows changes of the wall clock', () => {
     const rig = new EngineHarness();
     const [first, second] = rig.enqueue({ expiresInMs: 3_600_000 }, { expiresInMs: 7_200_000 });
     rig.clock.setWall(3_600_000);
@@ -61,7 +61,7 @@ describe('a job that nobody starts in time', () => {
 });
 
 describe('a job that was started in time', () => {
-  it('never expires: not while it runs, retries, is released or redriven', () => {
+  it('does not expire while it runs, retries, is released or is redriven', () => {
     const rig = new EngineHarness();
     const [id] = rig.enqueue({ expiresInMs: 1000 });
     const [job] = rig.claim();
@@ -79,7 +79,7 @@ describe('a job that was started in time', () => {
   });
 });
 
-it('lets a claim see past very many jobs that expired at once', () => {
+it('lets a claim reach a job behind very many that expired at once', () => {
   const rig = new EngineHarness({ completedKept: 10 });
   const many = Array.from({ length: 10_000 }, () => ({ expiresInMs: 1000 }));
   for (let batch = 0; batch < 3; batch++) rig.enqueue(...many);

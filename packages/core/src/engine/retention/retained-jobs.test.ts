@@ -31,8 +31,8 @@ function known(rig: EngineHarness, ids: readonly number[]): number[] {
   return ids.filter((id) => rig.state(id) !== undefined);
 }
 
-describe('jobs that came to their end', () => {
-  it('are forgotten at their age by an idle store, which then sleeps again', () => {
+describe('finished jobs', () => {
+  it('are deleted at their age limit by an idle store, which then sleeps again', () => {
     const rig = rigWith({ completed: { ageMs: 5000 }, dead: { ageMs: 2 * DAY_MS } });
     complete(rig, 2);
     kill(rig, 1);
@@ -49,7 +49,7 @@ describe('jobs that came to their end', () => {
     expect(counts(rig)).toMatchObject({ completed: 0, dead: 0 });
   });
 
-  it('are forgotten a slice at a time, with other calls in between', () => {
+  it('are deleted one slice per turn', () => {
     const rig = rigWith({ dead: { ageMs: 1000 } });
     kill(rig, 3 * FORGET_SLICE_JOBS);
     rig.clock.stall(2000);
@@ -61,7 +61,7 @@ describe('jobs that came to their end', () => {
     expect(sizes).toEqual([2000, 1000, 0, 0]);
   });
 
-  it('are forgotten in the order of their ends also where the clock was set back in between', () => {
+  it('are deleted in the order they ended, even if the clock was set back in between', () => {
     const rig = rigWith({ dead: { ageMs: 1000 } });
     rig.clock.setWall(10 * DAY_MS);
     const future = kill(rig, 2);
@@ -73,24 +73,21 @@ describe('jobs that came to their end', () => {
     expect(known(rig, [...future, ...later])).toEqual([]);
   });
 
-  it.each(['made room', 'was removed'])(
-    'go in their time also when one that %s had ended later by the clock',
-    (how) => {
-      const rig = rigWith({ completed: { ageMs: 1000, count: 3 } });
-      const [later] = complete(rig, 1);
-      rig.clock.setWall(-500);
-      const earlier = complete(rig, 2);
-      rig.clock.setWall(1450);
-      rig.settle();
-      expect(known(rig, [later!, ...earlier])).toHaveLength(3);
-      if (how === 'made room') complete(rig, 1);
-      else rig.act('remove', rig.ids(later!));
-      rig.settle();
-      expect(known(rig, [later!, ...earlier])).toEqual([]);
-    },
-  );
+  it.each(['was evicted', 'was removed'])('are deleted on time after a job with a later timestamp %s', (how) => {
+    const rig = rigWith({ completed: { ageMs: 1000, count: 3 } });
+    const [later] = complete(rig, 1);
+    rig.clock.setWall(-500);
+    const earlier = complete(rig, 2);
+    rig.clock.setWall(1450);
+    rig.settle();
+    expect(known(rig, [later!, ...earlier])).toHaveLength(3);
+    if (how === 'was evicted') complete(rig, 1);
+    else rig.act('remove', rig.ids(later!));
+    rig.settle();
+    expect(known(rig, [later!, ...earlier])).toEqual([]);
+  });
 
-  it.each(WAYS)('stay forgotten when the store is opened with wider bounds (%s)', (how) => {
+  it.each(WAYS)('stay deleted when the store is reopened with longer retention (%s)', (how) => {
     const rig = rigWith({ completed: { ageMs: 1000 }, cancelled: { ageMs: 1000 }, dead: { count: 1 } });
     const gone = [...complete(rig, 2), ...kill(rig, 3).slice(0, 2)];
     const [cancelled] = rig.enqueue({});
@@ -106,7 +103,7 @@ describe('jobs that came to their end', () => {
     expect(counts(rig)).toMatchObject({ completed: 1, dead: 1, cancelled: 0 });
   });
 
-  it.each(WAYS)('are as few as the options say when a store is opened with narrower bounds (%s)', (how) => {
+  it.each(WAYS)('are trimmed when the store is reopened with shorter retention (%s)', (how) => {
     const rig = rigWith({});
     const dead = kill(rig, 5);
     const done = complete(rig, 5);
@@ -121,7 +118,7 @@ describe('jobs that came to their end', () => {
     expect(rig.state(dead[0]!)).toBe('ready');
   });
 
-  it('have bytes that are known also after they were written again', () => {
+  it('keep their size for the byte limit after compaction moved them', () => {
     const retention = { completed: { bytes: 20 } };
     const rig = new EngineHarness({ retention, segmentBytes: 600, compactionStepJobs: 10 });
     const [first] = rig.enqueue({ payload: '1234' });
@@ -144,7 +141,7 @@ describe('jobs that came to their end', () => {
     expect(rig.state(second!)).toBe('completed');
   });
 
-  it('say until when they are kept', () => {
+  it('report until when they are kept', () => {
     const rig = rigWith({ completed: { ageMs: null }, dead: { ageMs: 5000 } });
     const [done] = complete(rig, 1);
     const [dead] = kill(rig, 1);
@@ -155,8 +152,8 @@ describe('jobs that came to their end', () => {
   });
 });
 
-describe('a log that a store with wider bounds wrote', () => {
-  it('is opened with narrower ones though jobs in it were cancelled, removed and written again', () => {
+describe('a log written with longer retention', () => {
+  it('opens with shorter retention after its jobs were cancelled, removed and moved', () => {
     const rig = new EngineHarness({ retention: {}, segmentBytes: 2000, compactionStepJobs: 5 });
     const ids = rig.enqueue(...Array.from({ length: 12 }, () => ({})));
     rig.act('cancel', rig.ids(...ids));
@@ -169,7 +166,7 @@ describe('a log that a store with wider bounds wrote', () => {
     rig.options = { ...rig.options, retention: { cancelled: { count: 1 }, completed: { count: 1 } } };
     rig.reopen('killed');
     rig.settle();
-    // The one that would have been kept was removed; those before it had made room for it.
+    // The one cancelled job that would be retained was removed, and it had already evicted the earlier ones.
     expect(counts(rig)).toMatchObject({ cancelled: 0, completed: 1 });
     expect(known(rig, ids)).toEqual([]);
   });

@@ -8,7 +8,7 @@ const seed = chooseSeed();
 const RACES = Number(process.env.HOLDFAST_RUNS ?? 2000);
 const KEPT = 2;
 
-/** Leased jobs in an old segment, which is emptied while they are settled: which comes first is up to chance. */
+/** Settles leased jobs while compaction empties their segment, in random order. */
 class Race {
   readonly rig: EngineHarness;
   readonly #jobs: readonly ClaimedJob[];
@@ -35,7 +35,7 @@ class Race {
       const [job] = left.splice(random.below(left.length), 1);
       const ticks = random.below(3);
       const look = random.chance(0.8) ? this.#settle(job!) : () => {};
-      // Without an end of the turn in between, what was settled and a MOVE stand in one frame, in this order.
+      // Without an `endTurn` here, the settling record and a later MOVE share one frame.
       if (random.chance(0.4)) rig.engine.endTurn();
       for (let tick = 0; tick < ticks; tick++) rig.advance(1);
       rig.engine.endTurn();
@@ -73,7 +73,7 @@ class Race {
     return () => expect(answer.value).toEqual(['ok']);
   }
 
-  /** Of the acked ones the last are remembered; the others are gone and do not come back. */
+  /** Only the last acked jobs are retained. The others must stay deleted. */
   #check(): void {
     for (const id of this.#acked.slice(0, -KEPT)) this.#wanted.delete(id);
     const found = this.#jobs.map(({ id }) => [id, this.rig.state(id)]);
@@ -81,7 +81,7 @@ class Race {
   }
 }
 
-it(`lets no ack, retry or release be undone by a MOVE (seed ${seed}, ${RACES} stores with five races each)`, {
+it(`never lets a MOVE undo an ack, failure or release (seed ${seed}, ${RACES} stores with five races each)`, {
   timeout: 300_000,
 }, () => {
   let moved = 0;
@@ -89,7 +89,7 @@ it(`lets no ack, retry or release be undone by a MOVE (seed ${seed}, ${RACES} st
     try {
       moved += new Race(seed + race).run();
     } catch (error) {
-      throw new Error(`HOLDFAST_SEED=${seed + race} HOLDFAST_RUNS=1 shows it again`, { cause: error });
+      throw new Error(`Reproduce with HOLDFAST_SEED=${seed + race} HOLDFAST_RUNS=1`, { cause: error });
     }
   }
   expect(moved).toBeGreaterThan(RACES);

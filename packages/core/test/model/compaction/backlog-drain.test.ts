@@ -5,7 +5,7 @@ const SEGMENT_BYTES = 1024 * 1024;
 const BACKLOG_JOBS = 600;
 const PAYLOAD = JSON.stringify('p'.repeat(10_000));
 
-/** Six segments of waiting jobs, and more than that behind them of jobs that are over: compaction is due. */
+/** Six segments of waiting jobs, followed by even more garbage, so that compaction is due. */
 function withBacklog(scheduledBefore = 0, options: HarnessOptions = {}): EngineHarness {
   const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...options });
   for (let job = 0; job < scheduledBefore; job++) rig.enqueue({ payload: PAYLOAD, delayMs: 86_400_000 });
@@ -30,20 +30,20 @@ function expectWithinBound(rig: EngineHarness): void {
   expect(bytes).toBeLessThanOrEqual(2 * live + 2 * SEGMENT_BYTES);
 }
 
-describe('compaction beside workers that drain a backlog', () => {
-  it('leaves the jobs to them', () => {
+describe('compaction while workers drain a backlog', () => {
+  it('leaves the jobs to the workers', () => {
     const rig = withBacklog();
     workOff(rig, BACKLOG_JOBS, 2);
     expect(rig.engine.storage().compaction!.movedJobs).toBeLessThan(BACKLOG_JOBS / 5);
   });
 
-  it('does not leave the jobs to them while the disk is full', () => {
+  it('does not wait for the workers while the disk is full', () => {
     const [roomy, full] = [false, true].map((isFull) => {
       const rig = withBacklog(0, { reserveBytes: 4 * SEGMENT_BYTES });
       rig.disk.capacityBytes = 100 * SEGMENT_BYTES;
       workOff(rig, 30, 2);
       if (isFull) rig.disk.capacityBytes -= rig.disk.freeBytes!;
-      // The store looks at the disk once a second, when a job comes.
+      // The store checks the free space at most once a second, on an enqueue.
       rig.clock.stall(1000);
       rig.startEnqueue({ payload: PAYLOAD });
       workOff(rig, 15, 2);
@@ -56,20 +56,20 @@ describe('compaction beside workers that drain a backlog', () => {
     expect(full).toBeGreaterThan(0);
   });
 
-  it('goes on by itself when they stop', () => {
+  it('resumes when the workers stop', () => {
     const rig = withBacklog();
     workOff(rig, BACKLOG_JOBS / 2, 2);
     for (let ms = 0; ms < 2000; ms++) rig.advance(1);
     expectWithinBound(rig);
   });
 
-  it('empties a segment whose jobs they do not take', () => {
+  it('empties a segment whose jobs the workers do not take', () => {
     const rig = withBacklog(110);
     workOff(rig, (2 * BACKLOG_JOBS) / 3, 2);
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(SEGMENT_BYTES);
   });
 
-  it('does not wait for slow ones', () => {
+  it('does not wait for slow workers', () => {
     const rig = withBacklog();
     workOff(rig, BACKLOG_JOBS / 6, 20);
     expectWithinBound(rig);

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { EngineHarness } from '../engine-harness.js';
 import { allJobs, compact, stage } from './staged-store.js';
 
-/** In records of the history of several jobs. */
+/** Appears in the history records of several jobs. */
 const STACK = 'at sort (parcels.js:12)';
 
 const DAMAGES = [
-  ['the record that holds a job whole', '"next year"'],
-  ['a record of the history of a job', STACK],
+  ["a job's home record", '"next year"'],
+  ["a job's history record", STACK],
 ] as const;
 
 function stoppedBy(rig: EngineHarness) {
@@ -19,7 +19,7 @@ function oldestFile(rig: EngineHarness): string {
   return rig.engine.storage().segments[0]!.file;
 }
 
-/** Each job, or the error that reading it meets. */
+/** Returns each job, or the error that reading it throws. */
 function look(rig: EngineHarness): Map<string, unknown> {
   const { rows } = rig.engine.browse({}, { limit: 200 });
   return new Map(rows.map(({ id }) => [id, tryJob(rig, id)]));
@@ -34,13 +34,13 @@ function tryJob(rig: EngineHarness, id: string): unknown {
   }
 }
 
-/** Where it lies, and what passes by itself, is left out. */
+/** Omits the record location and the lease times, which change on their own. */
 function canonical({ record: _, lease, ...job }: JobDetail): unknown {
   return { ...job, ...(lease === undefined ? {} : { token: lease.token, worker: lease.worker }) };
 }
 
-describe.each(DAMAGES)('damage of %s', (_, text) => {
-  it('is not copied: compaction stops, names file and place, and leaves the file and all other jobs alone', () => {
+describe.each(DAMAGES)('corruption in %s', (_, text) => {
+  it('stops compaction with the file and offset, and leaves the file and other jobs untouched', () => {
     const rig = stage();
     const file = oldestFile(rig);
     rig.damage(text);
@@ -59,7 +59,7 @@ describe.each(DAMAGES)('damage of %s', (_, text) => {
     const jobs = rig.claim();
     expect(jobs.some((job) => job.id === id)).toBe(true);
     expect(rig.ack(...jobs)).toEqual(jobs.map(() => 'ok'));
-    // It does not try again and again.
+    // Compaction must not keep retrying.
     rig.advance(60_000);
     rig.advance(60_000);
     expect(stoppedBy(rig)).toEqual(stopped);
@@ -67,7 +67,7 @@ describe.each(DAMAGES)('damage of %s', (_, text) => {
     expect(rig.clock.timers).toBeLessThanOrEqual(1);
   });
 
-  it('is refused by the next open, which changes nothing', () => {
+  it('makes the next open fail without changing anything', () => {
     const rig = stage();
     rig.damage(text);
     compact(rig);
@@ -76,7 +76,7 @@ describe.each(DAMAGES)('damage of %s', (_, text) => {
     expect(rig.disk.contents()).toEqual(contents);
   });
 
-  it('is over when its job is removed: then the segment goes, and the log is whole again', () => {
+  it('is cleared by removing the job, after which the segment is deleted', () => {
     const rig = stage();
     const file = oldestFile(rig);
     rig.damage(text);
@@ -95,7 +95,7 @@ describe.each(DAMAGES)('damage of %s', (_, text) => {
   });
 });
 
-it('waits where the disk cannot read a segment, and goes on when it can', () => {
+it('pauses compaction on a read error, and resumes when the segment is readable', () => {
   const rig = stage();
   const before = allJobs(rig);
   const file = oldestFile(rig);

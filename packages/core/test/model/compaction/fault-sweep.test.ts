@@ -4,7 +4,7 @@ import { allJobs, compact, stage } from './staged-store.js';
 
 const seed = chooseSeed();
 
-it('changes nothing that can be seen, before and after an open, and frees the disk', () => {
+it('frees disk space without any observable change, before or after a reopen', () => {
   const rig = stage();
   const before = allJobs(rig);
   const { bytes, segments } = rig.engine.storage();
@@ -25,7 +25,7 @@ it('changes nothing that can be seen, before and after an open, and frees the di
   expect(allJobs(rig)).toEqual(allJobs(control));
 });
 
-it(`loses nothing and brings nothing back when it ends at any step, nor when its recovery does (seed ${seed})`, {
+it(`neither loses nor resurrects jobs when compaction or its recovery is interrupted at any step (seed ${seed})`, {
   timeout: 300_000,
 }, () => {
   const control = stage({ seed });
@@ -40,7 +40,7 @@ it(`loses nothing and brings nothing back when it ends at any step, nor when its
     for (const fault of ['end', 'EIO', 'ENOSPC'] as const) {
       for (const how of ['killed', 'crashed'] as const) {
         const rig = stage({ seed });
-        // The same store, another fate.
+        // Vary the random faults while keeping the store the same.
         for (let burnt = 0; burnt < step; burnt++) rig.random.fraction();
         rig.files.plan = { atStep: rig.files.steps + step, fault };
         unlessEnded(rig.files, () => compact(rig));
@@ -61,7 +61,7 @@ it(`loses nothing and brings nothing back when it ends at any step, nor when its
         const what = `step ${step}, ${fault}, ${how}, recovery to ${recoveryStep}`;
         expect(allJobs(rig), what).toEqual(expected);
         rig.reopen('killed');
-        expect(allJobs(rig), `${what}, opened again`).toEqual(expected);
+        expect(allJobs(rig), `${what}, reopened`).toEqual(expected);
         compact(rig);
         expect(allJobs(rig), `${what}, compacted again`).toEqual(expected);
       }
@@ -69,7 +69,7 @@ it(`loses nothing and brings nothing back when it ends at any step, nor when its
   }
 });
 
-/** @returns whether the process lived on */
+/** Returns whether the simulated process survived. */
 function unlessEnded(files: { readonly ended: boolean }, run: () => void): boolean {
   try {
     run();

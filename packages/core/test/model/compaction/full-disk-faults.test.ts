@@ -9,7 +9,7 @@ const seed = chooseSeed();
 const RESERVE_BYTES = 16_000;
 const ROOM_BYTES = 100;
 
-/** The stage, with its reserve. Compaction has not begun. */
+/** The staged store with its reserve, before compaction. */
 function stagedDisk(): SimDisk {
   const rig = stage({ seed, reserveBytes: RESERVE_BYTES, compactionStepJobs: 0 });
   rig.advance(100);
@@ -18,7 +18,7 @@ function stagedDisk(): SimDisk {
   return rig.disk;
 }
 
-/** A store on a copy of the disk, which is full then. */
+/** Opens a store on a copy of the disk, then makes that disk full. */
 function onFullDisk(staged: SimDisk): EngineHarness {
   const disk = staged.copy();
   const options = { segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, reserveBytes: RESERVE_BYTES };
@@ -27,7 +27,7 @@ function onFullDisk(staged: SimDisk): EngineHarness {
   return rig;
 }
 
-/** Opens again, if need be with room that somebody has made meanwhile. @returns whether that was needed */
+/** Reopens the store, adding disk space if the open fails. Returns whether that was needed. */
 function reopenSomehow(rig: EngineHarness, how: 'killed' | 'crashed'): boolean {
   rig.fatal.length = 0;
   try {
@@ -41,7 +41,7 @@ function reopenSomehow(rig: EngineHarness, how: 'killed' | 'crashed'): boolean {
   }
 }
 
-it(`loses nothing and brings nothing back on a full disk when it ends at any step (seed ${seed})`, {
+it(`neither loses nor resurrects jobs when interrupted at any step on a full disk (seed ${seed})`, {
   timeout: 300_000,
 }, () => {
   const staged = stagedDisk();
@@ -50,7 +50,7 @@ it(`loses nothing and brings nothing back on a full disk when it ends at any ste
   const { bytes } = control.engine.storage();
   compact(control);
   const steps = control.files.steps - start;
-  // It went on where the disk was full, and that is what has made room.
+  // Compaction continued on the full disk and freed space.
   expect(control.fatal).toEqual([]);
   expect(control.engine.storage().compaction!.movedJobs).toBeGreaterThan(4);
   expect(control.engine.storage().bytes).toBeLessThan(bytes * 0.7);
@@ -69,7 +69,7 @@ it(`loses nothing and brings nothing back on a full disk when it ends at any ste
       for (const how of fault === 'end' ? (['killed', 'crashed'] as const) : (['killed'] as const)) {
         ends++;
         const rig = onFullDisk(staged);
-        // The same store, another fate.
+        // Vary the random faults while keeping the store the same.
         for (let burnt = 0; burnt < step; burnt++) rig.random.fraction();
         rig.files.plan = { atStep: rig.files.steps + step, fault };
         try {
@@ -91,5 +91,5 @@ it(`loses nothing and brings nothing back on a full disk when it ends at any ste
       }
     }
   }
-  console.log(`${steps} steps of a compaction on a full disk, ${ends} ends; ${helped} opens needed more room`);
+  console.log(`${steps} compaction steps on a full disk, ${ends} interruptions; ${helped} opens needed more space`);
 });

@@ -12,14 +12,14 @@ function many(count: number, queue: string) {
   return Array.from({ length: count }, () => ({ shape: { ...SHAPE, queue }, payload: PAYLOAD }));
 }
 
-/** Live bytes and bytes of all segments, in segments. */
+/** Returns the live and total size of the log, in segments. */
 function sizes(rig: EngineHarness): { readonly live: number; readonly all: number } {
   const { segments, bytes } = rig.engine.storage();
   const live = segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
   return { live: live / SEGMENT_BYTES, all: bytes / SEGMENT_BYTES };
 }
 
-/** A job for next year, and a thousand that are dead, with their errors. */
+/** Starts with one job scheduled for next year and a thousand dead jobs with errors. */
 function startWithOldJobs(): EngineHarness {
   const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
   rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
@@ -30,13 +30,13 @@ function startWithOldJobs(): EngineHarness {
   return rig;
 }
 
-// A segment is full after 40 milliseconds, or 20: as if one of 64 MiB took 1.6 or 3.2 GB a second.
+// A segment fills in 40 or 20 ms, which corresponds to 1.6 or 3.2 GB/s with 64 MiB segments.
 it.each([
   [20, 2000],
   [40, 2000],
   [20, 10_000],
 ])(
-  'keeps the disk under twice the live bytes and two segments at %i jobs a millisecond, behind a backlog of %i',
+  'keeps the log under twice the live bytes plus two segments at %i jobs per ms with a backlog of %i',
   {
     timeout: 60_000,
   },

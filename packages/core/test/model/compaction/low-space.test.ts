@@ -6,7 +6,7 @@ const KIB = 1024;
 const OPTIONS = { segmentBytes: 64 * KIB, reserveBytes: 64 * KIB, completedKept: 0 };
 const LONG_ERROR = { class: 'Error', message: 'm', stack: 's'.repeat(3 * KIB) };
 
-/** Compaction has not begun, and the disk has so much room beside the reserve. */
+/** Builds a store without compaction, then reopens it with this much free space besides the reserve. */
 function withRoom(roomBytes: number, make: (rig: EngineHarness) => void): EngineHarness {
   const rig = new EngineHarness({ ...OPTIONS, compactionStepJobs: 0 });
   make(rig);
@@ -22,8 +22,8 @@ function letCompact(rig: EngineHarness): void {
   for (let step = 0; step < 300; step++) rig.advance(20);
 }
 
-describe('compaction with little room', () => {
-  it.each([40, 100, 160])('stops before histories take the last of %i KiB and the reserve', (roomKib) => {
+describe('compaction with little free space', () => {
+  it.each([40, 100, 160])('stops before job histories use up the last %i KiB and the reserve', (roomKib) => {
     const rig = withRoom(roomKib * KIB, (made) => {
       made.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
       made.fail(made.claim({ limit: 150 }), 'dead', LONG_ERROR);
@@ -32,14 +32,14 @@ describe('compaction with little room', () => {
     });
     letCompact(rig);
     expect(rig.fatal).toEqual([]);
-    expect(rig.engine.storage().compaction!.stoppedBy?.problem).toContain('there is room for');
+    expect(rig.engine.storage().compaction!.stoppedBy?.problem).toContain('the disk has space for only');
     rig.disk.capacityBytes += 1024 * KIB;
     letCompact(rig);
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(400 * KIB);
   });
 
   it.each(['before', 'after'])(
-    'copies no errors that would only fill the disk, of jobs that failed %s the open',
+    'does not copy errors that would only fill the disk, for jobs that failed %s the open',
     (when) => {
       const failAll = (rig: EngineHarness) => {
         rig.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
@@ -58,13 +58,13 @@ describe('compaction with little room', () => {
   );
 
   it.each([
-    { beside: 'many that wait', segmentBytes: 64 * KIB, waiting: 150, failing: 10, rounds: 600 },
-    { beside: 'no others', segmentBytes: 1024 * KIB, waiting: 0, failing: 800, rounds: 150 },
-  ])('keeps up with jobs that fail for ever beside $beside, on a disk as large as is advised', (load) => {
+    { beside: 'many waiting jobs', segmentBytes: 64 * KIB, waiting: 150, failing: 10, rounds: 600 },
+    { beside: 'no other jobs', segmentBytes: 1024 * KIB, waiting: 0, failing: 800, rounds: 150 },
+  ])('keeps up with endlessly failing jobs and $beside, on a disk of the recommended size', (load) => {
     const { segmentBytes, waiting, failing, rounds } = load;
     const rig = new EngineHarness({ ...OPTIONS, segmentBytes });
     const error = { class: 'Error', message: 'm', stack: 's'.repeat(250) };
-    // A history that is kept has fifty of them.
+    // A job's retained history has up to fifty errors.
     const liveBytes = waiting * 8 * KIB + failing * 19 * KIB;
     rig.disk.capacityBytes = 2 * liveBytes + 6 * segmentBytes;
     for (let job = 0; job < waiting; job++) rig.enqueue({ payload: 'p'.repeat(8 * KIB), delayMs: 86_400_000 });
@@ -77,7 +77,7 @@ describe('compaction with little room', () => {
     expect(rig.engine.storage().compaction!.freedBytes).toBeGreaterThan(liveBytes);
   });
 
-  it('copies no results that would only fill the disk', () => {
+  it('does not copy results that would only fill the disk', () => {
     const rig = new EngineHarness({ ...OPTIONS, segmentBytes: 4096 * KIB, completedKept: 1000 });
     rig.enqueue(...Array.from({ length: 100 }, () => ({})));
     rig.ack(...rig.claim().map((lease) => ({ ...lease, result: 'r'.repeat(4 * KIB) })));
@@ -89,7 +89,7 @@ describe('compaction with little room', () => {
     expect(rig.engine.full).toBeUndefined();
   });
 
-  it('copies no log lines that would only fill the disk', () => {
+  it('does not copy log lines that would only fill the disk', () => {
     const rig = withRoom(350 * KIB, (made) => {
       made.enqueue(...Array.from({ length: 100 }, () => ({})));
       const jobs = made.claim();
@@ -102,7 +102,7 @@ describe('compaction with little room', () => {
     expect(rig.engine.full).toBeUndefined();
   });
 
-  it('does not wait for room for more log lines than a job keeps', () => {
+  it('needs space only for the log lines that a job retains', () => {
     const rig = withRoom(350 * KIB, (made) => {
       made.enqueue({});
       const [job] = made.claim();
@@ -115,7 +115,7 @@ describe('compaction with little room', () => {
     expect(rig.engine.storage().compaction!.movedJobs).toBe(1);
   });
 
-  it('asks for no step within the pause after the last one, though its wait for room is over', () => {
+  it('does not schedule a step within the pause after the last one, even when a space check is due', () => {
     const step = vi.spyOn(Compaction.prototype, 'step');
     onTestFinished(() => step.mockRestore());
     const rig = withRoom(40 * KIB, (made) => {
@@ -124,7 +124,7 @@ describe('compaction with little room', () => {
     });
     letCompact(rig);
     const compaction = step.mock.contexts.at(-1) as Compaction;
-    // The timer makes a step whatever it has fired for: here just before the next look for room.
+    // The timer runs a step whatever it fired for. Here that happens just before the next space check.
     rig.clock.stall(compaction.nextMs() - rig.clock.monotonicMs() - 0.5);
     compaction.step();
     rig.clock.stall(0.5);
@@ -132,7 +132,7 @@ describe('compaction with little room', () => {
     expect(compaction.nextMs()).toBeGreaterThan(rig.clock.monotonicMs());
   });
 
-  it('leaves so much of the reserve that jobs are still started', () => {
+  it('leaves enough of the reserve for jobs to be started', () => {
     const rig = withRoom(100 * KIB, (made) => {
       made.enqueue(...Array.from({ length: 150 }, () => ({ payload: '1' })));
       made.fail(made.claim({ limit: 149 }), 'dead', LONG_ERROR);
@@ -144,7 +144,7 @@ describe('compaction with little room', () => {
     expect(rig.claim()).toHaveLength(1);
   });
 
-  it('retires an emptied segment at once where jobs are refused, though the log is in proportion', () => {
+  it('retires an emptied segment immediately when enqueues are rejected, even if the log is within its bound', () => {
     const rig = new EngineHarness(OPTIONS);
     const payload = 'p'.repeat(4 * KIB);
     for (let job = 0; job < 100; job++) rig.enqueue({ payload });
@@ -156,7 +156,7 @@ describe('compaction with little room', () => {
     expect(() => rig.enqueue({ payload })).not.toThrow();
   });
 
-  it('makes room for calls that are refused, though smaller ones would fit', () => {
+  it('frees space for a rejected call, even if smaller ones would fit', () => {
     const payload = 'p'.repeat(4 * KIB);
     const large = { payload: payload.repeat(16) };
     const rig = withRoom(156 * KIB, (made) => {

@@ -9,7 +9,7 @@ const AT_ONCE = 100;
 const FINGERPRINT = 'ab'.repeat(16);
 const DAY_MS = 86_400_000;
 
-/** What the store has to remember beside its jobs, and how it shows that it does. */
+/** A kind of metadata: how to create it, and how to check that the store still has it. */
 interface Facts {
   readonly options?: HarnessOptions;
   make(rig: EngineHarness, names: readonly string[]): void;
@@ -85,7 +85,7 @@ const PAUSES: Facts = {
   },
 };
 
-/** Jobs come and go until all segments of now are gone. */
+/** Runs jobs until all current segments are deleted. */
 function churn(rig: EngineHarness): void {
   const last = rig.engine.storage().segments.at(-1)!.number;
   for (let round = 0; rig.engine.storage().segments[0]!.number <= last; round++) {
@@ -96,12 +96,12 @@ function churn(rig: EngineHarness): void {
   }
 }
 
-/** Time passes, and syncs end on the way. */
+/** Advances the clock in small steps, finishing syncs along the way. */
 function pass(rig: EngineHarness, ms: number): void {
   for (let passed = 0; passed < ms; passed += 50) rig.advance(50);
 }
 
-/** What nobody but the store itself writes in a time. */
+/** Returns the bytes that an otherwise idle store writes in `ms`. */
 function writtenIn(rig: EngineHarness, ms: number): number {
   let written = 0;
   rig.files.wrote = (bytes) => {
@@ -111,13 +111,13 @@ function writtenIn(rig: EngineHarness, ms: number): number {
   return written;
 }
 
-describe('facts beside the jobs', () => {
+describe('metadata records', () => {
   it.each([
     ['requests', REQUESTS],
     ['keys', KEYS],
-    ['forgotten jobs', FORGOTTEN],
+    ['retention watermarks', FORGOTTEN],
     ['pauses', PAUSES],
-  ])('comes to rest, and keeps them, where they are more than a segment holds: %s', { timeout: 60_000 }, (_, facts) => {
+  ])('are preserved, and compaction settles, when they exceed one segment: %s', { timeout: 60_000 }, (_, facts) => {
     const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0, ...facts.options });
     facts.make(rig, NAMES);
     for (let round = 0; round < 2; round++) {
@@ -135,20 +135,23 @@ describe('facts beside the jobs', () => {
     facts.check(rig, NAMES);
   });
 
-  it.each(['open', 'reopened'])('go from an idle store a minute after their windows are over: keys, %s', (how) => {
-    const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
-    const liveBytes = () => rig.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
-    KEYS.make(rig, NAMES);
-    pass(rig, 5000);
-    if (how === 'reopened') rig.reopen('closed');
-    rig.advance(DAY_MS + 50_000);
-    expect(liveBytes()).toBeGreaterThan(2 * SEGMENT_BYTES);
-    pass(rig, 20_000);
-    expect(liveBytes()).toBeLessThan(100);
-    expect(rig.engine.storage().bytes).toBeLessThan(2 * SEGMENT_BYTES);
-  });
+  it.each(['open', 'reopened'])(
+    'of dedupe windows are dropped by an idle store a minute after they expire: %s',
+    (how) => {
+      const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
+      const liveBytes = () => rig.engine.storage().segments.reduce((sum, segment) => sum + segment.liveBytes!, 0);
+      KEYS.make(rig, NAMES);
+      pass(rig, 5000);
+      if (how === 'reopened') rig.reopen('closed');
+      rig.advance(DAY_MS + 50_000);
+      expect(liveBytes()).toBeGreaterThan(2 * SEGMENT_BYTES);
+      pass(rig, 20_000);
+      expect(liveBytes()).toBeLessThan(100);
+      expect(rig.engine.storage().bytes).toBeLessThan(2 * SEGMENT_BYTES);
+    },
+  );
 
-  it('are not written again where there is no room for them', () => {
+  it('are not rewritten while the disk has no space for them', () => {
     const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 0 });
     let freeBytes = 1000;
     rig.files.freeBytes = () => freeBytes;

@@ -7,7 +7,7 @@ const TRANSFER: JobAction = { kind: 'transfer', queue: SHAPE.queue };
 const REPRIORITISE: JobAction = { kind: 'reprioritise', priority: 7 };
 const OTHER = { ...SHAPE, queue: 'other' };
 
-/** Until every segment that there is now is gone. */
+/** Compacts until all current segments are deleted. */
 function moveAll(rig: EngineHarness): void {
   const last = rig.engine.storage().segments.at(-1)!.number;
   for (let round = 0; round < 30; round++) {
@@ -25,8 +25,8 @@ describe.each([
   it.each([
     ['moved', [moveAll]],
     ['moved twice', [moveAll, moveAll]],
-    ['read from their MOVE', [moveAll, (rig: EngineHarness) => rig.reopen('closed')]],
-  ])('takes those that were changed before it and none that was changed after it, when they are %s', (_, steps) => {
+    ['replayed from their MOVE records', [moveAll, (rig: EngineHarness) => rig.reopen('closed')]],
+  ])('includes jobs changed before it and excludes those changed after it, when they are %s', (_, steps) => {
     const rig = new EngineHarness({ segmentBytes: 2000 });
     const elsewhere = { ...options, shape: OTHER };
     const ids = rig.enqueue(options, elsewhere, options, elsewhere, options);
@@ -35,7 +35,7 @@ describe.each([
     rig.clock.stall(1);
     const all = { state, queue: SHAPE.queue };
     const { asOf } = rig.engine.plan({ planned: { all }, jobsMax: 100 });
-    // In the millisecond of the plan.
+    // These changes happen in the same millisecond as the plan.
     rig.act(TRANSFER, rig.ids(ids[3]!));
     rig.act(REPRIORITISE, rig.ids(ids[4]!));
     for (const step of steps) step(rig);

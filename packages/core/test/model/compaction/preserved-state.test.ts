@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EngineHarness, type HarnessOptions, SHAPE } from '../engine-harness.js';
 
-/** Makes segments full of what is over, and lets compaction have them. */
+/** Fills segments with garbage and lets compaction run. */
 function churn(rig: EngineHarness, rounds = 30): void {
   const noise = { shape: { ...SHAPE, queue: 'noise' }, payload: `"${'n'.repeat(300)}"` };
   for (let round = 0; round < rounds; round++) {
@@ -19,7 +19,7 @@ function firstSegment(rig: EngineHarness): number {
   return rig.engine.storage().segments[0]!.number;
 }
 
-it('brings back no ended job that made room for one whose records are gone', () => {
+it('does not resurrect a finished job that was evicted by one whose records are gone', () => {
   const rig = start();
   const [last] = rig.enqueue({});
   const first = firstSegment(rig);
@@ -27,7 +27,7 @@ it('brings back no ended job that made room for one whose records are gone', () 
   rig.enqueue({ shape: { ...SHAPE, queue: 'noise' }, payload: `"${'n'.repeat(1000)}"` });
   rig.ack(...rig.claim({ queues: ['noise'] }));
   const older = rig.enqueue({}, {});
-  // With so much that is alive only what is empty goes, and the records of the older ones stay where they are.
+  // With this much live data only empty segments are deleted, so the records of the older jobs stay in place.
   const alive = { shape: { ...SHAPE, queue: 'idle' }, payload: `"${'a'.repeat(300)}"` };
   rig.enqueue(...Array.from({ length: 40 }, () => alive));
   const jobs = rig.claim();
@@ -42,7 +42,7 @@ it('brings back no ended job that made room for one whose records are gone', () 
   expect(known()).toEqual([undefined, 'completed']);
 });
 
-it('keeps that a result was lost when the job is written again', () => {
+it('preserves resultLost when a job is moved', () => {
   const rig = start({ reserveBytes: 64 * 1024 });
   const [id] = rig.enqueue({});
   const first = firstSegment(rig);
@@ -59,7 +59,7 @@ it('keeps that a result was lost when the job is written again', () => {
   expect(rig.job(id!)).toMatchObject({ state: 'completed', resultLost: true });
 });
 
-it('keeps which ended job is the oldest when they are written again', () => {
+it('preserves the retention order of finished jobs when they are moved', () => {
   const rig = start({ completedKept: 3 });
   const ids = rig.enqueue({}, {}, {});
   const first = firstSegment(rig);
@@ -73,11 +73,11 @@ it('keeps which ended job is the oldest when they are written again', () => {
   expect(known).toEqual([ids[0], ids[1], next]);
 });
 
-it('keeps the order of jobs after their first records are gone, also when the wall clock is set back then', () => {
+it('preserves the job order after the original records are gone, even if the wall clock is set back', () => {
   const rig = start();
   const [old] = rig.enqueue({});
   const first = firstSegment(rig);
-  // No job comes after it: in what is left of the log nothing but the headers says how far the order had come.
+  // No later job is enqueued, so only the segment headers record the latest rank.
   for (let round = 0; round < 60; round++) {
     rig.pause('idle', undefined, { actor: 'olga', reason: 'r'.repeat(300) });
     rig.resume('idle');
@@ -90,7 +90,7 @@ it('keeps the order of jobs after their first records are gone, also when the wa
   expect(rig.claim().map(({ id }) => id)).toEqual([old, young]);
 });
 
-it('keeps the lease of a job that is written again, with who has it', () => {
+it('preserves the lease and worker of a moved job', () => {
   const rig = start();
   rig.enqueue({});
   const [job] = rig.claim({ worker: 'patient', leaseMs: 3_600_000 });
@@ -107,7 +107,7 @@ it('keeps the lease of a job that is written again, with who has it', () => {
   expect(rig.claim()[0]!.token).toBeGreaterThan(job!.token);
 });
 
-it('waits while there is no room for what it has to write, says so, and goes on when there is', () => {
+it('pauses and reports it when there is no space for the copies, then resumes', () => {
   const rig = start();
   let freeBytes = 10;
   rig.files.freeBytes = () => freeBytes;
@@ -123,7 +123,7 @@ it('waits while there is no room for what it has to write, says so, and goes on 
   expect(firstSegment(rig)).toBeGreaterThan(first);
 });
 
-it('stops half way where others fill the disk, and leaves the reserve to the ends of jobs', () => {
+it('stops partway when another process fills the disk, leaving the reserve for finishing jobs', () => {
   const KIB = 1024;
   const reserveBytes = 64 * KIB;
   const rig = start({ segmentBytes: 256 * KIB, reserveBytes, completedKept: 0, compactionStepJobs: 5 });
@@ -146,7 +146,7 @@ it('stops half way where others fill the disk, and leaves the reserve to the end
   expect(rig.fatal).toEqual([]);
   expect(compaction).toMatchObject({
     running: false,
-    stoppedBy: { problem: expect.stringContaining('there is room for') },
+    stoppedBy: { problem: expect.stringContaining('the disk has space for only') },
   });
   expect(moved()).toBeLessThan(400);
   expect(diskReserve!.heldBytes).toBeGreaterThanOrEqual(reserveBytes / 4);
@@ -159,7 +159,7 @@ it('stops half way where others fill the disk, and leaves the reserve to the end
   expect(rig.engine.full).toBeUndefined();
 });
 
-it('keeps the history of a job that wrote a hundred lines one by one', () => {
+it('preserves the history of a job that logged a hundred separate lines', () => {
   const rig = start();
   const [id] = rig.enqueue({});
   const [lease] = rig.claim();

@@ -8,13 +8,15 @@ const PER_SECOND = 20;
 const BACKLOG_SECONDS = 60;
 const PAYLOAD = JSON.stringify({ text: 'p'.repeat(180) });
 
-/** Live bytes and bytes of all segments. */
+/** Returns the live and total bytes of all segments. */
 function sizes(rig: EngineHarness): { readonly live: number; readonly bytes: number } {
   const { segments, bytes } = rig.engine.storage();
   return { live: segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0), bytes };
 }
 
-it('keeps the disk under twice the live bytes and two segments for an hour of steady load', { timeout: 60_000 }, () => {
+it('keeps the log under twice the live bytes plus two segments during an hour of steady load', {
+  timeout: 60_000,
+}, () => {
   const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, completedKept: 100 });
   const [nextYear] = rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, delayMs: YEAR_MS, payload: '"rare"' });
   const deadShape = { ...SHAPE, queue: 'dead' };
@@ -33,7 +35,7 @@ it('keeps the disk under twice the live bytes and two segments for an hour of st
     const { live, bytes } = sizes(rig);
     most = Math.max(most, (bytes - 2 * live) / SEGMENT_BYTES);
   }
-  // There was far more than the disk holds at rest, so compaction had to work for it.
+  // Far more was written than remains on disk, so compaction must have run.
   const { live, bytes } = sizes(rig);
   expect(written).toBeGreaterThan(4 * bytes);
   expect(live).toBeGreaterThan(2 * SEGMENT_BYTES);

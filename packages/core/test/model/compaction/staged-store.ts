@@ -7,8 +7,8 @@ const RESULT = `{"sum":${'7'.repeat(90)}}`;
 const ERROR = { class: 'RangeError', message: 'the parcel has no address', stack: 'at sort (parcels.js:12)' };
 
 /**
- * A store in which jobs of every state lie in segments full of what is over. No timer has run yet, so compaction has not begun:
- * `compact` lets it.
+ * Builds a store with jobs in every state, in segments that are mostly garbage. Compaction has not started, because no
+ * timer has fired; `compact` runs it.
  */
 export function stage(options: HarnessOptions = {}): EngineHarness {
   const rig = new EngineHarness({ segmentBytes: 2000, compactionStepJobs: 2, completedKept: 3, ...options });
@@ -42,22 +42,22 @@ export function stage(options: HarnessOptions = {}): EngineHarness {
   rig.act({ kind: 'reprioritise', priority: 3 }, ids(2, 3));
   rig.act('remove', ids(4));
   rig.act({ kind: 'transfer', queue: 'elsewhere' }, ids(5), { actor: 'olga', reason: 'too many here' });
-  // So much that compaction has to move everything above.
+  // Add enough garbage that compaction has to move all of the jobs above.
   for (let round = 0; round < 8; round++) {
     rig.enqueue({ shape: { ...SHAPE, queue: 'late' }, payload: `"${'late'.repeat(80)}"` });
     rig.ack(...rig.claim({ queues: ['late'] }));
   }
-  // Its sync makes everything before it durable: whatever a power cut takes from now on is compaction's.
+  // This enqueue syncs everything before it, so a later power failure can only lose compaction's writes.
   rig.enqueue({ payload: '"last"' });
   return rig;
 }
 
-/** Time passes until compaction has nothing more to do. The leases of the stage are longer. */
+/** Advances time until compaction is finished. The staged leases last longer than that. */
 export function compact(rig: EngineHarness): void {
   for (let turn = 0; turn < 400 && rig.fatal.length === 0; turn++) rig.advance(2);
 }
 
-/** Everything that is known of all jobs, but for where they lie. `leases`: as an open leaves it. */
+/** Returns everything observable about the queues and jobs, except record locations. */
 export function allJobs(rig: EngineHarness): unknown[] {
   const rows: unknown[] = rig.engine
     .queues()
@@ -71,7 +71,7 @@ export function allJobs(rig: EngineHarness): unknown[] {
   return rows;
 }
 
-/** The time at which an open ends a lease is its own: it is left out. */
+/** Omits the times at which an open ended a lease, since they differ between opens. */
 function canonical({ record: _, updatedAtMs, runAtMs, lease, ...job }: JobDetail): unknown {
   const last = job.attemptLog.at(-1);
   const endedByOpen = last?.outcome === 'processEnded';

@@ -3,19 +3,19 @@ import { EngineHarness, SHAPE } from '../engine-harness.js';
 
 const KIB = 1024;
 const SEGMENT_BYTES = 256 * KIB;
-/** What docs/internals/recovery.md says of one step. */
+/** The limits of one step, as in src/engine/compaction/compaction-pace.ts. */
 const STEP_MS = 0.25;
 const STEP_BYTES_MIN = 7 * KIB;
 const STEP_BYTES_MAX = 256 * KIB;
 const QUIET_STEP_BYTES = 128 * KIB;
 const READ_MS = 0.05;
-/** A step ends with the job at which its time is over: its own record, those of its history, and a length that was not known. */
+/** A step finishes its current job: the home record, its history records, and one extra read for an unknown length. */
 const READS_A_JOB_MAX = 5;
 const FAILED_JOBS = 1500;
 const ATTEMPTS = 5;
 const PAYLOAD = JSON.stringify('p'.repeat(200));
 
-/** Makes many times as much dead as live bytes before compaction may begin. */
+/** Builds a log that is mostly garbage, then reopens it with compaction enabled. */
 function burdened(make: (rig: EngineHarness) => void): EngineHarness {
   const rig = new EngineHarness({ segmentBytes: SEGMENT_BYTES, compactionStepJobs: 0, completedKept: 0 });
   make(rig);
@@ -25,7 +25,7 @@ function burdened(make: (rig: EngineHarness) => void): EngineHarness {
   return rig;
 }
 
-/** What each step wrote until there was nothing more to do. `meanwhile` happens before each. */
+/** Runs compaction to the end and returns the bytes written by each step. `meanwhile` runs before each step. */
 function stepBytes(rig: EngineHarness, meanwhile: () => void = () => {}): number[] {
   const written: number[] = [];
   let isOver = 0;
@@ -45,7 +45,7 @@ function stepBytes(rig: EngineHarness, meanwhile: () => void = () => {}): number
   return written;
 }
 
-/** One in three stays, and all segments are of both kinds. */
+/** One job in three stays live, spread evenly over all segments. */
 function twoThirdsEnd(rig: EngineHarness): void {
   const shapes = ['kept', 'done', 'done'].map((queue) => ({ ...SHAPE, queue }));
   for (let call = 0; call < 150; call++) {
@@ -56,7 +56,7 @@ function twoThirdsEnd(rig: EngineHarness): void {
   }
 }
 
-/** Jobs whose histories are many times as large as they are. */
+/** Creates jobs whose histories are much larger than their payloads. */
 function failedNight(rig: EngineHarness): void {
   const shape = { ...SHAPE, maxAttempts: ATTEMPTS };
   for (let call = 0; call < FAILED_JOBS / 100; call++) {
@@ -68,8 +68,8 @@ function failedNight(rig: EngineHarness): void {
   }
 }
 
-describe('a step of compaction', () => {
-  it('writes little while others write little, however much there is to do', () => {
+describe('a compaction step', () => {
+  it('stays small under a light write load, however much there is to do', () => {
     const rig = burdened(twoThirdsEnd);
     const started = rig.engine.storage();
     const live = started.segments.reduce((sum, { liveBytes }) => sum + liveBytes!, 0);
@@ -83,20 +83,20 @@ describe('a step of compaction', () => {
     );
   });
 
-  it('writes more when nobody else has written for a while', () => {
+  it('grows when the application has not written for a while', () => {
     const rig = burdened(twoThirdsEnd);
     const most = Math.max(...stepBytes(rig));
     expect(most).toBeGreaterThan(QUIET_STEP_BYTES / 2);
     expect(most).toBeLessThan(QUIET_STEP_BYTES + 2 * KIB);
   });
 
-  it('moves as much as others write, where that is more, up to a bound', () => {
+  it('keeps pace with heavy writes, up to a limit', () => {
     const rig = burdened(twoThirdsEnd);
     const large = JSON.stringify('p'.repeat(100 * KIB));
     const moved: number[] = [];
     for (let ms = 0; ms < 40; ms++) {
       rig.enqueue({ payload: large, shape: { ...SHAPE, queue: 'kept' } });
-      // The first step is due at once, the others a millisecond after each other.
+      // The first step is due immediately, and the others follow at intervals of 1 ms.
       if (ms === 0) rig.advance(0);
       const before = rig.engine.storage().compaction!.movedBytes;
       rig.advance(1);
@@ -106,7 +106,7 @@ describe('a step of compaction', () => {
     expect(Math.max(...moved)).toBeLessThan(STEP_BYTES_MAX + 2 * KIB);
   });
 
-  it('ends after a quarter of a millisecond, though the disk reads slowly', () => {
+  it('ends after a quarter of a millisecond even if reads are slow', () => {
     const rig = burdened((made) => {
       made.enqueue(...Array.from({ length: 300 }, () => ({ payload: PAYLOAD })));
       made.fail(made.claim({ limit: 300 }), 'dead', { class: 'Error', message: 'm', stack: 's'.repeat(10) });
@@ -128,7 +128,7 @@ describe('a step of compaction', () => {
     expect(most).toBeLessThanOrEqual(STEP_MS / READ_MS + READS_A_JOB_MAX);
   });
 
-  it('reads a record that many jobs share once, however long their histories are', () => {
+  it('reads a record shared by many jobs only once', () => {
     const rig = burdened(failedNight);
     let reads = 0;
     rig.files.reading = () => void reads++;
@@ -140,7 +140,7 @@ describe('a step of compaction', () => {
   it.each([
     ['come in bursts', twoThirdsEnd, 0, 2 * SEGMENT_BYTES, 3],
     ['outrun the reading of histories', failedNight, READ_MS, SEGMENT_BYTES / 4, 20],
-  ])('makes up for what the steps before it left undone, where others %s', (_, make, readMs, burstBytes, burstsMax) => {
+  ])('catches up on the work of earlier steps when writes %s', (_, make, readMs, burstBytes, burstsMax) => {
     const rig = burdened(make);
     rig.files.reading = () => rig.clock.stall(readMs);
     const last = rig.engine.storage().segments.findLast(({ liveBytes }) => liveBytes! > 0)!.number;
@@ -153,7 +153,7 @@ describe('a step of compaction', () => {
     expect(bursts).toBeLessThanOrEqual(burstsMax);
   });
 
-  it('takes as long as others have kept it waiting, once it is behind', () => {
+  it('runs for as long as it was delayed, once compaction is behind', () => {
     const LATE_MS = 5;
     const rig = burdened(failedNight);
     const { clock } = rig;
@@ -171,7 +171,7 @@ describe('a step of compaction', () => {
     expect(times.at(-1)).toBeLessThan(LATE_MS + 1);
   });
 
-  it('writes what a segment says beside its jobs in pieces', () => {
+  it("rewrites a segment's metadata in chunks", () => {
     const QUEUES = 3000;
     const rig = burdened((made) => {
       for (let from = 0; from < QUEUES; from += 100) {

@@ -9,9 +9,9 @@ import { captureIn, EngineHarness, eachOf, newCapture, SHAPE } from '../engine-h
 
 const KIB = 1024;
 const WORKED = ['mail', 'other', 'holdfast.operations'];
-/** Nobody touches its jobs before the end, so each that was confirmed has to be there. */
+/** A queue that is left alone until the end, so each of its confirmed jobs must be present. */
 const UNTOUCHED = 'untouched';
-/** With less the docs do not promise that all can be removed without more room. */
+/** With less reserve per job, removing all jobs is not guaranteed to work without more space. */
 const RESERVE_BYTES_A_JOB = 200;
 const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled', 'leased'];
 const ACTS: JobAction[] = [
@@ -23,7 +23,7 @@ const ACTS: JobAction[] = [
   { kind: 'transfer', queue: 'other' },
 ];
 
-/** Links take no room. */
+/** Hard links take no space. */
 class DiskWithBackups extends SimDisk {
   override get usedBytes(): number {
     const linked = [...(this.directories.get('/backup')?.current.values() ?? [])];
@@ -31,7 +31,7 @@ class DiskWithBackups extends SimDisk {
   }
 }
 
-/** A store on a small disk, used at random, and held to docs/internals/recovery.md, "A full disk". */
+/** Uses a store on a small disk at random, and checks the full-disk guarantees in docs/internals/recovery.md. */
 export class FullDiskRun {
   refusedCalls = 0;
   refusedOpens = 0;
@@ -40,7 +40,7 @@ export class FullDiskRun {
   readonly #reserveBytes: number;
   #capacityBytes: number;
   readonly #confirmed = new Map<number, number>();
-  /** Each life has its own mixture, or none would come to any extreme. */
+  /** Each run has its own mix of steps. With a uniform mix, no run would reach an extreme. */
   readonly #steps: (() => void)[];
   #leased: ClaimedJob[] = [];
   #requests = 0;
@@ -73,14 +73,14 @@ export class FullDiskRun {
     const rig = this.#rig;
     for (let step = 0; step < steps; step++) {
       this.#random.pick(this.#steps).call(this);
-      // Otherwise the next call is of the same turn, or comes while the disk is at work.
+      // Sometimes the next call shares the turn, or arrives during a sync.
       if (this.#random.chance(0.8)) rig.engine.endTurn();
       if (this.#random.chance(0.5)) rig.settle();
       expect(rig.fatal).toEqual([]);
     }
   }
 
-  /** Others give back what they took, and an operator removes all jobs. */
+  /** Frees the space that other processes took, removes all jobs, and checks that the store recovers. */
   end(): void {
     const rig = this.#rig;
     this.#reopen();
@@ -107,7 +107,7 @@ export class FullDiskRun {
     rig.enqueue({});
   }
 
-  /** Each order of magnitude is as likely as the others. */
+  /** A log-uniform random integer. */
   #upTo(most: number): number {
     return Math.floor((most + 1) ** this.#random.fraction());
   }
@@ -124,7 +124,7 @@ export class FullDiskRun {
     return this.#leased.splice(0, this.#upTo(1000));
   }
 
-  /** Some are made alone, to see that a refusal has changed nothing. */
+  /** Runs some calls in isolation, to check that a rejection changes nothing. */
   #call<Value>(call: (done: Done<Value>) => void): void {
     if (this.#random.chance(0.7)) {
       call(() => {});
@@ -142,7 +142,10 @@ export class FullDiskRun {
     expect(this.#queues()).toEqual(before);
   }
 
-  /** Those with jobs or a pause: a refused enqueue leaves the name of its queue in memory. A claim that waits may lease a job at any time. */
+  /**
+   * Omits empty queues, because a rejected enqueue leaves its queue name in memory. Adds up ready and leased jobs,
+   * because a waiting claim may lease one at any time.
+   */
   #queues() {
     const queues = this.#rig.engine.queues().map(({ name, counts: { ready, leased, ...others }, paused }) => {
       return { name, counts: { ...others, due: ready + leased }, paused };
@@ -223,7 +226,7 @@ export class FullDiskRun {
     this.#call((done) => (this.#random.chance(0.5) ? engine.pause(pause, done) : engine.resume(pause, done)));
   }
 
-  /** The backup is taken to another disk at once. */
+  /** Deletes the backup immediately, as if it were moved to another disk. */
   #snapshot(): void {
     const { disk, engine } = this.#rig;
     this.#pass(0);
@@ -235,7 +238,10 @@ export class FullDiskRun {
     this.#pass(this.#upTo(6000));
   }
 
-  /** They leave what the docs ask for: what was released of the reserve, and room for the ends of the leases and a copy of the tail. */
+  /**
+   * Simulates other processes using the disk. They leave the documented minimum: the released part of the reserve, plus
+   * space to end the leases and copy the log's tail.
+   */
   #othersWrite(): void {
     const { disk, engine } = this.#rig;
     this.#pass(200);
@@ -245,11 +251,11 @@ export class FullDiskRun {
       const tailBytes = segments.findLast(({ firstSeq, lastSeq }) => Number(lastSeq) >= Number(firstSeq))?.bytes ?? 0;
       const leaseBytes = LEASE_END_BYTES * engine.queues().reduce((sum, { counts }) => sum + counts.leased, 0);
       const freeBytes = leaseBytes + Math.max(this.#upTo(this.#reserveBytes) - 1, 2 * tailBytes - this.#reserveBytes);
-      // A file system hands out the room of a removed file only when no power cut can bring it back.
+      // A file system reuses a deleted file's space only after the deletion is durable.
       disk.directory('/store').sync();
       disk.capacityBytes = Math.min(disk.capacityBytes, disk.usedBytes + freeBytes);
     }
-    // So long the store believes what the system has said.
+    // The store caches the free space for a second.
     this.#pass(1100);
   }
 
@@ -263,7 +269,7 @@ export class FullDiskRun {
       this.#makeRoom();
       rig.reopen('killed');
     }
-    // An operator has looked at what was cut off.
+    // Simulates an operator clearing the quarantined tails.
     rig.disk.directories.delete('/store/quarantine');
     for (const [id, bytes] of this.#confirmed) expect(rig.job(id)?.payload, `job ${id}`).toHaveLength(bytes);
   }
@@ -278,6 +284,6 @@ export class FullDiskRun {
     const answer = this.#rig.startEnqueue({});
     const isFull = this.#rig.engine.full !== undefined;
     this.#pass(0);
-    if (answer.error !== undefined) expect(isFull, 'health when a small job is refused').toBe(true);
+    if (answer.error !== undefined) expect(isFull, 'health when a small job is rejected').toBe(true);
   }
 }

@@ -6,7 +6,7 @@ const KIB = 1024;
 const RESERVE = 64 * KIB;
 const PAYLOAD = JSON.stringify('p'.repeat(500));
 
-/** A store on a disk of some size, its reserve written. */
+/** Opens a store on a disk of the given size and waits for its reserve to be written. */
 function rigOn(capacityBytes: number, options = {}): EngineHarness {
   const rig = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: RESERVE, ...options });
   rig.disk.capacityBytes = capacityBytes;
@@ -15,7 +15,7 @@ function rigOn(capacityBytes: number, options = {}): EngineHarness {
   return rig;
 }
 
-/** Enqueues until that is refused. @returns ids of the jobs that were stored */
+/** Enqueues until a job is rejected. Returns the ids of the stored jobs. */
 function fill(rig: EngineHarness, payload = PAYLOAD): number[] {
   const ids: number[] = [];
   for (let round = 0; round < 10_000; round++) {
@@ -24,7 +24,7 @@ function fill(rig: EngineHarness, payload = PAYLOAD): number[] {
     if (answer.error === undefined) ids.push(answer.value!.firstId);
     else return ids;
   }
-  throw new Error('the disk has no end');
+  throw new Error('the disk never filled up');
 }
 
 function refusalOf(rig: EngineHarness): StoreFullError {
@@ -34,7 +34,7 @@ function refusalOf(rig: EngineHarness): StoreFullError {
   return answer.error as StoreFullError;
 }
 
-/** Claims and hands back, until the room ahead of the log's end is used up and the disk has refused a write. */
+/** Claims and releases jobs until the preallocated space is used up and a write fails. */
 function claimUntilFull(rig: EngineHarness): void {
   for (let calls = 0; calls < 1000 && rig.engine.full === undefined; calls++) {
     for (const { id, token } of rig.claim()) rig.engine.release([{ id, token, delayMs: 0 }], () => {});
@@ -42,12 +42,12 @@ function claimUntilFull(rig: EngineHarness): void {
   }
 }
 
-/** Somebody else writes to the disk until so many bytes are free. */
+/** Simulates another process filling the disk until `freeBytes` are left. */
 function leave(rig: EngineHarness, freeBytes: number): void {
   rig.disk.capacityBytes -= rig.disk.freeBytes! - freeBytes;
 }
 
-it('refuses jobs before the disk is full, says so, and works off those that are there', () => {
+it('rejects jobs before the disk is full, reports it, and drains the existing ones', () => {
   const rig = rigOn(1024 * KIB);
   const ids = fill(rig);
   expect(ids.length).toBeGreaterThan(500);
@@ -55,7 +55,7 @@ it('refuses jobs before the disk is full, says so, and works off those that are 
   const { code, outcome, freeBytes, location, message } = refusalOf(rig);
   expect(rig.files.steps).toBe(before);
   expect({ code, outcome, location }).toEqual({ code: 'STORE_FULL', outcome: 'rejected', location: '/store' });
-  // Beside a quarter of the reserve: the end of each job, and the copy of a segment.
+  // What is left: a quarter of the reserve, the space to finish each job, and a copy of one segment.
   expect(freeBytes).toBeLessThan(RESERVE / 4 + ids.length * 256 + 64 * KIB + 2 * KIB);
   expect(message).toContain(`${freeBytes} bytes`);
   expect(rig.engine.full).toContain('Free some space');
@@ -72,7 +72,7 @@ it.each([
   { segmentBytes: 256 * KIB, limit: 1 },
   { segmentBytes: 256 * KIB, limit: 100 },
   { segmentBytes: 4096 * KIB, limit: 1 },
-])('works off all small jobs that have filled it, $limit a claim, in segments of $segmentBytes bytes', (load) => {
+])('drains a disk full of small jobs, $limit per claim, with segments of $segmentBytes bytes', (load) => {
   const rig = rigOn(1024 * KIB, { segmentBytes: load.segmentBytes, completedKept: 0 });
   const stored = fill(rig, '1').length;
   let done = 0;
@@ -86,7 +86,7 @@ it.each([
   expect(fill(rig, '1').length).toBeGreaterThan(stored / 2);
 });
 
-it('starts no jobs with the last of its reserve, can still be opened, and goes on when there is room', () => {
+it('stops starting jobs near the end of its reserve, can still be opened, and resumes when space is freed', () => {
   const rig = rigOn(1024 * KIB, { segmentBytes: 4096 * KIB, compactionStepJobs: 0 });
   const [id] = rig.enqueue({ shape: { ...SHAPE, maxAttempts: null } });
   const failWhileStarted = () => {
@@ -108,7 +108,7 @@ it('starts no jobs with the last of its reserve, can still be opened, and goes o
   expect(answer.value).toMatchObject([{ id }]);
 });
 
-it('stops starting jobs in time also where others have filled the disk, and the reserve is the smallest', () => {
+it('stops starting jobs in time when another process fills the disk and the reserve is minimal', () => {
   const rig = rigOn(1024 * KIB, { compactionStepJobs: 0 });
   rig.enqueue(...Array.from({ length: 2000 }, () => ({})));
   leave(rig, 0);
@@ -117,7 +117,7 @@ it('stops starting jobs in time also where others have filled the disk, and the 
   expect(rig.engine.full).toContain('no jobs are started');
 });
 
-it('starts no segment after the other while it is idle on a full disk', () => {
+it('does not keep rotating segments while idle on a full disk', () => {
   const rig = rigOn(1024 * KIB, { segmentBytes: 2000, completedKept: 0 });
   for (let job = 0; job < 10; job++) rig.enqueue({ payload: PAYLOAD });
   leave(rig, 0);
@@ -133,7 +133,7 @@ it('starts no segment after the other while it is idle on a full disk', () => {
   expect(idle()).toBe(last);
 });
 
-it('gives up its reserve to a disk that is quite full, half by half, and writes the same frame there', () => {
+it('releases half of its reserve when a write finds no space, and retries the same frame', () => {
   const rig = rigOn(1024 * KIB);
   const ids = rig.enqueue(...Array.from({ length: 50 }, () => ({ payload: PAYLOAD })));
   leave(rig, 0);
@@ -150,7 +150,7 @@ it('gives up its reserve to a disk that is quite full, half by half, and writes 
   expect(rig.fatal).toEqual([]);
 });
 
-it('takes jobs again by itself when there is room, and fills the reserve up', () => {
+it('accepts jobs again and refills the reserve when space is freed', () => {
   const rig = rigOn(1024 * KIB);
   rig.enqueue({ payload: PAYLOAD });
   leave(rig, 0);
@@ -171,7 +171,7 @@ it('takes jobs again by itself when there is room, and fills the reserve up', ()
   expect(rig.clock.timers).toBeLessThanOrEqual(1);
 });
 
-it('says that it is full all the while it is so by turns, and takes jobs whenever it can', () => {
+it('keeps reporting full while the disk is intermittently full, but accepts jobs whenever it can', () => {
   const rig = rigOn(1024 * KIB);
   for (let turn = 0; turn < 10; turn++) {
     leave(rig, 0);
@@ -186,14 +186,14 @@ it('says that it is full all the while it is so by turns, and takes jobs wheneve
   expect([rig.engine.full, rig.fullChanges]).toEqual([undefined, 4]);
 });
 
-it('stays full after a refused write where the system counts free bytes that are not for it', () => {
+it('stays full after a failed write when the reported free space is not usable', () => {
   const rig = rigOn(1024 * KIB);
   rig.enqueue({ payload: PAYLOAD });
   leave(rig, 0);
   rig.files.freeBytes = () => 1e9;
   claimUntilFull(rig);
   expect(rig.engine.full).toBeDefined();
-  // It tries to fill the reserve up, and what it got is there for the next ack.
+  // The store tries to refill the reserve, and whatever it gets is available for the next ack.
   rig.advance(20_000);
   expect(rig.engine.full).toBeDefined();
   refusalOf(rig);
@@ -202,7 +202,7 @@ it('stays full after a refused write where the system counts free bytes that are
   expect(rig.engine.full).toBeUndefined();
 });
 
-it('refuses a call that alone finds no room, and no smaller one', () => {
+it('rejects a call that is too large for the free space, but accepts smaller ones', () => {
   const rig = rigOn(1024 * KIB);
   leave(rig, 32 * KIB);
   rig.advance(1000);
@@ -213,7 +213,7 @@ it('refuses a call that alone finds no room, and no smaller one', () => {
   rig.enqueue({ payload: PAYLOAD });
 });
 
-it('counts what others of the same turn were promised', () => {
+it('counts the space promised to earlier calls of the same turn', () => {
   const rig = rigOn(1024 * KIB);
   leave(rig, RESERVE / 4 + 5 * KIB);
   rig.advance(1000);
@@ -225,7 +225,7 @@ it('counts what others of the same turn were promised', () => {
   expect(rig.engine.storage().diskReserve).toMatchObject({ heldBytes: RESERVE });
 });
 
-it('frees a full disk by compaction, with the help of the reserve', () => {
+it('frees a full disk by compaction, using the reserve', () => {
   const rig = rigOn(700 * KIB, { completedKept: 0 });
   const kept = rig.enqueue({ shape: { ...SHAPE, queue: 'rare' }, payload: PAYLOAD });
   const ids = fill(rig);
@@ -250,16 +250,16 @@ it('frees a full disk by compaction, with the help of the reserve', () => {
   expect(rig.state(kept[0]!)).toBe('ready');
 });
 
-it('waits with compaction until there is room for what must be written first', () => {
+it('delays compaction until there is space for its copies', () => {
   const rig = rigOn(700 * KIB, { completedKept: 0 });
   const ids = fill(rig);
-  // The jobs of the second half end, so the oldest segment is full of live ones.
+  // Remove the newer jobs, so that the oldest segment is full of live ones.
   rig.act('remove', rig.ids(...ids.slice(ids.length * 0.3)));
   leave(rig, 0);
   rig.claim({ limit: 1 });
   rig.advance(1000);
   const stopped = rig.engine.storage().compaction!.stoppedBy;
-  expect(stopped?.problem).toContain('written again');
+  expect(stopped?.problem).toContain('must be rewritten');
   leave(rig, 200 * KIB);
   for (let turn = 0; turn < 600; turn++) rig.advance(20);
   expect(rig.engine.storage().compaction).toMatchObject({ running: false });
@@ -282,12 +282,12 @@ it('opens on a full disk with what is left of the reserve', () => {
   expect(rig.engine.storage().diskReserve).toEqual({ bytes: RESERVE, heldBytes: RESERVE });
 });
 
-it('fails as after any failed write where no reserve is left, and goes on from the log', () => {
+it('fails like any other write error when the reserve is exhausted, and recovers from the log', () => {
   const rig = rigOn(1024 * KIB, { reserveBytes: RESERVE });
   const [id] = rig.enqueue({ payload: PAYLOAD });
   rig.claim();
   leave(rig, 0);
-  // Nothing is refused in time where the system counts free bytes that are not for it.
+  // The reported free space is not usable, so nothing is rejected in time.
   rig.files.freeBytes = () => 1e9;
   for (let turn = 0; turn < 2000 && rig.fatal.length === 0; turn++) {
     rig.engine.pause({ queue: 'other', by: { actor: 'olga' } }, () => {});
@@ -299,10 +299,10 @@ it('fails as after any failed write where no reserve is left, and goes on from t
   expect(rig.state(id!)).toBe('scheduled');
 });
 
-it('poisons the store when a sync finds no space', () => {
+it('fails the store when a sync finds no space', () => {
   const rig = rigOn(1024 * KIB);
   rig.startEnqueue({ payload: PAYLOAD });
-  // The frame, the room ahead, the sync.
+  // The disk operations are: write the frame, preallocate, sync.
   rig.files.plan = { atStep: rig.files.steps + 2, fault: 'ENOSPC' };
   rig.settle();
   expect(rig.fatal).toMatchObject([{ code: 'STORE_FAILED' }]);

@@ -6,7 +6,7 @@ const seed = chooseSeed();
 const LIVES = Number(process.env.HOLDFAST_RUNS ?? 30);
 const STEPS = 200;
 
-it(`lives, opens and gets its room back, whatever is done on a small disk (seed ${seed}, ${LIVES} stores)`, {
+it(`survives, reopens and reclaims its space under random use of a small disk (seed ${seed}, ${LIVES} stores)`, {
   timeout: 300_000,
 }, () => {
   let refusedCalls = 0;
@@ -17,17 +17,17 @@ it(`lives, opens and gets its room back, whatever is done on a small disk (seed 
       life.live(STEPS);
       life.end();
     } catch (error) {
-      throw new Error(`HOLDFAST_SEED=${seed + index} HOLDFAST_RUNS=1 shows it again`, { cause: error });
+      throw new Error(`Reproduce with HOLDFAST_SEED=${seed + index} HOLDFAST_RUNS=1`, { cause: error });
     }
     refusedCalls += life.refusedCalls;
     refusedOpens += life.refusedOpens;
   }
   if (LIVES > 10) expect(refusedCalls).toBeGreaterThan(LIVES);
-  // The docs name the rare cases in which the copy of an open has no room. With reserves as small as these they come in one life of a hundred.
+  // In rare, documented cases an open has no space for its copy. With reserves this small, that is about 1 run in 100.
   expect(refusedOpens).toBeLessThanOrEqual(3 + LIVES / 30);
 });
 
-it('starts no jobs in the room that the leases take which have just expired', () => {
+it('does not start jobs in the space needed by leases that have just expired', () => {
   const life = new FullDiskRun(10_285);
   life.live(STEPS);
   life.end();

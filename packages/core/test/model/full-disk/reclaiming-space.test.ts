@@ -8,12 +8,12 @@ const RESERVE = 128 * KIB;
 const WORDY = { actor: 'olga', reason: 'r'.repeat(8000) };
 const LONG_ERROR = { class: 'Error', message: 'm'.repeat(8000), stack: 's'.repeat(8000) };
 const FULL = expect.objectContaining({ code: 'STORE_FULL', outcome: 'rejected' });
-/** Those of the oldest jobs first. */
+/** Ordered so that the oldest jobs are removed first. */
 const STATES: JobState[] = ['completed', 'dead', 'cancelled', 'ready', 'scheduled'];
 
 const all = (state: JobState) => ({ all: { state } });
 
-/** A store that has taken small jobs until it refused them. */
+/** Fills a store with small jobs until it rejects them. */
 function filled(segmentBytes: number, delayMs = 0): { rig: EngineHarness; ids: number[] } {
   const rig = new EngineHarness({ segmentBytes, reserveBytes: RESERVE });
   rig.disk.capacityBytes = 2048 * KIB;
@@ -22,7 +22,7 @@ function filled(segmentBytes: number, delayMs = 0): { rig: EngineHarness; ids: n
   const jobs = Array.from({ length: 50 }, () => ({ shape: SHAPE, payload: '1', delayMs }));
   expect(() => {
     for (;;) {
-      // What is remembered of a request has to be written again before its segment can go.
+      // Request ids must be rewritten before their segment can be deleted.
       const request = { id: `request ${ids.length}`, fingerprint: '5a'.repeat(16) };
       rig.engine.enqueue(inColumns(jobs.slice(0, 1)), () => {}, request);
       ids.push(...rig.enqueue(...jobs));
@@ -39,7 +39,7 @@ function wait(rig: EngineHarness): void {
   for (let step = 0; step < 600; step++) rig.advance(20);
 }
 
-/** It is alive, can be opened after a kill, and an operator who removes all jobs gets the room back. */
+/** Checks that the store is running, reopens after a kill, and gets its space back when all jobs are removed. */
 function expectWayOut(rig: EngineHarness): void {
   wait(rig);
   expect(rig.fatal).toEqual([]);
@@ -58,7 +58,7 @@ function expectWayOut(rig: EngineHarness): void {
 }
 
 describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes', (segmentBytes) => {
-  it('says that it is full, though its own jobs have left a few bytes', () => {
+  it('reports full even though a few bytes are left', () => {
     expect(filled(segmentBytes).rig.engine.full).toBeDefined();
   });
 
@@ -68,7 +68,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expectWayOut(rig);
   });
 
-  it('refuses a redrive that has no room as a whole, and takes one that has', () => {
+  it('rejects a redrive that does not fit entirely, and accepts one that does', () => {
     const { rig, ids } = filled(segmentBytes);
     rig.fail(rig.claim({ limit: 1000 }), 'dead');
     expect(() => rig.act('redrive', all('dead'), WORDY)).toThrow(FULL);
@@ -78,7 +78,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
   });
 
   it.each([{ kind: 'reprioritise', priority: 1 }, { kind: 'runNow' }, { kind: 'transfer', queue: 'other' }] as const)(
-    'refuses $kind before it takes from the reserve',
+    'rejects $kind before it would use the reserve',
     (act) => {
       const { rig, ids } = filled(segmentBytes, 86_400_000);
       expect(() => {
@@ -89,7 +89,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     },
   );
 
-  it('cuts the reasons of cancels short when they have no room', () => {
+  it('truncates cancel reasons that do not fit', () => {
     const { rig, ids } = filled(segmentBytes);
     othersFill(rig);
     for (const id of ids.slice(-50)) rig.act('cancel', rig.ids(id), WORDY);
@@ -98,7 +98,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expect(rig.fatal).toEqual([]);
   });
 
-  it('refuses pauses before they take what removals need', () => {
+  it('rejects pauses before they use the space needed for removals', () => {
     const { rig, ids } = filled(segmentBytes);
     expect(() => {
       for (let round = 0; round < 1000; round++) rig.pause('mail', undefined, WORDY);
@@ -107,7 +107,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expect(rig.fatal).toEqual([]);
   });
 
-  it('ends jobs with their errors cut short when those have no room', () => {
+  it('truncates errors that do not fit', () => {
     const { rig } = filled(segmentBytes);
     const jobs = rig.claim({ limit: 1000 });
     expect(rig.fail(jobs, 'dead', LONG_ERROR)).toEqual(jobs.map(() => 'ok'));
@@ -117,7 +117,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expectWayOut(rig);
   });
 
-  it('completes jobs without the results that have no room', () => {
+  it('completes jobs but drops the results that do not fit', () => {
     const { rig } = filled(segmentBytes);
     const jobs = rig.claim({ limit: 100 });
     const result = 'r'.repeat(30 * KIB);
@@ -131,7 +131,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expectWayOut(rig);
   });
 
-  it('gives no room to the results and errors of leases that are over', () => {
+  it('does not allocate space to the results and errors of stale leases', () => {
     const { rig } = filled(segmentBytes);
     const [acked, failed, ...over] = rig.claim({ limit: 200 });
     rig.release(...over);
@@ -142,7 +142,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expect(rig.job(failed!.id)!.attemptLog[0]!.error?.stack?.length).toBe(LONG_ERROR.stack.length);
   });
 
-  it("takes jobs of Holdfast's own queues, and no others with them, as long as it can start them", () => {
+  it('accepts only jobs for internal queues, as long as it can start them', () => {
     const { rig } = filled(segmentBytes);
     const own = { shape: { ...SHAPE, queue: 'holdfast.operations' }, payload: 'p'.repeat(KIB) };
     othersFill(rig);
@@ -156,7 +156,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
     expect(rig.fatal).toEqual([]);
   });
 
-  it('starts no more jobs than it has room to end', () => {
+  it('starts no more jobs than it has space to finish', () => {
     const { rig } = filled(segmentBytes);
     othersFill(rig);
     expect(rig.engine.storage().diskFreeBytes).toBe(0);
@@ -169,7 +169,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
   });
 });
 
-it('skips the jobs of a removal for which no room is left, and removes them when the first have given theirs back', () => {
+it('skips the part of a removal that does not fit, and removes it once space has been freed', () => {
   const rig = new EngineHarness({ segmentBytes: 64 * KIB, reserveBytes: 64 * KIB });
   for (let call = 0; call < 20; call++) rig.enqueue(...Array.from({ length: 500 }, () => ({})));
   rig.advance(100);
@@ -180,7 +180,7 @@ it('skips the jobs of a removal for which no room is left, and removes them when
   expectWayOut(rig);
 });
 
-it('refuses snapshots before their seals use up the reserve', () => {
+it('rejects snapshots before sealing segments uses up the reserve', () => {
   const rig = new EngineHarness({ segmentBytes: 4 * KIB, reserveBytes: 8 * KIB, compactionStepJobs: 0 });
   rig.enqueue({});
   rig.advance(100);
@@ -198,7 +198,7 @@ it('refuses snapshots before their seals use up the reserve', () => {
   expect(rig.fatal).toEqual([]);
 });
 
-describe('a kill before the next sync', () => {
+describe('the space kept for crash recovery', () => {
   function small(): EngineHarness {
     const rig = new EngineHarness({ segmentBytes: 256 * KIB, reserveBytes: RESERVE });
     rig.disk.capacityBytes = 2048 * KIB;
@@ -209,21 +209,21 @@ describe('a kill before the next sync', () => {
   const burst = (rig: EngineHarness) =>
     Array.from({ length: 12 }, () => rig.startEnqueue({ payload: 'p'.repeat(100 * KIB) }));
 
-  it('leaves room to copy a burst of enqueues', () => {
+  it('suffices after a burst of enqueues', () => {
     const rig = small();
     burst(rig);
     rig.engine.endTurn();
     expect(() => rig.reopen('killed')).not.toThrow();
   });
 
-  it('is no reason to refuse the rest of the burst, which waits for that sync', () => {
+  it('makes the rest of a burst wait for a sync instead of being rejected', () => {
     const rig = small();
     const answers = burst(rig);
     rig.settle();
     expect(answers).toMatchObject(answers.map(() => ({ called: 1, error: undefined })));
   });
 
-  it('is no reason to drop a result or refuse a pause that comes behind a burst of enqueues', () => {
+  it('does not cause a result to be dropped or a pause to be rejected after a burst of enqueues', () => {
     const rig = small();
     rig.enqueue({});
     const [job] = rig.claim();
@@ -235,7 +235,7 @@ describe('a kill before the next sync', () => {
     expect(rig.job(job!.id)!.result?.length).toBe(result.length);
   });
 
-  it('is no reason to drop results for which the disk has room', () => {
+  it('does not cause results to be dropped that fit on the disk', () => {
     const rig = small();
     rig.enqueue(...Array.from({ length: 12 }, () => ({})));
     const jobs = rig.claim({ limit: 12 });
@@ -243,7 +243,7 @@ describe('a kill before the next sync', () => {
     expect(jobs.map(({ id }) => rig.job(id)?.result?.length)).toEqual(jobs.map(() => 100 * KIB));
   });
 
-  it('leaves room to copy a burst of errors', () => {
+  it('suffices after a burst of errors', () => {
     const rig = small();
     rig.enqueue(...Array.from({ length: 200 }, () => ({})));
     rig.fail(rig.claim({ limit: 200 }), 'dead', LONG_ERROR);
