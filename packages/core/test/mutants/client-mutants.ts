@@ -10,7 +10,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'results[index] = resultAt(index + 0 * next);',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'are one call to the engine for each kind, settling first, and each gets its own answer',
+      title: 'are merged per kind, with lease calls first, and each get their own result',
     },
   },
   {
@@ -21,7 +21,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'void [count, weight];',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'leave the others alone when one of them is refused',
+      title: 'are unaffected when one of them is rejected',
     },
   },
   {
@@ -32,7 +32,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#waiting.unshift(single);',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'are one call to the engine for each kind, settling first, and each gets its own answer',
+      title: 'are merged per kind, with lease calls first, and each get their own result',
     },
   },
   {
@@ -43,7 +43,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: "outcomeWhenLost: 'rejected',",
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'settles what was under way as unknown, what changes nothing as rejected, and comes back',
+      title: 'fails writes in flight as unknown, and is reopened',
     },
   },
   {
@@ -54,7 +54,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'for (const pending of this.#sent.takeAll().slice(this.#lastCall))',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'leaves no call without an answer when it is lost, nor when the store is closed meanwhile',
+      title: 'settles every call, including those waiting when the store is closed',
     },
   },
   {
@@ -65,7 +65,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'leaves no call without an answer when it is lost, nor when the store is closed meanwhile',
+      title: 'settles every call, including those waiting when the store is closed',
     },
   },
   {
@@ -76,7 +76,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'options.startEngine(undefined)',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'is opened again with the store that it had before',
+      title: 'is reopened with the previous store tag',
     },
   },
   {
@@ -85,7 +85,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'if (known !== undefined && LASTING.has(known.code)) {',
     replacement: 'if (known !== undefined && LASTING.size === 0) {',
-    caughtBy: { file: 'packages/core/test/client/engine-loss.test.ts', title: 'stays failed when its log is damaged' },
+    caughtBy: { file: 'packages/core/test/client/engine-loss.test.ts', title: 'stays failed when its log is corrupt' },
   },
   {
     name: 'reopened-without-pause',
@@ -95,7 +95,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'Math.min(this.#reopenDelayMs, REOPEN_DELAY_MS_MAX)',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'is opened again with growing pauses; calls wait ten seconds and are then rejected',
+      title: 'is reopened with backoff, while calls wait ten seconds and are then rejected',
     },
   },
   {
@@ -106,7 +106,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'return signal?.aborted ? [] : jobs;',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'hands back what was leased to it before the abort arrived',
+      title: 'releases jobs that were leased before the abort arrived',
     },
   },
   {
@@ -117,7 +117,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: '((call: () => void) => call())(() => {\n',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'is given after the calls that were made before it, and only then leases end',
+      title: 'follows earlier calls, and only then do leases expire',
     },
   },
   {
@@ -128,7 +128,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'if (late && jobs.length === 0) this.#extends',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'comes after leases that this thread got late were extended',
+      title: 'follows the extension of leases that this thread received late',
     },
   },
   {
@@ -139,7 +139,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'void handBackLeases;',
     caughtBy: {
       file: 'packages/core/test/client/log-store-client.test.ts',
-      title: 'lets what was asked before it finish, hands leases back, and is done only once',
+      title: 'lets earlier calls finish, releases leases, and runs only once',
     },
   },
   {
@@ -150,7 +150,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     replacement: 'void HoldfastError;',
     caughtBy: {
       file: 'packages/core/test/client/engine-loss.test.ts',
-      title: 'breaks off when a handler meets an error of its own, because its state cannot be trusted',
+      title: 'is restarted when a write throws an internal error',
     },
   },
 ];

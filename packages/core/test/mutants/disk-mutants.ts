@@ -232,7 +232,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '0,',
     caughtBy: {
       file: 'packages/core/src/engine/log-engine.test.ts',
-      title: 'holds also where no record of those ids is left',
+      title: 'applies even if no record of those ids remains',
     },
   },
   {

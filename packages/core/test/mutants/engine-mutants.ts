@@ -10,7 +10,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'answerDurable(call: DurableCall): void {\n    call.durable();\n    this.#afterWrite.push(call);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
-      title: 'answers when the records are durable, and not before',
+      title: 'completes only when the records are durable',
     },
   },
   {
@@ -32,7 +32,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'table.publish(table.enqueue(fields, shape, location, recordBytes));',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
-      title: 'lets nobody see or claim a job before it is durable',
+      title: 'hides a job from queries and claims until it is durable',
     },
   },
   {
@@ -41,7 +41,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/engine/commit/commits.ts',
     text: 'if (log.pendingRecords > 0) {\n      this.answerDurable(call);',
     replacement: 'if (log.pendingRecords > 0) {\n      this.answerWritten(call);',
-    caughtBy: { file: 'packages/core/src/engine/actions/actions.test.ts', title: 'is durable when it is answered' },
+    caughtBy: { file: 'packages/core/src/engine/actions/actions.test.ts', title: 'completes only when it is durable' },
   },
   {
     name: 'batch-in-pieces',
@@ -51,7 +51,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#parts.commits.write(); fields.id = id;',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
-      title: 'keeps all jobs of a call or none, wherever the machine ends',
+      title: 'keeps all jobs of a call or none after a crash',
     },
   },
   {
@@ -62,7 +62,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#waiting.length > 0 ||',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/enqueues.test.ts',
-      title: 'makes enqueues wait in order when too much is before the disk',
+      title: 'holds enqueues back, in order, when too much data is unsynced',
     },
   },
   {
@@ -74,7 +74,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
       'const buffer = new Uint8Array(bodyBytes); const record = { kind: RECORD.attempt, flags: 0, buffer, view: new DataView(buffer.buffer), offset: 0, bodyBytes, location: 0, recordBytes: 0 };',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
-      title: 'hands out payload, shape and token, and writes the attempt before it answers',
+      title: 'returns payload, shape and token after writing the attempt',
     },
   },
   {
@@ -86,7 +86,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
       "(settling.giveBack(table.columns.id[leases.job[lease]!]!, leases.token[lease]!), CAUSE && error && 'scheduled');",
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'end with the process, are counted, and lead to dead after the last attempt',
+      title: 'count as failed attempts after a kill, until the job is dead',
     },
   },
   {
@@ -97,7 +97,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'commits.write();',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'end with the process, are counted, and lead to dead after the last attempt',
+      title: 'count as failed attempts after a kill, until the job is dead',
     },
   },
   {
@@ -108,7 +108,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
-      title: 'gets nothing after it was cancelled, and a cancelled one keeps nothing',
+      title: 'leases nothing after it is cancelled, and releases what it had leased',
     },
   },
   {
@@ -119,7 +119,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'const call',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
-      title: 'comes before a claim that is made when a job is handed back',
+      title: 'takes a released job before a new claim does',
     },
   },
   {
@@ -191,7 +191,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/engine/log-engine.ts',
     text: 'claims.nextMs()',
     replacement: 'claims.nextMs() + Number.POSITIVE_INFINITY',
-    caughtBy: { file: 'packages/core/src/engine/leases/claims.test.ts', title: 'ends empty when its time is over' },
+    caughtBy: { file: 'packages/core/src/engine/leases/claims.test.ts', title: 'returns no jobs when it times out' },
   },
   {
     name: 'due-without-timer',
@@ -234,7 +234,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#timer !== undefined && atMs',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
-      title: 'ends at its time although the timer was set for something later',
+      title: 'times out on time when the timer was set for something later',
     },
   },
   {
@@ -256,7 +256,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'const nowMs = clock.now();',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'last as long as their last extension says, whatever the wall clock does',
+      title: 'follow their last extension regardless of the wall clock',
     },
   },
   {
@@ -267,7 +267,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'expiries.nextMs() + Number.POSITIVE_INFINITY,',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'expire by a timer with no claim around, and are told with worker and lateness',
+      title: 'expire on a timer, and are reported with worker and lateness',
     },
   },
   {
@@ -278,7 +278,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.expire();',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'stand while nobody answers for the application, which is asked once a second',
+      title: 'do not expire while the application is unresponsive, which is pinged once a second',
     },
   },
   {
@@ -289,7 +289,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'left > 0 && leases.nextDeadlineMs <= nowMs; left--',
     caughtBy: {
       file: 'packages/core/src/engine/leases/lease-expiry.test.ts',
-      title: 'stand where they ran out after the question: their extension may lie behind its answer',
+      title: 'do not expire if they became overdue after the ping, since an extension may follow the pong',
     },
   },
   {
@@ -311,7 +311,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'table.columns.state[slot] === STATE.completed',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'acks once, says ok to the same ack again, and refuses every other token',
+      title: 'accepts a repeated ack and rejects every other token',
     },
   },
   {
@@ -322,7 +322,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: "STATE.leased ? 'ok'",
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'refuses the token of a lease that was followed by another',
+      title: 'rejects the token of a superseded lease',
     },
   },
   {
@@ -344,7 +344,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'makeToken(1, ++this.#counter)',
     caughtBy: {
       file: 'packages/core/src/engine/log-engine.test.ts',
-      title: 'never gives out an id or a token again, also when all was acked and forgotten',
+      title: 'are never reused, even after all jobs were acked and deleted',
     },
   },
   {
@@ -355,7 +355,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'void idFloor;',
     caughtBy: {
       file: 'packages/core/src/engine/log-engine.test.ts',
-      title: 'holds also where no record of those ids is left',
+      title: 'applies even if no record of those ids remains',
     },
   },
   {
@@ -366,7 +366,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#ackSome(items, answers);\n    done(undefined, answers);',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'answers an ack when it is written, and as unknown when that failed',
+      title: 'completes an ack when it is written, with an unknown outcome if the write fails',
     },
   },
   {
@@ -377,7 +377,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#unsyncedSinceMs + LIMITS.lazySyncMs * 1e6',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'makes an ack durable within 50 ms although nobody waits for it',
+      title: 'makes an ack durable within 50 ms even though no call waits for it',
     },
   },
   {
@@ -388,7 +388,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: "if (answer === 'ok') {",
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'acks once, says ok to the same ack again, and refuses every other token',
+      title: 'accepts a repeated ack and rejects every other token',
     },
   },
   {
@@ -399,7 +399,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'attempt > maxAttempts',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'retries with the backoff and is dead after the last attempt',
+      title: 'retries with backoff and marks the job dead after the last attempt',
     },
   },
   {
@@ -410,7 +410,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'attempt + 1 >= maxAttempts',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'retries with the backoff and is dead after the last attempt',
+      title: 'retries with backoff and marks the job dead after the last attempt',
     },
   },
   {
@@ -421,7 +421,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'const runAtMs = atMs + 0 * delayMs;',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'retries with the backoff and is dead after the last attempt',
+      title: 'retries with backoff and marks the job dead after the last attempt',
     },
   },
   {
@@ -462,7 +462,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/leases/settling.test.ts',
-      title: 'does not count a released attempt, and waits with a delay',
+      title: 'does not count a released attempt, and applies the release delay',
     },
   },
   {
@@ -473,7 +473,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/leases/notes.test.ts',
-      title: 'cost a job that has none nothing, and go with their lease',
+      title: 'belong to one lease and end with it',
     },
   },
   {
@@ -484,7 +484,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/actions/actions.test.ts',
-      title: 'makes dead jobs ready with their attempts at 0, records who did it, and counts what it skipped',
+      title: 'makes dead jobs ready with 0 attempts, records the actor, and counts skipped jobs',
     },
   },
   {
@@ -495,7 +495,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/actions/actions.test.ts',
-      title: 'keeps scheduled, ready and leased jobs from running, and records who did it',
+      title: 'stops scheduled, ready and leased jobs, and records the actor',
     },
   },
   {
@@ -506,7 +506,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'if (queue === undefined) continue;\n      const wanted',
     caughtBy: {
       file: 'packages/core/src/engine/actions/pauses.test.ts',
-      title: 'keeps the jobs of one queue from being claimed, by any name, and lets the others go on',
+      title: 'blocks all claims on one queue and leaves the others running',
     },
   },
   {
@@ -517,7 +517,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'void expired;',
     caughtBy: {
       file: 'packages/core/src/engine/retention/expired-jobs.test.ts',
-      title: 'is not handed out, also when the timer is late',
+      title: 'cannot be claimed even if the timer is late',
     },
   },
   {
@@ -528,7 +528,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'void otherPriority;',
     caughtBy: {
       file: 'packages/core/src/engine/leases/claims.test.ts',
-      title: 'goes by priority, then by the time a job could first start, then by enqueue, over all lanes',
+      title: 'orders jobs across lanes by priority, then earliest start time, then enqueue order',
     },
   },
   {
@@ -539,7 +539,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: "const unknown = new StoreFailedError('rejected',",
     caughtBy: {
       file: 'packages/core/src/engine/log-engine.test.ts',
-      title: 'answers what is pending as unknown when the disk fails, and refuses what comes later',
+      title: 'fails pending writes as unknown when the disk fails, and rejects later calls',
     },
   },
   {
@@ -550,7 +550,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     replacement: 'return this.#diskPace.isFast;',
     caughtBy: {
       file: 'packages/core/src/engine/commit/inline-sync.test.ts',
-      title: 'is synced beside the engine while a job is leased, whose ack waits for no disk',
+      title: 'is synced asynchronously while a job is leased, so that the ack is not delayed',
     },
   },
   {

@@ -10,7 +10,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '? { ...this.#lease(columns.position[slot]!), ...NO_LEASE } : NO_LEASE',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'keeps the lease of a job that is written again, with who has it',
+      title: 'preserves the lease and worker of a moved job',
     },
   },
   {
@@ -21,7 +21,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'attempts: 0,',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -32,7 +32,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'history: history.entries.slice(0, 0)',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -43,7 +43,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'mayExpire: false,',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -54,7 +54,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'priority: 0,',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -65,7 +65,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'return buffer.slice(offset, offset + bodyBytes);',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -87,7 +87,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'endedOrder: 0,',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'keeps which ended job is the oldest when they are written again',
+      title: 'preserves the retention order of finished jobs when they are moved',
     },
   },
   {
@@ -109,7 +109,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'if (Math.floor(fact.location / WORD) !== 0) continue;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/fault-sweep.test.ts',
-      title: 'changes nothing that can be seen, before and after an open, and frees the disk',
+      title: 'frees disk space without any observable change, before or after a reopen',
     },
   },
   {
@@ -120,7 +120,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'if (completedBelow >= 0 && cancelledBelow >= 0) return;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'brings back no ended job that made room for one whose records are gone',
+      title: 'does not resurrect a finished job that was evicted by one whose records are gone',
     },
   },
   {
@@ -131,7 +131,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'if (wanted >= 0) return true;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'waits while there is no room for what it has to write, says so, and goes on when there is',
+      title: 'pauses and reports it when there is no space for the copies, then resumes',
     },
   },
   {
@@ -142,7 +142,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'stops half way where others fill the disk, and leaves the reserve to the ends of jobs',
+      title: 'stops partway when another process fills the disk, leaving the reserve for finishing jobs',
     },
   },
   {
@@ -164,7 +164,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#bytes = bytes * 1000;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/steps.test.ts',
-      title: 'writes little while others write little, however much there is to do',
+      title: 'stays small under a light write load, however much there is to do',
     },
   },
   {
@@ -175,7 +175,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/model/compaction/steps.test.ts',
-      title: 'ends after a quarter of a millisecond, though the disk reads slowly',
+      title: 'ends after a quarter of a millisecond even if reads are slow',
     },
   },
   {
@@ -186,7 +186,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'Math.min(STEP_BYTES_MIN, wanted)',
     caughtBy: {
       file: 'packages/core/test/model/compaction/steps.test.ts',
-      title: 'moves as much as others write, where that is more, up to a bound',
+      title: 'keeps pace with heavy writes, up to a limit',
     },
   },
   {
@@ -208,7 +208,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'Math.max(againMs, Number.POSITIVE_INFINITY)',
     caughtBy: {
       file: 'packages/core/test/model/compaction/corruption.test.ts',
-      title: 'waits where the disk cannot read a segment, and goes on when it can',
+      title: 'pauses compaction on a read error, and resumes when the segment is readable',
     },
   },
   {
@@ -219,7 +219,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'void rankFloor;',
     caughtBy: {
       file: 'packages/core/test/model/compaction/preserved-state.test.ts',
-      title: 'keeps the order of jobs after their first records are gone, also when the wall clock is set back then',
+      title: 'preserves the job order after the original records are gone, even if the wall clock is set back',
     },
   },
   {
@@ -241,7 +241,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'waitUntil(ended.dues.nextMs + Number.POSITIVE_INFINITY, FORGET_WAIT_MS_MAX, clock),',
     caughtBy: {
       file: 'packages/core/src/engine/retention/retained-jobs.test.ts',
-      title: 'are forgotten at their age by an idle store, which then sleeps again',
+      title: 'are deleted at their age limit by an idle store, which then sleeps again',
     },
   },
   {
@@ -275,7 +275,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/request-ids.test.ts',
-      title: 'is answered when the first one is durable, and not before',
+      title: 'completes only when the original is durable',
     },
   },
   {
@@ -286,7 +286,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'commits.answerWritten(new AnsweredCall(known.answer, done));',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/request-ids.test.ts',
-      title: 'is answered when the first one is durable, and not before',
+      title: 'completes only when the original is durable',
     },
   },
   {
@@ -297,7 +297,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: "if (known.fingerprint !== '' || fingerprint === '') {",
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/request-ids.test.ts',
-      title: 'is refused with other jobs, also while the first is on its way',
+      title: 'is rejected if its jobs differ, even while the original is pending',
     },
   },
   {
@@ -308,7 +308,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'if (requests.length < 0) {',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/request-ids.test.ts',
-      title: 'is known when every segment that knew it was retired',
+      title: 'is recognised after all of its original segments were retired',
     },
   },
   {
@@ -320,7 +320,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
       'const call = new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done); if (created > 0) commits.answerAllDurable(call); else commits.answerWritten(call);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'is answered when the job that it names is durable, and not before',
+      title: 'completes only when the existing job is durable',
     },
   },
   {
@@ -331,7 +331,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'is none of a job that should have been cancelled for its age, though nobody has done it yet',
+      title: 'is not detected against a job that has expired but is not cancelled yet',
     },
   },
   {
@@ -342,7 +342,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'this.keys.take(slot, enqueued, shape.queue);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'a window stands beside a younger job with the key, and after it, when the records of both were retired',
+      title: 'a dedupe window outlasts a newer job with the same key, after the records of both were retired',
     },
   },
   {
@@ -375,7 +375,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/recovery/restore-remembered.test.ts',
-      title: 'are entered only if they are among the last',
+      title: 'are indexed only if they are among the most recent',
     },
   },
   {
@@ -386,7 +386,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#youngest.set(key, 0); this.#keys.set(slot, NO_KEY);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'a key stays taken when a completed job that had it before is forgotten',
+      title: 'a key stays taken when an earlier completed job with that key is deleted',
     },
   },
   {
@@ -397,7 +397,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'takesKey: table.keys.holds(slot),',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'a window is not ended by an older one with its key that is written again behind it',
+      title: 'a dedupe window is not ended by an older one that compaction rewrites after it',
     },
   },
   {
@@ -408,7 +408,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'this.expiries.drop(slot);',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'takes the expiry of its replacement, and no other job loses its own',
+      title: 'takes the expiry of its replacement without affecting other jobs',
     },
   },
   {
@@ -419,7 +419,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'if (windows.length < 0) {',
     caughtBy: {
       file: 'packages/core/src/engine/enqueue/dedupe.test.ts',
-      title: 'holds though the job is forgotten and its segments are retired',
+      title: 'holds after the job is deleted and its segments are retired',
     },
   },
   {
@@ -441,7 +441,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: 'void RecordError; void readU64; void id;',
     caughtBy: {
       file: 'packages/core/src/engine/payloads/payloads.test.ts',
-      title: 'refuses a record that belongs to another job',
+      title: 'rejects a record that belongs to another job',
     },
   },
   {
@@ -450,7 +450,10 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/engine/payloads/payload-ring.ts',
     text: 'new Uint8Array(this.#bytes.subarray(start, end))',
     replacement: 'this.#bytes.subarray(start, end)',
-    caughtBy: { file: 'packages/core/src/engine/payloads/payloads.test.ts', title: 'keeps a copy of bytes' },
+    caughtBy: {
+      file: 'packages/core/src/engine/payloads/payloads.test.ts',
+      title: 'returns a copy of binary payloads',
+    },
   },
   {
     name: 'payload-written-over',
@@ -460,7 +463,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/engine/payloads/payloads.test.ts',
-      title: 'gives each job its own, of any kind and length, however often the memory was written over',
+      title: 'returns the right payload of any kind and length, however often the cache wraps',
     },
   },
 ];
