@@ -1,6 +1,5 @@
 import type { Backoff } from '@holdfast/contract';
 
-/** How a job is tried again, as its row has it. */
 export function backoffColumns({ kind, baseMs, maxMs, jitter, name }: Backoff) {
   return {
     backoff_base_ms: baseMs,

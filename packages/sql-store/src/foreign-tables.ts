@@ -1,10 +1,7 @@
 import { StoreOpenError } from '@holdfast/contract';
 
-/** @param names what stands in the place of tables of the store, and is none of them */
+/** The error for a schema in which other objects use the store's table names. */
 export function foreignTablesError(location: string, schema: string, names: readonly string[]): StoreOpenError {
-  const problem = `its schema ${schema} has something of somebody else's by the names that the store uses: ${names.join(', ')}.`;
-  return new StoreOpenError(
-    location,
-    `${problem} Give the store a schema of its own (option schema). Nothing was changed.`,
-  );
+  const problem = `schema ${schema} already contains objects with names that the store needs: ${names.join(', ')}.`;
+  return new StoreOpenError(location, `${problem} Set the schema option to a dedicated schema. Nothing was changed.`);
 }

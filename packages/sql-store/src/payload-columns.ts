@@ -1,6 +1,6 @@
 import type { Payload } from '@holdfast/contract';
 
-/** A text stands in a text column, where whoever looks at the table can read it; bytes stand in one of bytes. */
+/** Strings go into a text column, so that they are readable in the table. Bytes go into a binary column. */
 export function payloadColumns(payload: Payload): readonly [text: string | null, bytes: Uint8Array | null] {
   if (typeof payload === 'string') return [payload, null];
   return [null, Buffer.from(payload)];

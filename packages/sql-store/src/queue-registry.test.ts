@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { QueueNames } from './queue-registry.js';
 import type { Queries } from './statements.js';
 
-/** The table of queues, as it is committed. */
+/** A fake of the committed queue table. */
 class QueueTable implements Queries {
   #lastId = 0;
   readonly rows = new Map<string, number>();
@@ -11,7 +11,7 @@ class QueueTable implements Queries {
     return this.answer(name, values, this.rows);
   }
 
-  /** A transaction that makes queues of its own; nobody commits it. */
+  /** A transaction that can create queues and is never committed. */
   transaction({ seesOthers = true } = {}): Queries {
     const own = new Map<string, number>();
     const seen = () => new Map([...(seesOthers ? this.rows : []), ...own]);
@@ -35,8 +35,8 @@ class QueueTable implements Queries {
   }
 }
 
-describe('queues in a transaction of the caller, without a connection that the store keeps', () => {
-  it('are forgotten with it, also where it was asked for them twice', async () => {
+describe("queues in an application's transaction, without a session connection", () => {
+  it('does not cache a queue that the transaction created, even after two lookups', async () => {
     const table = new QueueTable();
     const names = new QueueNames(table);
     const rolledBack = table.transaction();
@@ -46,7 +46,7 @@ describe('queues in a transaction of the caller, without a connection that the s
     expect(table.rows).toEqual(new Map([['mail', 2]]));
   });
 
-  it('are those that are there, and are not made again', async () => {
+  it('reuses existing queues', async () => {
     const table = new QueueTable();
     await table.run('addQueues', [['mail']]);
     const ids = await new QueueNames(table).idsIn(table.transaction(), undefined, ['mail', 'new']);
@@ -56,12 +56,12 @@ describe('queues in a transaction of the caller, without a connection that the s
     ]);
   });
 
-  it('are refused where it does not see them, because they are newer: their jobs would be in no queue', async () => {
+  it("rejects a queue that is newer than the transaction's snapshot", async () => {
     const table = new QueueTable();
     const early = table.transaction({ seesOthers: false });
     await table.run('addQueues', [['mail']]);
     const ids = new QueueNames(table).idsIn(early, undefined, ['mail']);
     await expect(ids).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
-    await expect(ids).rejects.toThrow(/mail.*Roll it back/);
+    await expect(ids).rejects.toThrow(/mail.*Roll back/);
   });
 });

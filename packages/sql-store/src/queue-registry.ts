@@ -1,7 +1,7 @@
 import { type JobFilter, StoreFailedError } from '@holdfast/contract';
 import type { JobScope, Queries } from './statements.js';
 
-/** Numbers of queues by name. They never change and are never forgotten, so what was read once holds for as long as the server is the same. */
+/** Caches queue ids by name. Ids never change and queues are never deleted, so entries are valid until a failover. */
 export class QueueNames {
   readonly #database: Queries;
   #ids = new Map<string, number>();
@@ -11,19 +11,21 @@ export class QueueNames {
     this.#database = database;
   }
 
-  /** A standby that takes over may lack the newest queues, and give their numbers to others. Calls that are under way keep what they have read. */
+  /**
+   * Clears the cache: a promoted standby may lack the newest queues and reuse their ids. Calls in flight keep theirs.
+   */
   forget(): void {
     this.#ids = new Map();
   }
 
-  /** Of those that exist. */
+  /** Returns the ids of the queues that exist. */
   async known(names: readonly string[]): Promise<number[]> {
     const ids = this.#ids;
     await this.#read(ids, names, this.#database);
     return names.flatMap((name) => ids.get(name) ?? []);
   }
 
-  /** Makes those that are missing. */
+  /** Returns the ids by name, creating missing queues. */
   async idsOf(names: readonly string[], queries = this.#database): Promise<ReadonlyMap<string, number>> {
     const ids = this.#ids;
     const missing = missingIn(ids, await this.#read(ids, names, queries));
@@ -35,10 +37,10 @@ export class QueueNames {
   }
 
   /**
-   * In a transaction of the caller's, without another connection of the pool: all of them may be in such transactions, which wait for this one. Those
-   * that are missing are made on the connection that the store keeps. Where it has none they are made in the transaction itself; whoever
-   * uses a queue of that name meanwhile waits for its end.
-   * @throws StoreFailedError where the transaction cannot see one of them
+   * Like `idsOf`, inside the application's transaction. It must not take a pool connection, because all of them may be
+   * in transactions that wait for this one. Missing queues are created on the session connection. Without one they are
+   * created in the transaction, and other users of those names block until it ends.
+   * @throws StoreFailedError if the transaction cannot see one of the queues
    */
   async idsIn(
     queries: Queries,
@@ -48,7 +50,7 @@ export class QueueNames {
     return kept === undefined ? this.#idsWithin(queries, missingIn(this.#ids, names)) : this.idsOf(names, kept);
   }
 
-  /** The transaction may be rolled back, and with it queues that an earlier call has made in it: nothing that it sees is remembered. */
+  /** Caches nothing, because a rollback would remove the queues that this transaction has created. */
   async #idsWithin(queries: Queries, unknown: readonly string[]): Promise<ReadonlyMap<string, number>> {
     const ids = new Map(this.#ids);
     const look = async (names: readonly string[]) => {
@@ -60,12 +62,12 @@ export class QueueNames {
     if (missing.length > 0) await queries.run('addQueues', [missing]);
     const [unseen] = await look(missing);
     if (unseen === undefined) return ids;
-    // Its jobs would be in no queue.
-    const problem = `The transaction sees what was there when it began, and so not the queue ${unseen}, which is newer.`;
-    throw new StoreFailedError('rejected', `${problem} Roll it back and begin it again.`);
+    // Continuing would store jobs without a queue.
+    const problem = `Queue ${unseen} was created after this transaction took its snapshot, so the transaction cannot see it.`;
+    throw new StoreFailedError('rejected', `${problem} Roll back and retry the transaction.`);
   }
 
-  /** Where the jobs of a filter are; `undefined` where nothing can match. */
+  /** The indexed part of a filter, or `undefined` if its queue does not exist. */
   async placeOf(filter: JobFilter): Promise<JobScope | undefined> {
     const { state, queue, name, errorFingerprint } = filter;
     const [queueId] = queue === undefined ? [] : await this.known([queue]);
@@ -78,10 +80,10 @@ export class QueueNames {
     };
   }
 
-  /** Of a queue that was asked for by its name before. */
+  /** The queue must have been looked up by name before. */
   name(id: number): string {
     const name = this.#names.get(id);
-    if (name === undefined) throw new Error(`Queue ${id} was never asked for.`);
+    if (name === undefined) throw new Error(`Queue ${id} is not in the cache.`);
     return name;
   }
 

@@ -1,9 +1,9 @@
 import { callFailure, type DriverErrors } from './connection/call-failure.js';
 
-/** A call that the database undid is made again at once; more of it in a row is not chance. */
+/** More rollbacks than this in a row are not a coincidence. */
 const REPEATS_MAX = 10;
 
-/** Makes a call again for as long as the database asks for it. */
+/** Retries a call immediately after a deadlock or a serialization failure. */
 export async function withRetries<Answer>(
   call: () => Promise<Answer>,
   location: string,

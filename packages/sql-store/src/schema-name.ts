@@ -1,9 +1,9 @@
 export const DEFAULT_SCHEMA = 'holdfast';
 
-/** Names in which nothing has to be escaped, so that the schema can stand in any text. */
+/** These names need no escaping, so they can be interpolated into SQL. */
 const SCHEMA = /^[a-z_][a-z0-9_]{0,40}$/;
 
-/** What belongs to one of the databases itself. Nobody means it for a store, and who makes room for another one would drop it. */
+/** System schemas are rejected: some of the store's errors advise dropping the schema. */
 const OF_DATABASE = /^(information_schema|mysql|performance_schema|sys|pg_.*)$/;
 
 export function isOfDatabase(schema: string): boolean {

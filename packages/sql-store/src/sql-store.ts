@@ -69,15 +69,15 @@ import type { SettleCall } from './leases/settlement.js';
 import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
 import { type SqlStoreParts, StoreRun } from './store-runtime.js';
 
-/** The jobs in tables of a database. Calls are checked here; what they do is in the run. */
+/** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly capabilities: StoreCapabilities;
   readonly #run: StoreRun<Transaction>;
-  /** Calls that were made and are not answered. */
+  /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
-  /** Opened by the package of a database. */
+  /** Called by the dialect packages. Applications use `openPostgresStore` or `openMysqlStore`. */
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<SqlStore<Transaction>> {
     return new SqlStore(parts.kind, await StoreRun.begin(parts));
   }
@@ -266,13 +266,20 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     await this.#closing;
   }
 
-  /** What the end of the process does: nothing is told to the database. For tests. @internal */
+  /**
+   * Simulates a crash by dropping the connections without unregistering. For tests.
+   * @internal
+   */
   async abandon(): Promise<void> {
     this.#closing ??= this.#run.abandon();
     await this.#closing;
   }
 
-  /** Does what is due at this moment, and from then on only here. @returns in how many milliseconds something else is. For tests. @internal */
+  /**
+   * Runs one sweep and turns automatic sweeps off. For tests.
+   * @returns milliseconds until the next item is due
+   * @internal
+   */
   sweepNow(): Promise<number> {
     return this.#run.sweepByHand();
   }
@@ -300,7 +307,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     }
   }
 
-  /** A call may lead to another one: jobs that came too late are handed back. */
+  /** Loops because one call can start another: an aborted claim releases its jobs. */
   async #callsEnd(): Promise<void> {
     while (this.#calls.size > 0) await Promise.allSettled(this.#calls);
   }

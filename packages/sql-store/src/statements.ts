@@ -15,19 +15,19 @@ import type {
 import type { PauseRow, QueueRow } from './rows/queue-rows.js';
 
 /**
- * Everything that the store asks of its database, by name: what goes with it, and what a row of the answer is. Each is one step that happens as a whole or
- * not at all, at one moment of the database's clock. How, every database says for itself: in one statement, or in several of one transaction.
+ * The operations that a dialect implements, with their parameters and result rows. Each must be atomic and use a single
+ * reading of the database clock. It can be one SQL statement, or several in one transaction.
  */
 export interface Statements {
-  /** Stores jobs and answers them in order, with growing numbers. */
+  /** Inserts jobs and returns them in input order, with increasing numbers. */
   enqueue: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
-  /** The same for jobs of which some take keys. The keys are locked. */
+  /** Like `enqueue`, for jobs with dedupe keys. The keys are already locked. */
   enqueueKeyed: StatementSignature<[jobs: readonly NewJobRow[]], EnqueuedRow>;
-  /** A waiting job becomes another one under its number. Nothing is answered if it is not waiting any more. */
+  /** Overwrites a waiting job, keeping its number. Returns no row if the job is no longer waiting. */
   replace: StatementSignature<[jobs: readonly [NewJobRow], number: number], EnqueuedRow>;
-  /** Of these jobs those that wait and have their keys, held until the end of the transaction. */
+  /** Locks and returns those of the jobs that are waiting and still hold their dedupe key. */
   holdWaiting: StatementSignature<[numbers: readonly number[]], EnqueuedRow>;
-  /** A copy of a job; with a payload of its own where a size is given. */
+  /** Copies a job. If `payloadSize` is not null, the copy gets the given payload. */
   clone: StatementSignature<
     [
       number: number,
@@ -39,11 +39,11 @@ export interface Statements {
     ],
     AffectedRow
   >;
-  /** Locks names of one kind until the end of the transaction, in an order that all share. */
+  /** Locks names until the transaction ends. All callers lock in the same order, to avoid deadlocks. */
   lockNames: StatementSignature<[kind: NameKind, names: readonly string[]], object>;
-  /** Live jobs that take these keys, by number, and where they are. */
+  /** The live jobs that hold these dedupe keys, ordered by number. */
   keyHolders: StatementSignature<[keys: readonly KeyRow[]], KeyHolderRow>;
-  /** Completed jobs whose keys are taken still. */
+  /** The completed jobs whose dedupe window is still open. */
   keyWindows: StatementSignature<[keys: readonly KeyRow[]], Omit<KeyHolderRow, 'state'>>;
   findRequest: StatementSignature<
     [id: string, keptMs: number],
@@ -51,47 +51,47 @@ export interface Statements {
   >;
   keepRequest: StatementSignature<[id: string, fingerprint: string, jobs: number, answer: string], object>;
 
-  /** Leases ready jobs, in their order. What another claim is taking at this moment is skipped. */
+  /** Leases ready jobs in priority order, skipping those that a concurrent claim has locked. */
   claim: StatementSignature<
     [queueIds: readonly number[], names: readonly string[] | null, limit: number, leaseMs: number, worker: string],
     ClaimRow
   >;
-  /** These take each lease once, and answer the ones that are live. */
+  /** `ack`, `fail` and `release` receive each lease once, and return those that were live. */
   ack: StatementSignature<[leases: readonly CompletedLease[]], SettledRow>;
   fail: StatementSignature<[leases: readonly FailedLease[], outcome: 'failed' | 'leaseExpired'], SettledRow>;
   release: StatementSignature<[leases: readonly ReleasedLease[]], SettledRow>;
-  /** Waits for no lock. */
+  /** Must not wait for row locks. */
   extend: StatementSignature<[leases: readonly ExtendedLease[]], LeaseLockRow & { readonly worker: string }>;
-  /** Of these leases the live ones. Those that nobody else has locked are held until the end of the transaction. */
+  /** Returns the live leases, and locks those that no other transaction has locked. */
   holdLeases: StatementSignature<[leases: readonly LeaseKey[]], LeaseLockRow>;
-  /** Of these locked leases the ones to wait for: none that is being acked, and all that stay or that a sweep is ending. */
+  /** Of these locked leases, those worth waiting for: any that stay live or that a sweep is ending, but no acks. */
   leasesToAwait: StatementSignature<[leases: readonly LeaseKey[]], LeaseKey>;
-  /** Where jobs are. */
+  /** The queue and state of each job. */
   locate: StatementSignature<[numbers: readonly number[]], LocatedRow>;
-  /** These leases with the notes of all attempts of their jobs by token. */
+  /** Each lease with the notes of all attempts of its job, ordered by token. */
   notedLeases: StatementSignature<
     [leases: readonly LeaseKey[]],
     LeaseKey & { readonly notes: readonly AttemptNoteRow[] | null }
   >;
   keepNotes: StatementSignature<[notes: readonly NoteRow[]], object>;
 
-  /** Acts answer the jobs that they changed: those whose state allows it and, where a snapshot is given, that have not changed since. */
+  /** Actions return the jobs they changed: those in a suitable state and, given a snapshot, unchanged since then. */
   cancel: StatementSignature<ActionValues, AffectedRow>;
   redrive: StatementSignature<ActionValues, AffectedRow>;
   runNow: StatementSignature<ActionValues, AffectedRow>;
   reprioritise: StatementSignature<[...ActionValues, priority: number], AffectedRow>;
-  /** To another queue. Those that are there already are left alone. */
+  /** Moves jobs to another queue, skipping those that are already in it. */
   transfer: StatementSignature<[...ActionValues, queueId: number], AffectedRow>;
   remove: StatementSignature<[numbers: readonly number[], snapshot: string | null], AffectedRow>;
   /**
-   * By retention: deletes and counts those of these jobs that are still in this state. Skips jobs that are locked or
+   * Deletes and counts those of the jobs that are still in this state, for retention. Skips jobs that are locked or
    * awaited, or that ended less than `minAgeMs` ago.
    */
   forget: StatementSignature<
     [numbers: readonly number[], state: JobState, minAgeMs: number | null],
     { readonly count: number }
   >;
-  /** Cancels jobs that nobody started in time, the first ones first. */
+  /** Cancels jobs that did not start before their expiry, earliest first. */
   expireJobs: StatementSignature<[limit: number], AffectedRow>;
 
   /** Protects jobs from retention for a process that waits for them, or renews that protection. */
@@ -100,11 +100,11 @@ export interface Statements {
   /** Those of these jobs that have ended, with their result or the error of their last attempt. */
   ends: StatementSignature<[numbers: readonly number[]], EndRow>;
 
-  /** What the database shows at this moment: see `asOfText`. */
+  /** The current database snapshot, in the format that `encodeAsOf` takes. */
   snapshot: StatementSignature<[], { readonly snapshot: string }>;
-  /** Whether the end of a snapshot has come. */
+  /** Whether the database has reached the snapshot's upper bound. */
   hasBeen: StatementSignature<[end: string], { readonly has_been: boolean }>;
-  /** How many jobs are in each state of each queue, or of one, and the snapshot for which that holds. */
+  /** Job counts by state for one queue or all, and the snapshot in which they hold. */
   plannedCounts: StatementSignature<
     [queueId: number | null],
     {
@@ -113,62 +113,60 @@ export interface Statements {
     }
   >;
 
-  /** Kinds of errors of dead jobs by queue (without one, of all but Holdfast's own) and name. */
+  /** Dead jobs grouped by fingerprint, queue and name. A null `queueId` means all queues except internal ones. */
   deaths: StatementSignature<[queueId: number | null, name: string | null, errorClass: string | null], DeadGroupRow>;
-  /** The latest dead jobs of each kind, in these queues. */
+  /** The latest dead jobs of each fingerprint in these queues. */
   deathSamples: StatementSignature<
     [fingerprints: readonly string[], queueIds: readonly number[], name: string | null, limit: number],
     { readonly fingerprint: string; readonly number: number }
   >;
-  /** Kinds of which no job is left. */
+  /** Deletes a batch of dead groups that have no jobs left. */
   forgetDeaths: StatementSignature<[], BatchRow>;
-  /** What a process tells of its workers; those of processes that have told nothing for so long are forgotten. */
+  /** Writes the worker heartbeat of a process, and deletes heartbeats older than `forgottenMs`. */
   tellWorkers: StatementSignature<[processId: number, workers: string, forgottenMs: number], object>;
-  /** What all other processes have told. */
+  /** The worker heartbeats of all other processes. */
   crews: StatementSignature<[processId: number], { readonly workers: string; readonly told_at_ms: number }>;
-  /** Who has jobs leased, and how many; and the time, with nobody. */
+  /** Lease counts by worker, plus one row with a null worker that carries the time. */
   busyWorkers: StatementSignature<[], BusyWorkerRow>;
 
   detail: StatementSignature<[number: number], JobDetailRow>;
-  /**
-   * Jobs of a place in order of their enqueue, newest first, below a number; with text and binary payloads if wanted.
-   */
+  /** A page of the jobs numbered below `below`, newest first, optionally with text and binary payloads. */
   page: StatementSignature<
     [place: JobScope, below: number | null, limit: number, withPayload: boolean, withBytes?: boolean],
     SearchRow
   >;
-  /** How many jobs a place has, counted no further than a limit. */
+  /** Counts the jobs in scope, up to `limit`. */
   count: StatementSignature<[place: JobScope, limit: number], { readonly count: number }>;
   countByQueue: StatementSignature<
     [place: JobScope & { readonly state: JobState }],
     { readonly queue: string; readonly count: number }
   >;
-  /** All jobs of a place, oldest first. */
+  /** All jobs in scope, oldest first. */
   numbers: StatementSignature<[place: JobScope & { readonly state: JobState }], { readonly number: number }>;
   leases: StatementSignature<[limit: number], StoredLeaseRow>;
   leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
-  /** Of these names, or of all. */
+  /** Summaries of the named queues, or of all if `names` is null. */
   queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
   totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
   queueIds: StatementSignature<[names: readonly string[]], { readonly id: number; readonly name: string }>;
   addQueues: StatementSignature<[names: readonly string[]], object>;
   pause: StatementSignature<[queueId: number, forMs: number | null, actor: string, reason: string | null], PauseRow>;
-  /** Answers a row where the queue was paused. */
+  /** Returns a row if the queue was paused. */
   resume: StatementSignature<[queue: string, actor: string], object>;
 
-  /** What is due, and when: a quick look at indexes and at small tables. */
+  /** When the next maintenance is due. It runs often, so it must read only indexes and small tables. */
   look: StatementSignature<[], DueWorkRow>;
-  /** Makes jobs ready whose time has come. A job that is too old to start is left to its expiry. */
+  /** Makes due jobs ready. Expired jobs are left to `expireJobs`. */
   promote: StatementSignature<[limit: number], { readonly queue_id: number; readonly count: number }>;
-  /** Leases whose time is over, held until the end of the transaction. */
+  /** Locks and returns the leases that are past their deadline. */
   overdueLeases: StatementSignature<[limit: number], OverdueRow>;
-  /** Adds up a piece of the ledger. */
+  /** Adds a batch of ledger rows to the queue counters, and deletes them. */
   fold: StatementSignature<[], BatchRow>;
-  /** A piece of what a database has to do beside that after changes, so that what it keeps of them does not grow: see there. */
+  /** Runs a batch of dialect-specific cleanup, which keeps the dialect's bookkeeping tables small. */
   catchUp: StatementSignature<[], BatchRow>;
-  /** Jobs that came to an end, by queue and state: when the first of them ended. */
+  /** The end time of the oldest ended job, by queue and state. */
   endedHeads: StatementSignature<[], OldestEndedRow>;
-  /** The oldest of them that are more than are kept. */
+  /** The `beyond…` statements return the oldest ended jobs that exceed a retention limit. */
   beyondCount: StatementSignature<
     [queueId: number, state: JobState, count: number, limit: number],
     { readonly number: number }
@@ -181,7 +179,10 @@ export interface Statements {
     [queueId: number, state: JobState, bytes: number, limit: number],
     { readonly number: number }
   >;
-  /** This and the following each delete a piece, and never wait for a row: a caller's transaction may hold it for long. */
+  /**
+   * The `forget…` statements delete one batch. They must skip locked rows, which an application's transaction can hold
+   * for a long time.
+   */
   forgetEvents: StatementSignature<[keptMs: number], BatchRow>;
   forgetLeaseExpiries: StatementSignature<[kept: number], BatchRow>;
   forgetThroughput: StatementSignature<[steps: number], BatchRow>;
@@ -189,16 +190,16 @@ export interface Statements {
   forgetWindows: StatementSignature<[], BatchRow>;
   forgetRequests: StatementSignature<[keptMs: number, kept: number, jobsKept: number], BatchRow>;
 
-  /** Only the first to open the store finds that nobody had. */
+  /** Marks the store as opened. Only the first caller gets `is_new`. */
   meta: StatementSignature<[], MetaRow>;
   nextProcess: StatementSignature<[], { readonly id: number }>;
   time: StatementSignature<[], { readonly at_ms: number }>;
   /** `null` for a value that the server does not disclose. */
   storage: StatementSignature<[], { readonly bytes: number | null; readonly log_place: string | null }>;
-  /** Whoever listens says so again and again. */
+  /** Turns event writing on for `forMs`. Listeners renew it periodically. */
   listenOn: StatementSignature<[forMs: number], object>;
   lastEvent: StatementSignature<[], { readonly id: number }>;
-  /** Events behind a place that were not seen. */
+  /** The events after `after`, except those in `seen`. */
   events: StatementSignature<[after: number, seen: readonly number[], limit: number], EventRow>;
 }
 
@@ -211,7 +212,7 @@ export interface StatementSignature<Values extends readonly unknown[], Row> {
 
 export type StatementName = keyof Statements;
 
-/** Asks the database: each time by itself, or all in one transaction. */
+/** Runs statements, either in autocommit mode or inside one transaction. */
 export interface Queries {
   run<Name extends StatementName>(
     name: Name,
@@ -220,27 +221,27 @@ export interface Queries {
 }
 
 export interface SqlDatabase extends Queries {
-  /** Several questions; none of them changes anything if one fails or the work throws. The work is done again where the database asks for it. */
+  /** Runs `work` in a transaction, which is rolled back if it throws. After a deadlock, `work` runs again. */
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer>;
 }
 
-/** A key of jobs is none of the requests of the same text. */
+/** Dedupe keys and request ids are locked in separate namespaces. */
 export type NameKind = 'key' | 'request';
 
-/** Where jobs are looked for: in all places, or in some. Without a queue, in all but Holdfast's own. */
+/** The conditions that a dialect evaluates in SQL. Without `queueId`, all queues except internal ones match. */
 export interface JobScope {
   readonly state?: JobState;
   readonly queueId?: number;
   readonly name?: string;
-  /** Dead jobs of one kind of error. */
+  /** Only dead jobs with this error fingerprint. */
   readonly errorFingerprint?: string;
-  /** A snapshot: only jobs that have not changed since. */
+  /** Only jobs that have not changed since this snapshot. */
   readonly since?: string;
   /** Only these job numbers. Ignoring it makes a lookup by id slower, but not wrong. */
   readonly numbers?: IdRange;
 }
 
-/** A job that was looked for. */
+/** A row of the `page` statement. */
 export interface SearchRow extends StoredJobRow {
   readonly payload_text?: string | null;
   readonly payload_bytes?: Uint8Array | null;
@@ -249,9 +250,9 @@ export interface SearchRow extends StoredJobRow {
 export interface BusyWorkerRow {
   readonly worker: string | null;
   readonly busy: number;
-  /** Of these jobs. */
+  /** The queues of the leased jobs. */
   readonly queues: readonly string[];
-  /** The last of them. */
+  /** The time of the latest lease. */
   readonly leased_at_ms: number;
   readonly at_ms: number;
 }
@@ -270,7 +271,7 @@ export interface NewJobRow {
   readonly payload_bytes: Uint8Array | null;
   readonly payload_size: number;
   readonly delay_ms: number;
-  /** A time that has passed means now. */
+  /** A time in the past means now. */
   readonly starts_at_ms: number | null;
   readonly expires_in_ms: number | null;
   readonly headers: string | null;
@@ -282,7 +283,7 @@ export interface NewJobRow {
 export interface EnqueuedRow {
   readonly number: number;
   readonly queue_id: number;
-  /** Until it can start. */
+  /** Milliseconds until the job can start. */
   readonly waits_ms: number;
 }
 
@@ -316,11 +317,11 @@ export interface LocatedRow {
   readonly number: number;
   readonly queue: string;
   readonly state: JobState;
-  /** With which a completed job was completed. */
+  /** The lease token that completed the job. */
   readonly token: number | null;
 }
 
-/** What is kept of one attempt. */
+/** The progress and log lines of one attempt. */
 export interface AttemptNoteRow {
   readonly token: number;
   readonly progress: string | null;
@@ -332,7 +333,7 @@ export interface NoteRow extends AttemptNoteRow {
   readonly number: number;
 }
 
-/** Dead jobs of one kind of error, queue and name. */
+/** The dead jobs of one fingerprint, queue and name. */
 export interface DeadGroupRow {
   readonly fingerprint: string;
   readonly queue_id: number;
@@ -349,11 +350,11 @@ export interface DeadGroupRow {
 export interface AffectedRow {
   readonly number: number;
   readonly queue_id: number;
-  /** Of a lease that the act ended. */
+  /** Set if the action ended a lease. */
   readonly token?: number | null;
 }
 
-/** Whether there may be another piece of the same. */
+/** Whether another batch may remain. */
 export interface BatchRow {
   readonly more: boolean;
 }
@@ -364,7 +365,7 @@ export interface DueWorkRow {
   readonly lease_ends_in_ms: number | null;
   readonly job_expires_in_ms: number | null;
   readonly to_fold: boolean;
-  /** Where there can be something to catch up with though nothing is to fold. */
+  /** Requests `catchUp` even if there is nothing to fold. */
   readonly to_catch_up?: boolean;
 }
 
@@ -387,7 +388,7 @@ export interface MetaRow {
   readonly last_expiry: number;
   readonly is_new: boolean;
   readonly at_ms: number;
-  /** The number of the database server that snapshots are of, where they mean nothing on another one. */
+  /** Identifies the database server, for dialects whose snapshots are only valid on one server. */
   readonly cluster?: string;
 }
 

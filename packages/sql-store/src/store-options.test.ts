@@ -11,7 +11,7 @@ const refusal = (options: SqlConnectionOptions<object>) => {
   }
 };
 
-it('asks for the environment variable where the URL is not there, or empty', () => {
+it('points to the environment variable if the URL is undefined or empty', () => {
   for (const connectionString of [undefined, '']) {
     const error = refusal({ connectionString });
     expect(error).toBeInstanceOf(InvalidArgumentError);
@@ -19,14 +19,14 @@ it('asks for the environment variable where the URL is not there, or empty', () 
   }
 });
 
-it('takes no schema that belongs to the database itself', () => {
+it('rejects system schemas', () => {
   for (const schema of ['information_schema', 'pg_catalog', 'pg_mine', 'mysql', 'performance_schema', 'sys']) {
-    expect(String(refusal({ connectionString: 'db://app', schema }))).toContain('not one of the database itself');
+    expect(String(refusal({ connectionString: 'db://app', schema }))).toContain('not a system schema');
   }
   expect(refusal({ connectionString: 'db://app', schema: 'system' })).toBeUndefined();
 });
 
-it('wants exactly one way to the database', () => {
+it('requires exactly one of connectionString, connection and pool', () => {
   expect(String(refusal({}))).toContain('0 of connectionString, connection and pool');
   expect(String(refusal({ connectionString: 'db://app', pool: {} }))).toContain('2 of');
   expect(refusal({ connectionString: undefined, pool: {} })).toBeUndefined();

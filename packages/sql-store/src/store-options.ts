@@ -2,40 +2,47 @@ import { InvalidArgumentError, type Retention, type RetentionOptions } from '@ho
 import { checkedMs, checkedRetention, checkInteger } from '@holdfast/contract/rules';
 import { DEFAULT_SCHEMA, isOfDatabase, isSchemaName } from './schema-name.js';
 
-/** Where the database is: a URL, options of the driver, or a pool of the caller's. */
+/** How to reach the database. Set exactly one of `connectionString`, `connection` and `pool`. */
 export interface SqlConnectionOptions<Pool> {
-  /** `undefined`, as of an environment variable that is not set, is refused when the store is opened. */
+  /** The database URL. `undefined`, as from an unset environment variable, is rejected when the store opens. */
   readonly connectionString?: string | undefined;
-  /** As the driver takes them: host, port, user, password, ssl, … */
+  /** Driver options, such as `host`, `port`, `user`, `password` and `ssl`. */
   readonly connection?: Readonly<Record<string, unknown>>;
   /** The driver's TLS options, such as `{ ca }`. Combined with what the URL asks for. Not allowed with `pool`. */
   readonly ssl?: boolean | string | object | undefined;
-  /** Used instead of a pool of the store's own, and left open by `close`. */
+  /** An existing pool to use instead of creating one. `close()` leaves it open. */
   readonly pool?: Pool;
-  /** Where the tables are. Default: `holdfast`; for a MySQL user without rights on that, the URL's database. */
+  /**
+   * The schema of the store's tables. Default: `holdfast`, or the URL's database for a MySQL user who has no privileges
+   * on `holdfast`.
+   */
   readonly schema?: string;
-  /** After so long without a connection the database counts as unreachable. Default: 5000. */
+  /** The time limit for opening a connection. Default: 5000. */
   readonly connectTimeoutMs?: number;
   /**
-   * What the database does not answer for so long fails, and its connection is given up: how a network that swallows everything is noticed. Default: 30000.
+   * The time limit for a query. On timeout the call fails and its connection is closed, which detects a network that
+   * drops packets silently. Default: 30000.
    */
   readonly callTimeoutMs?: number;
 }
 
 export interface SqlStoreOptions {
-  /** Of the store's own pool, without the one that it keeps for the session. Default: 10. */
+  /** The size of the store's own pool, not counting the session connection. Default: 10. */
   readonly connectionsMax?: number;
-  /** Keeps one connection for locks, and to listen. `false` behind a pooler that gives a connection for a transaction only. Default: true. */
+  /**
+   * Keeps a dedicated connection for locks and notifications. Set it to `false` behind a pooler in transaction mode.
+   * Default: true.
+   */
   readonly session?: boolean;
-  /** A waiting claim looks by itself this often. Default: 1000. */
+  /** How often a waiting claim polls for jobs. Default: 1000. */
   readonly pollMs?: number;
-  /** The leader looks this often for what is due. Default: 1000. */
+  /** How often the leader checks for due jobs and overdue leases. Default: 1000. */
   readonly sweepMs?: number;
-  /** Makes the schema and brings it up to date. Default: true. */
+  /** Creates and upgrades the schema when the store opens. Default: true. */
   readonly migrate?: boolean;
-  /** How many jobs that came to an end are kept, and for how long. */
+  /** How many ended jobs are kept, and for how long. */
   readonly retention?: RetentionOptions;
-  /** Opens a database that may lose what it answered all the same. Default: false. */
+  /** Allows database settings under which a crash can lose committed jobs. Default: false. */
   readonly acceptDataLoss?: boolean;
 }
 
@@ -45,7 +52,7 @@ const CONNECT_TIMEOUT_MS = 5000;
 const CALL_TIMEOUT_MS = 30_000;
 const CALL_TIMEOUT_MS_MAX = 3_600_000;
 const LOOK_MS_MAX = 60_000;
-/** Nobody looks more often. */
+/** The lower bound of the polling and sweep intervals. */
 export const POLL_INTERVAL_MS_MIN = 10;
 
 /** @throws InvalidArgumentError */
@@ -63,15 +70,18 @@ export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
   };
 }
 
-/** What is alike in the ways to all databases. @throws InvalidArgumentError */
+/**
+ * Validates the connection options that all dialects share.
+ * @throws InvalidArgumentError
+ */
 export function checkedSqlConnection<Pool>(options: SqlConnectionOptions<Pool>) {
   const { schema = DEFAULT_SCHEMA } = options;
   if (!isSchemaName(schema)) {
-    const wanted = 'small letters, digits and _, at most 41, not beginning with a digit';
+    const wanted = 'at most 41 lowercase letters, digits and underscores, not starting with a digit';
     throw new InvalidArgumentError('schema', schema, wanted);
   }
   if (isOfDatabase(schema)) {
-    throw new InvalidArgumentError('schema', schema, 'a schema for the store alone, not one of the database itself');
+    throw new InvalidArgumentError('schema', schema, 'a dedicated schema, not a system schema');
   }
   checkOne(options);
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS, callTimeoutMs = CALL_TIMEOUT_MS } = options;
@@ -82,17 +92,17 @@ export function checkedSqlConnection<Pool>(options: SqlConnectionOptions<Pool>) 
   };
 }
 
-/** For a URL that is none. Most often it is the password. */
-export const URL_HINT = 'In a password # is written as %23, / as %2F, ? as %3F and @ as %40.';
+/** The usual cause of an invalid URL is an unescaped character in the password. */
+export const URL_HINT = 'In the password, write # as %23, / as %2F, ? as %3F and @ as %40.';
 
 /** @throws InvalidArgumentError */
 function checkOne<Pool>(options: SqlConnectionOptions<Pool>): void {
   const { connectionString, connection, pool } = options;
   const given = [connectionString, connection, pool].filter((one) => one !== undefined).length;
-  // A driver would take an empty text for a database of its own choice.
+  // Given an empty string, a driver would connect to its default database.
   if (connectionString === '' || (given === 0 && 'connectionString' in options)) {
     const hint = 'Is the environment variable set?';
-    throw new InvalidArgumentError('connectionString', connectionString, 'the URL of a database', hint);
+    throw new InvalidArgumentError('connectionString', connectionString, 'a database URL', hint);
   }
   if (pool !== undefined && options.ssl) {
     throw new InvalidArgumentError('ssl', options.ssl, 'omitted with pool', 'Configure TLS where the pool is created.');

@@ -7,7 +7,7 @@ import { SqlStore } from './sql-store.js';
 import type { MetaRow, SqlDatabase } from './statements.js';
 
 const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_000_000_000, is_new: false };
-const ACTS = ['end of the session', 'end of the pool'];
+const ACTS = ['session ended', 'pool ended'];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -17,7 +17,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A database that answers what a store asks when it opens, and then nothing any more. */
+/** A database that lets the store open, and stops responding when `isGone` is set. */
 class Vanishing implements SqlDatabase {
   readonly silenceMs = 30_000;
   isGone = false;
@@ -30,12 +30,12 @@ class Vanishing implements SqlDatabase {
   }
 
   async transaction<Answer>(): Promise<Answer> {
-    throw new Error('Nothing here is done in several steps.');
+    throw new Error('This fake does not support transactions.');
   }
 
   async connect(): Promise<SessionConnection> {
     const never = () => new Promise<never>(() => {});
-    const end = () => this.done.push('end of the session');
+    const end = () => this.done.push('session ended');
     return { lostProcesses: 0, queries: this, leads: never, ping: never, leave: never, end };
   }
 
@@ -56,14 +56,14 @@ class Vanishing implements SqlDatabase {
         look: async () => async () => 'ended',
       },
       ends: () => {
-        this.done.push('end of the pool');
+        this.done.push('pool ended');
         return new Promise(() => {});
       },
     });
   }
 }
 
-it('closes within seconds where the database does not answer any more, and lets go of its connections', async () => {
+it('closes within seconds and releases its connections if the database is unresponsive', async () => {
   const database = new Vanishing();
   const store = await database.open();
   database.isGone = true;

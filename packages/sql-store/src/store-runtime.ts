@@ -52,34 +52,34 @@ import type { LeaseKey } from './rows/lease-rows.js';
 import type { ClaimRow, MetaRow, SqlDatabase } from './statements.js';
 import { storageFigures } from './storage-figures.js';
 
-/** A store on one kind of database. */
+/** What a dialect provides to open an `SqlStore`. */
 export interface SqlStoreParts<Transaction> {
-  /** What reports call it. */
+  /** The store's kind in reports, such as `postgres`. */
   readonly kind: string;
   readonly location: string;
   readonly database: SqlDatabase;
   readonly condition: ConnectionHealth;
   readonly retention: Retention;
-  /** A waiting claim looks by itself this often; at least so often, where jobs were found a moment ago. */
+  /** A waiting claim polls every `pollMsMin` after finding jobs, and backs off to `pollMs` when idle. */
   readonly pollMs: number;
   readonly pollMsMin: number;
   readonly sweepMs: number;
-  /** Absent where no connection is kept. */
+  /** `undefined` with `session: false`. */
   readonly link: SessionLink | undefined;
   readonly transactions: CallerTransactions<Transaction>;
   readonly ends: () => Promise<void>;
 }
 
-/** A call may take no longer than this to end when the store closes. */
+/** How long `close()` waits for calls in flight. */
 const CLOSE_MS_MAX = 10_000;
-/** And to leave no longer than this: for the connection that is kept, and for the others. */
+/** How long `close()` then waits for the session to end, and again for the pool. */
 const LEAVE_MS_MAX = 5000;
 
 export type LeasesListener = (leases: readonly LeaseRef[]) => void;
 
 type Start = { readonly queue_id: number; readonly waits_ms: number | null };
 
-/** What goes on between the opening of a store and its end. Everything that comes in was checked. */
+/** Connects the components of an open store. Its inputs have been validated by `SqlStore`. */
 export class StoreRun<Transaction> {
   readonly condition: ConnectionHealth;
   readonly checks: SettleChecks;
@@ -90,7 +90,7 @@ export class StoreRun<Transaction> {
   readonly workers: WorkerBook;
   readonly waiting: WaitingClaims;
   readonly sweeping: Sweeping;
-  /** Set when the store is opened. */
+  /** Set by `begin`. */
   before!: Before;
   readonly #parts: SqlStoreParts<Transaction>;
   readonly #storeId: string;
@@ -187,7 +187,7 @@ export class StoreRun<Transaction> {
     return answers;
   }
 
-  /** The answer is provisional until the caller commits; whoever waits for the jobs is woken then. */
+  /** The results are provisional until the application commits. Waiting claims are woken after the commit. */
   async enqueueIn(
     transaction: Transaction,
     jobs: readonly CheckedJob[],
@@ -205,7 +205,7 @@ export class StoreRun<Transaction> {
     return answers;
   }
 
-  /** One look for jobs; it waits for nothing. */
+  /** Claims jobs once, without waiting. */
   async take({ queues, names, limit, leaseMs, worker }: CheckedClaim): Promise<LeasedJob[]> {
     const ids = await this.#queues.known(queues);
     if (ids.length === 0) return [];
@@ -222,7 +222,7 @@ export class StoreRun<Transaction> {
     return deadGroupList({ database, queues: this.#queues, names: this.#names }, filter, page);
   }
 
-  /** Uncounted: whoever asked does not want them any more. */
+  /** Releases jobs whose claim was abandoned. The attempt is not counted. */
   async handBack(jobs: readonly LeasedJob[]): Promise<void> {
     if (jobs.length > 0) await this.settle(this.checks.release(jobs));
   }
@@ -235,7 +235,7 @@ export class StoreRun<Transaction> {
     return answers;
   }
 
-  /** The answers are provisional until the caller commits. */
+  /** The results are provisional until the application commits. */
   async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
@@ -250,7 +250,7 @@ export class StoreRun<Transaction> {
     return keepNotes(this.#parts.database, call);
   }
 
-  /** @returns how to stop listening */
+  /** @returns a function that removes the listener */
   onLeasesCancelled(listener: LeasesListener): () => void {
     return this.#cancelled.add(listener);
   }
@@ -270,7 +270,7 @@ export class StoreRun<Transaction> {
   async pause({ queue, by, forMs }: CheckedPause): Promise<QueuePause> {
     const id = (await this.#queues.idsOf([queue])).get(queue) ?? NOBODY;
     const [row] = await this.#parts.database.run('pause', [id, forMs ?? null, by.actor, by.reason ?? null]);
-    if (row === undefined) throw new Error(`The queue ${queue} is gone from its table.`);
+    if (row === undefined) throw new Error(`Queue ${queue} is missing from the queue table.`);
     return pauseOf(row);
   }
 
@@ -302,8 +302,8 @@ export class StoreRun<Transaction> {
   }
 
   /**
-   * Ends also where the database does not answer any more: what it holds of this process ends with the connections.
-   * @param calls those that were made before and are not answered yet
+   * Finishes even if the database is unresponsive. The server releases the locks when the connections end.
+   * @param calls waits for the calls in flight
    */
   async close(calls: () => Promise<unknown>): Promise<void> {
     const waits = this.waiting.endAll();
@@ -353,7 +353,7 @@ export class StoreRun<Transaction> {
     };
   }
 
-  /** Jobs that this process placed: who waits for them is woken, and what comes later is looked for then. */
+  /** Wakes waiting claims for the jobs that are ready, and schedules a sweep for the earliest delayed one. */
   #starting(starts: readonly Start[]): void {
     const later = starts.map(({ waits_ms }) => waits_ms ?? 0).filter((waitsMs) => waitsMs > 0);
     if (later.length > 0) this.#sweeper.note(later.reduce((one, other) => Math.min(one, other)));
@@ -369,7 +369,7 @@ export class StoreRun<Transaction> {
 
   #heard(queueIds: readonly number[] | undefined): void {
     const names = queueIds?.map((id) => this.#queues.nameIfKnown(id));
-    // A queue that was made elsewhere may be one that somebody here waits for by its name.
+    // An unknown id may be a queue that another process has just created, so all claims are woken.
     this.waiting.wake(names?.every((name) => name !== undefined) ? names : undefined);
   }
 }

@@ -1,2 +1,2 @@
-/** For `holdfast move` (docs/operations/moving-stores.md), and for nothing else: it changes with the tables. */
+/** Only for `holdfast move` (docs/operations/moving-stores.md). This entry point changes with the table layout. */
 export { movableMysqlStore } from './moving/movable-store.js';

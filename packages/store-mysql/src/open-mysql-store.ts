@@ -21,40 +21,46 @@ import { Schema } from './schema/schema.js';
 import type { Surroundings } from './sql/step-context.js';
 import { MysqlTransactions } from './transactions/adapters.js';
 
-/** The clock of the server, and chance. */
+/** The server's clock and real randomness. */
 export const REAL: Surroundings = {
   now: SERVER_NOW,
   random: { fraction: () => Math.random(), bytes: (count) => new Uint8Array(randomBytes(count)) },
 };
 
 /**
- * Opens the store in a database, and makes its schema if it is not there.
- * @throws InvalidArgumentError; StoreOpenError where the database cannot be reached in time, or could not keep the store's promises
+ * Opens a store in a MySQL or MariaDB database, creating or upgrading its tables if needed.
+ * @throws InvalidArgumentError if an option is invalid
+ * @throws StoreOpenError if the database is unreachable or unsuitable
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
   return openChecked(checkedOptions(options), REAL);
 }
 
-/** With time and chance by argument. For tests. @internal */
+/**
+ * Opens a store with an injected clock and random source. For tests.
+ * @internal
+ */
 export async function openMysqlStoreIn(options: MysqlStoreOptions, surroundings: Surroundings): Promise<MysqlStore> {
   return openChecked(checkedOptions(options), surroundings);
 }
 
-/** What `HoldfastModule.forRoot({ store })` takes: opens the store when the application starts. The module closes it. */
+/**
+ * The `store` option of `HoldfastModule.forRoot()`. The module opens the store on startup and closes it on shutdown.
+ */
 export interface MysqlStoreSource {
   readonly location: string;
   open(): Promise<MysqlStore>;
 }
 
 /**
- * Never throws: a module whose store a test replaces can be imported where there is no database. What `openMysqlStore` throws
- * ends the start of the application.
+ * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
+ * thrown when the application starts.
  */
 export function mysqlStore(options: MysqlStoreOptions): MysqlStoreSource {
   return { location: placeOf(options), open: () => openMysqlStore(options) };
 }
 
-/** What is wrong with the options is told when they are used. */
+/** Invalid options are reported later, by `open()`. */
 function placeOf(options: MysqlStoreOptions): string {
   try {
     return checkedOptions(options).location;
@@ -64,11 +70,14 @@ function placeOf(options: MysqlStoreOptions): string {
 }
 
 export interface MigrateOptions extends MysqlConnection {
-  /** Changes nothing. */
+  /** Returns the SQL without running it. */
   readonly dryRun?: boolean;
 }
 
-/** Brings the schema up to date. @returns the SQL that ran, or with `dryRun` would run; empty where nothing is missing */
+/**
+ * Creates or upgrades the store's tables.
+ * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
+ */
 export async function migrateMysqlStore(options: MigrateOptions): Promise<string> {
   const connection = checkedConnection(options);
   const { pool, end } = connection.pool(1);
@@ -120,16 +129,13 @@ async function openChecked(options: CheckedOptions, surroundings: Surroundings):
   }
 }
 
-/** @throws StoreOpenError where something is missing that this process may not add */
+/** @throws StoreOpenError if migrations are missing and `migrate` is false */
 async function bringUpToDate(plan: MigrationPlan, { location, migrate: mayMigrate }: CheckedOptions) {
   const missing = await missingMigrations(plan);
   if (missing.length === 0) return;
   if (!mayMigrate) {
-    const problem = `its schema ${plan.schema.name} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and this process may not run them (migrate: false).`;
-    throw new StoreOpenError(
-      location,
-      `${problem} Run them with migrateMysqlStore first, or name the schema that has the store.`,
-    );
+    const problem = `schema ${plan.schema.name} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and the migrate option is false.`;
+    throw new StoreOpenError(location, `${problem} Run migrateMysqlStore first, or check the schema option.`);
   }
   await migrate(plan);
 }
@@ -139,7 +145,10 @@ interface Access {
   readonly mayCreate: boolean;
 }
 
-/** Checks the server and finds the schema, then opens it. @throws StoreOpenError for any error of the database */
+/**
+ * Checks the server, finds the schema and calls `open`.
+ * @throws StoreOpenError for any database error
+ */
 async function opening<Answer>(
   { location, requestedSchema: requested }: CheckedConnection,
   database: Database,
@@ -149,7 +158,7 @@ async function opening<Answer>(
   let schema = Schema.dedicated(requested ?? DEFAULT_SCHEMA);
   try {
     const server = await checkServer(database, acceptDataLoss);
-    // Also before a claim, so that advice on a missing right names the database that was chosen.
+    // Runs even if `claimDefaultSchema` follows, so that advice on privileges names the chosen database.
     schema = await findSchema(database, requested);
     if (mayCreate && requested === undefined) schema = await claimDefaultSchema(database, server);
     return await open({ database: database.withSchema(schema), server, schema });

@@ -16,24 +16,24 @@ import { isTlsUnsupported } from './connection/database-errors.js';
 import type { MysqlPool } from './connection/pool.js';
 import { type PoolConfig, poolConfig } from './connection/pool-config.js';
 
-/** Where the database is: a URL, options of `mysql2`, or a pool of `mysql2/promise` of the caller's. The schema is a database on the server. */
+/** How to reach the server: a URL, `mysql2` options or a `mysql2/promise` pool. `schema` names a database on it. */
 export type MysqlConnection = SqlConnectionOptions<MysqlPool>;
 
-/** What may lose what it answered (`acceptDataLoss`) is a server with other values of `innodb_flush_log_at_trx_commit` or `sync_binlog` than 1. */
+/** On MySQL, `acceptDataLoss` allows values other than 1 for `innodb_flush_log_at_trx_commit` and `sync_binlog`. */
 export interface MysqlStoreOptions extends MysqlConnection, SqlStoreOptions {
-  /** A waiting claim looks this often where jobs were found a moment ago. Default: 50, or `pollMs` if that is less. */
+  /** How often a waiting claim polls just after it found jobs. Default: 50, or `pollMs` if that is less. */
   readonly pollMsMin?: number;
 }
 
 export interface CheckedConnection {
-  /** The option `schema`. Without it, the server's state decides. */
+  /** The `schema` option. If it is unset, `findSchema` chooses. */
   readonly requestedSchema: string | undefined;
-  /** For messages: without a password. */
+  /** For messages. Omits the password. */
   readonly location: string;
   readonly connectTimeoutMs: number;
   readonly callTimeoutMs: number;
   readonly isOwnPool: boolean;
-  /** A pool of so many connections, and how to let go of it. One of the caller's is left as it is. */
+  /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number): { readonly pool: MysqlPool; end(): Promise<void> };
 }
 
@@ -42,7 +42,7 @@ export interface CheckedOptions extends CheckedConnection, CheckedSqlOptions {
 }
 
 const POLL_MS_MIN = 50;
-/** Then the call is made again, so that nobody waits for a lock that another waits for in turn. */
+/** A call that waits longer for a row lock is rolled back and retried, which breaks undetected deadlocks. */
 const LOCK_WAIT_S = 3;
 
 /** @throws InvalidArgumentError */
@@ -57,12 +57,12 @@ export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
   };
 }
 
-/** A store that keeps the only connection has none for its calls. */
+/** The session would take the only connection, leaving none for calls. */
 function checkRoom(pool: MysqlPool | undefined): void {
   const limit = pool?.pool?.config?.connectionLimit;
   if (limit !== 1) return;
-  const allowed = 'at least 2, because the store keeps a connection';
-  throw new InvalidArgumentError('The connectionLimit of the given pool', limit, allowed, 'Or say session: false.');
+  const allowed = 'at least 2, because the store reserves one connection';
+  throw new InvalidArgumentError('pool.connectionLimit', limit, allowed, 'Alternatively, set session: false.');
 }
 
 /** @throws InvalidArgumentError */
@@ -73,7 +73,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
   return {
     ...checked,
     requestedSchema: options.schema,
-    location: pool === undefined ? config.location : 'of the given pool',
+    location: pool === undefined ? config.location : '(provided pool)',
     isOwnPool: pool === undefined,
     pool: (connectionsMax) =>
       pool === undefined ? ownPool(config, connectionsMax, checked) : givenPool(pool, checked.callTimeoutMs),
@@ -81,7 +81,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
 }
 
 /**
- * READ COMMITTED, because the usual level locks gaps. The mode is that of a new MySQL, so that nothing is cut off without a word and texts are written as
+ * READ COMMITTED avoids gap locks. The strict `sql_mode` prevents silent truncation, and keeps the string escaping that
  * the driver expects.
  */
 const SETTINGS = [
@@ -90,10 +90,10 @@ const SETTINGS = [
   'set session transaction isolation level read committed',
   `set session sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = ${LOCK_WAIT_S}`,
 ];
-/** Whoever was cut off in a transaction would hold its locks until the server notices, which takes hours as it is set up usually. */
+/** The minimum `wait_timeout`. With the server's default, a client that is cut off would hold its locks for hours. */
 const SILENCE_S_MIN = 3;
 
-/** Whatever the application has chosen for itself in the same URL or options: a time that comes as a text cannot be added to. */
+/** Overrides the application's settings in a shared URL, because the store needs integers as numbers. */
 const READING = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
 
 type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
@@ -129,9 +129,9 @@ function driverPool(
     // The pool listens only for the first error of a connection. A second one without a listener would end the process.
     connection.on('error', () => {});
     if ('stream' in connection) sockets.add(connection.stream as Duplex);
-    // Not among the options of the pool, where the URL wins over a `false`.
+    // Set per connection, because in the pool options the URL would override a `false`.
     Object.assign(connection.config, READING);
-    // Sent before whatever the connection was made for. One that fails is told by that.
+    // These are queued ahead of the connection's first query, which reports any connection error.
     for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});
   });
   const getConnection = () => acquireWithTimeout(Math.max(connectTimeoutMs, callTimeoutMs), pool.getConnection());

@@ -17,7 +17,7 @@ import type { Step } from './steps/step.js';
 import * as sweep from './steps/sweep.js';
 import * as workers from './steps/workers.js';
 
-/** How the store does what it is asked for. */
+/** The MySQL implementation of each store operation. */
 export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   enqueue: enqueue.enqueue,
   enqueueKeyed: enqueue.enqueueKeyed,

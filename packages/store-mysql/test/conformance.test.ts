@@ -7,7 +7,7 @@ const database = await findTestDatabase();
 
 const pools = new Map<string, RigPool>();
 
-/** Each retention has databases of its own. A statement that works on prefixed tables also works without a prefix. */
+/** One pool of databases per retention setting. Prefixed tables are used because that also covers the plain layout. */
 function poolFor(retention: RetentionOptions): RigPool {
   const name = JSON.stringify(retention);
   const pool = pools.get(name) ?? new RigPool(database, { retention, sweepMs: 200 }, 'shared');
@@ -30,10 +30,10 @@ afterAll(async () => {
 if (database === undefined) it('runs the conformance suite', (context) => context.skip(NO_DATABASE));
 else {
   const { kind, version } = database;
-  // The suite waits in real time, and each test has a schema of its own: several wait at once.
+  // The suite waits in real time, so its tests run concurrently, each in its own schema.
   describe.concurrent(`${kind} ${version}`, () =>
     exerciseJobStore({
-      name: 'the store on MySQL and MariaDB',
+      name: 'the MySQL store',
       timeoutMs: 60_000,
       open: ({ retention }) => openRig(retention),
     }));

@@ -9,7 +9,7 @@ const GONE = { class: 'RangeError', message: 'gone' };
 
 const database = await findTestDatabase();
 
-it('a kind of error is kept as long as a job died of it, whoever cleans up', async (context) => {
+it('keeps an error fingerprint as long as a dead job has it', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url, { sweepMs: 60_000 });
   const kinds = async () =>
@@ -27,7 +27,7 @@ it('a kind of error is kept as long as a job died of it, whoever cleans up', asy
     expect((await store.deadGroups({}, { limit: 10 })).groups).toMatchObject([{ count: 2 }, { count: 1 }]);
     expect(await kinds()).toEqual([errorKind(FULL).fingerprint, errorKind(GONE).fingerprint].sort());
     await store.remove({ ids: jobs.slice(1).map(({ id }) => id) }, { actor: 'olga' });
-    // Each cleans up when it sweeps for the first time.
+    // A newly opened store runs the cleanup on its first sweep.
     await (await rig.open()).sweepNow();
     expect(await kinds()).toEqual([errorKind(FULL).fingerprint]);
     expect((await store.deadGroups({}, { limit: 10 })).groups).toMatchObject([{ count: 1, samples: [jobs[0]?.id] }]);

@@ -12,7 +12,7 @@ const LARGEST = Number.MAX_SAFE_INTEGER;
 
 const overRig = rigTests();
 
-overRig('times up to the last one that JavaScript has are exact', async (rig) => {
+overRig('stores the largest timestamps, priorities and attempt limits exactly', async (rig) => {
   const store = await rig.open();
   const runAtMs = 8_640_000_000_000_000 - 1;
   const [enqueued] = await store.enqueue([{ ...JOB, runAtMs, priority: 4_294_967_295, maxAttempts: 4_294_967_294 }]);
@@ -25,7 +25,7 @@ overRig('times up to the last one that JavaScript has are exact', async (rig) =>
   expect(await store.claim(CLAIM)).toMatchObject([{ priority: 4_294_967_295, maxAttempts: 4_294_967_294 }]);
 });
 
-overRig('texts and bytes come back as they were, whatever the language would make of them', async (rig) => {
+overRig('round-trips strings and bytes that are special in SQL', async (rig) => {
   const store = await rig.open();
   const texts = [
     '😀𝒳\u0000\u0001\u001a',
@@ -46,7 +46,7 @@ overRig('texts and bytes come back as they were, whatever the language would mak
   expect(found[0]?.attemptLog).toMatchObject([{ worker: texts[1] }]);
 });
 
-overRig('names that differ in case, accents, blanks, width or planes are different queues and keys', async (rig) => {
+overRig('distinguishes queue names and keys by case, accent, trailing space, width and Unicode plane', async (rig) => {
   const store = await rig.open();
   const names = ['a', 'A', 'á', 'a ', 'a\u0000', 'ａ', '😀', '😁', 'ß', 'ss'];
   await store.enqueue(names.map((queue) => ({ ...JOB, queue })));
@@ -56,7 +56,7 @@ overRig('names that differ in case, accents, blanks, width or planes are differe
   for (const name of names) expect(await store.claim({ ...CLAIM, queues: [name] })).toMatchObject([{ queue: name }]);
 });
 
-overRig('the largest call is stored, in pieces that any server takes', async (rig) => {
+overRig('splits the largest enqueue into statements that any server accepts', async (rig) => {
   const store = await rig.open();
   const payload = new Uint8Array(1024 * 1024).fill(39);
   expect(await store.enqueue(Array.from({ length: 16 }, () => ({ ...JOB, payload })))).toHaveLength(16);
@@ -64,7 +64,7 @@ overRig('the largest call is stored, in pieces that any server takes', async (ri
   expect(Buffer.compare(Buffer.from(job?.payload ?? ''), payload)).toBe(0);
 });
 
-overRig('where a cluster leaves numbers out, every job is told its own', async (rig) => {
+overRig('returns the right ids if auto_increment_increment is above 1', async (rig) => {
   await rig.open();
   await rig.connected(async (ask) => {
     await ask('set session auto_increment_increment = 7, auto_increment_offset = 3');
@@ -82,8 +82,8 @@ overRig('where a cluster leaves numbers out, every job is told its own', async (
   });
 });
 
-/** The last one: the server goes on behind the numbers that it is told. */
-overRig('numbers of jobs and tokens are exact up to the largest whole number', async (rig) => {
+/** Must be the last test, because the auto-increment counters stay at these values. */
+overRig('keeps job numbers and tokens exact up to the largest safe integer', async (rig) => {
   const store = await rig.open();
   await rig.query(`alter table ${rig.schema}.job auto_increment = 999999999999990`);
   await rig.query(`alter table ${rig.schema}.lease auto_increment = ${LARGEST - 3}`);

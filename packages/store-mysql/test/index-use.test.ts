@@ -18,7 +18,7 @@ interface PlanRow {
   readonly Extra: string;
 }
 
-/** How the server would answer what is asked. Nothing is. */
+/** Returns the query plans of the statements, without running them. */
 async function planOf(
   rig: MysqlRig,
   ask: (rows: <Row>(query: SqlText) => Promise<Row[]>) => Promise<unknown>,
@@ -27,7 +27,7 @@ async function planOf(
   const explained: PlanRow[] = [];
   try {
     await ask(async (query) => {
-      // Left to itself, MySQL 9.6 answers with a tree in one text.
+      // By default, MySQL 9.6 returns the plan as a text tree.
       const text = `explain format = traditional ${Schema.dedicated(rig.schema).qualify(query.text)}`;
       const [plan] = await connection.query(text, boundValues(query));
       explained.push(...(plan as PlanRow[]));
@@ -39,7 +39,7 @@ async function planOf(
   return explained;
 }
 
-overRig('a claim that looks whether there is anything to claim collects no jobs for that', async (rig) => {
+overRig('the check for claimable jobs does not materialize the queue', async (rig) => {
   const store = await rig.open();
   await store.enqueue(Array.from({ length: 5000 }, () => JOB));
   const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
@@ -50,7 +50,7 @@ overRig('a claim that looks whether there is anything to claim collects no jobs 
   expect(explained.length).toBeGreaterThan(1);
 });
 
-overRig('a page goes through the jobs by an index, and sorts none, whatever tables are empty', async (rig) => {
+overRig('a page reads jobs through an index without sorting, even if some tables are empty', async (rig) => {
   const store = await rig.open();
   await store.enqueue(Array.from({ length: 100 }, () => JOB));
   const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
@@ -60,7 +60,7 @@ overRig('a page goes through the jobs by an index, and sorts none, whatever tabl
     }
   });
   expect(explained.filter(({ type }) => type === 'ALL')).toEqual([]);
-  // MySQL sorts the attempts of one job, which it has found by their key, for the last error.
+  // MySQL sorts the attempts of a single job to find its last error, which is fine.
   const ofJobs = explained.filter(({ table, type }) => !(table === 'a' && type === 'ref'));
   expect(ofJobs.filter(({ Extra }) => /filesort|temporary|join buffer/.test(Extra))).toEqual([]);
   expect(explained.length).toBeGreaterThan(0);

@@ -8,10 +8,10 @@ const ALL = { state: 'ready' } as const;
 
 exercisePlans(rigTests());
 
-/** Swept by hand. */
+/** These tests sweep manually. */
 const overRig = rigTests({ sweepMs: 60_000 });
 
-/** As if the last look had been long ago. */
+/** Sweeps twice, as if the settling period had passed each time. */
 async function settle(rig: MysqlRig, sweep: () => Promise<unknown>): Promise<void> {
   for (let look = 0; look < 2; look++) {
     await rig.query(`update ${rig.schema}.settled_changes set seen_at_s = 0`);
@@ -19,7 +19,7 @@ async function settle(rig: MysqlRig, sweep: () => Promise<unknown>): Promise<voi
   }
 }
 
-/** All changes that are kept, also those that nobody has committed yet. */
+/** Reads the change rows, including uncommitted ones. */
 async function kept(rig: MysqlRig) {
   return rig.connected(async (ask) => {
     await ask('set session transaction isolation level read uncommitted');
@@ -29,7 +29,7 @@ async function kept(rig: MysqlRig) {
   });
 }
 
-overRig('changes that have ended leave no row, and one that is open among them stays none of the plan', async (rig) => {
+overRig('deletes finished changes, and keeps an open one out of the plan', async (rig) => {
   const store = await rig.open();
   const [open, undone] = [await rig.begin(), await rig.begin()];
   await store.enqueue([JOB], { transaction: open.transaction });
@@ -57,7 +57,7 @@ overRig('changes that have ended leave no row, and one that is open among them s
   expect((await store.plan({ all: ALL })).matched.value).toBe(1);
 });
 
-overRig('a change that was seen a moment ago keeps its row', async (rig) => {
+overRig('keeps the row of a recent change', async (rig) => {
   const store = await rig.open();
   await store.enqueue([JOB]);
   await rig.query(`update ${rig.schema}.settled_changes set seen_at_s = unix_timestamp() + 60`);
@@ -65,7 +65,7 @@ overRig('a change that was seen a moment ago keeps its row', async (rig) => {
   expect((await kept(rig)).changes).toHaveLength(1);
 });
 
-overRig('one sweep forgets all changes that have ended, however many there are', async (rig) => {
+overRig('deletes any number of finished changes in one sweep', async (rig) => {
   const store = await rig.open();
   await store.enqueue([JOB]);
   for (let doubling = 0; doubling < 15; doubling++) {

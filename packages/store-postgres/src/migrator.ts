@@ -5,9 +5,9 @@ import { SYSTEM_ID } from './connection/diagnostics.js';
 import { MADE_NAMES, MIGRATIONS, type Migration } from './migrations/index.js';
 import { inSchema, quoted } from './sql/schema.js';
 
-/** What a schema needs to be that of the store. */
+/** What it takes to bring a schema up to date. */
 export interface Upgrade {
-  /** Whoever may make tables in a schema that is there need not be allowed to make one. */
+  /** An existing schema is not created again, because the role may lack that privilege. */
   readonly hasSchema: boolean;
   readonly missing: readonly Migration[];
 }
@@ -17,8 +17,8 @@ const CREATE_MIGRATION =
   'create table if not exists hf.migration (version int4 primary key, what text not null, ran_at timestamptz not null default now());';
 
 /**
- * Asked of the tables of the server itself, which are read as they are by now. `to_regclass` would answer what the connection remembers: in a transaction that has
- * waited for another process to make the schema, that there is none.
+ * Reads the catalog tables, which are always current. `to_regclass` uses the connection's cache, and would miss a
+ * schema that another process created while this transaction waited.
  */
 const FOUND = `
 select c.relname::text as name, (
@@ -28,7 +28,6 @@ from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where n.nspname = $1 and c.relname = any($2::text[]) order by c.relname`;
 const HAS_SCHEMA = 'select 1 from pg_namespace where nspname = $1';
 
-/** Where migrations run. */
 export interface MigrationTarget {
   readonly schema: string;
   readonly location: string;
@@ -36,7 +35,7 @@ export interface MigrationTarget {
   readonly systemId: string | null;
 }
 
-/** What would have to run, as one text; empty where nothing is missing. */
+/** Returns the SQL of the upgrade, or an empty string if the schema is up to date. */
 export function upgradeText({ hasSchema, missing }: Upgrade, { schema, systemId }: MigrationTarget): string {
   if (missing.length === 0) return '';
   const steps = missing.map(
@@ -45,11 +44,11 @@ export function upgradeText({ hasSchema, missing }: Upgrade, { schema, systemId 
   );
   const made = hasSchema ? CREATE_MIGRATION : `${CREATE_SCHEMA.replace('%s', quoted(schema))}\n${CREATE_MIGRATION}`;
   const text = inSchema([made, ...steps].join('\n\n'), schema).trim();
-  // The first open replaces the placeholder, as it does the identifier of any other server.
+  // The first open replaces this placeholder, as it would the identifier of another server.
   return systemId === null ? text.replace(SYSTEM_ID, "'0'") : text;
 }
 
-/** @throws StoreOpenError where a newer version made the schema, or what is in it is of somebody else */
+/** @throws StoreOpenError if the schema is from a newer version, or has foreign objects with the store's names */
 export async function neededUpgrade(queries: Queries, schema: string, location: string): Promise<Upgrade> {
   const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, MADE_NAMES]);
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
@@ -68,15 +67,15 @@ async function notRun(queries: Queries, schema: string, location: string): Promi
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;
   if (newest > known) {
-    const problem = `its schema ${schema} has version ${newest}, but this package knows ${known} and no later ones. Update it`;
-    throw new StoreOpenError(location, `${problem}, or give the store another schema. Nothing was changed.`);
+    const problem = `schema ${schema} is at version ${newest}, but this package only supports up to ${known}. Upgrade the package`;
+    throw new StoreOpenError(location, `${problem}, or use a different schema. Nothing was changed.`);
   }
   return MIGRATIONS.filter(({ version }) => !rows.some((row) => row.version === version));
 }
 
 /**
- * Brings the schema up to date, in one transaction. Of several who start together one does it, and the others wait for it.
- * @returns what ran, as one text
+ * Upgrades the schema inside the given transaction. An advisory lock makes concurrent processes wait for the first.
+ * @returns the SQL that ran
  */
 export async function migrate(queries: Queries, target: MigrationTarget): Promise<string> {
   const { schema, location } = target;

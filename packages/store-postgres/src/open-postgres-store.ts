@@ -23,28 +23,31 @@ import type { PostgresStore } from './postgres-store.js';
 import { PostgresTransactions } from './transactions/adapters.js';
 
 /**
- * Opens the store in a database, and makes its schema if it is not there.
- * @throws InvalidArgumentError; StoreOpenError where the database cannot be reached in time, or could not keep the store's promises
+ * Opens a store in a PostgreSQL database, creating or upgrading its schema if needed.
+ * @throws InvalidArgumentError if an option is invalid
+ * @throws StoreOpenError if the database is unreachable or unsuitable
  */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<PostgresStore> {
   return openChecked(checkedOptions(options));
 }
 
-/** What `HoldfastModule.forRoot({ store })` takes: opens the store when the application starts. The module closes it. */
+/**
+ * The `store` option of `HoldfastModule.forRoot()`. The module opens the store on startup and closes it on shutdown.
+ */
 export interface PostgresStoreSource {
   readonly location: string;
   open(): Promise<PostgresStore>;
 }
 
 /**
- * Never throws: a module whose store a test replaces can be imported where there is no database. What `openPostgresStore` throws
- * ends the start of the application.
+ * Describes a store without connecting. It never throws, so tests that replace the store need no database. Errors are
+ * thrown when the application starts.
  */
 export function postgresStore(options: PostgresStoreOptions): PostgresStoreSource {
   return { location: placeOf(options), open: () => openPostgresStore(options) };
 }
 
-/** What is wrong with the options is told when they are used. */
+/** Invalid options are reported later, by `open()`. */
 function placeOf(options: PostgresStoreOptions): string {
   try {
     return checkedOptions(options).location;
@@ -54,11 +57,14 @@ function placeOf(options: PostgresStoreOptions): string {
 }
 
 export interface MigrateOptions extends PostgresConnection {
-  /** Changes nothing. */
+  /** Returns the SQL without running it. */
   readonly dryRun?: boolean;
 }
 
-/** Brings the schema up to date. @returns the SQL that ran, or with `dryRun` would run; empty where nothing is missing */
+/**
+ * Creates or upgrades the store's schema.
+ * @returns the SQL that ran (or would run, with `dryRun`); empty if the schema is up to date
+ */
 export async function migratePostgresStore(options: MigrateOptions): Promise<string> {
   const connection = checkedConnection(options);
   const { schema, location } = connection;
@@ -122,7 +128,7 @@ async function begin(
     condition,
     retention,
     pollMs,
-    // Other processes tell by notifications, so there is nothing to look for in between.
+    // Notifications wake waiting claims, so faster polling gains nothing.
     pollMsMin: pollMs,
     sweepMs,
     link: sessionPool && new PostgresLink({ pool: sessionPool, schema, location, callTimeoutMs, calls }),
@@ -131,27 +137,24 @@ async function begin(
   });
 }
 
-/** @throws StoreOpenError where something is missing that this process may not add */
+/** @throws StoreOpenError if migrations are missing and `migrate` is false */
 async function bringUpToDate(database: Database, options: CheckedOptions, systemId: string | null) {
   const { schema, location, migrate: mayMigrate } = options;
   const { missing } = await neededUpgrade(database, schema, location);
   if (missing.length === 0) return;
   if (!mayMigrate) {
-    const problem = `its schema ${schema} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and this process may not run them (migrate: false).`;
-    throw new StoreOpenError(
-      location,
-      `${problem} Run them with migratePostgresStore first, or name the schema that has the store.`,
-    );
+    const problem = `schema ${schema} lacks migrations (${missing.map(({ version }) => version).join(', ')}), and the migrate option is false.`;
+    throw new StoreOpenError(location, `${problem} Run migratePostgresStore first, or check the schema option.`);
   }
   await database.transaction((queries) => migrate(queries, { schema, location, systemId }));
 }
 
-/** @throws StoreOpenError that says also which right is missing, if it is one */
+/** Like `withOpenErrors`, and adds advice on missing privileges. */
 function openingOn<Answer>(database: Database, connection: CheckedConnection, open: () => Promise<Answer>) {
   return opening(connection, open, (cause) => lackedRight(database, connection.schema, cause));
 }
 
-/** @throws StoreOpenError whatever the database answered */
+/** Converts any database error to a `StoreOpenError`. */
 async function opening<Answer>(
   { location }: CheckedConnection,
   open: () => Promise<Answer>,

@@ -14,23 +14,23 @@ import { clientConfig } from './connection/client-config.js';
 import { ignoreErrorEvents } from './connection/error-events.js';
 import type { PostgresPool } from './connection/pool.js';
 
-/** Where the database is: a URL, options of `pg`, or a pool of the caller's. */
+/** How to reach the database: a URL, `pg` options or an existing pool. */
 export type PostgresConnection = SqlConnectionOptions<PostgresPool>;
 
-/** What may lose what it answered (`acceptDataLoss`) is a database with `synchronous_commit = off`. */
+/** On PostgreSQL, `acceptDataLoss` allows `synchronous_commit = off`. */
 export interface PostgresStoreOptions extends PostgresConnection, SqlStoreOptions {
-  /** Prepares statements once a connection. Default: as `session`. */
+  /** Uses prepared statements. Default: the value of `session`. */
   readonly prepare?: boolean;
 }
 
 export interface CheckedConnection {
   readonly schema: string;
-  /** For messages: without a password. */
+  /** For messages. Omits the password. */
   readonly location: string;
   readonly connectTimeoutMs: number;
   readonly callTimeoutMs: number;
   readonly isOwnPool: boolean;
-  /** A pool of so many connections, and how to let go of it. One of the caller's is left as it is. */
+  /** Creates a pool, or wraps the provided one, which `end` leaves open. */
   pool(connectionsMax: number, isSession: boolean): { readonly pool: PostgresPool; end(): Promise<void> };
 }
 
@@ -51,7 +51,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
   const config = clientConfig(options);
   return {
     schema,
-    location: pool === undefined ? locationOf(config()) : 'of the given pool',
+    location: pool === undefined ? locationOf(config()) : '(provided pool)',
     connectTimeoutMs,
     callTimeoutMs,
     isOwnPool: pool === undefined,
@@ -63,16 +63,15 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
 }
 
 /**
- * All statements find their rows by an index. A planner that was told about a queue when it was empty would rather sort all of its jobs for
- * each claim, for as long as its statistics are old; measured with test/query-plans/claim-plan.test.ts. There is one good plan for all values, and to look for it
- * anew takes as long as a third of the claim.
+ * Forces index scans: with statistics from an empty queue, the planner would sort all jobs for each claim (see
+ * test/query-plans). Generic plans are forced because one plan suits all values, and planning costs a third of a claim.
  */
 export const PLANNER =
   'set enable_seqscan = off; set enable_bitmapscan = off; set jit = off; set plan_cache_mode = force_generic_plan';
 
 /**
- * The server does not notice that a call was given up. Its statement would go on waiting for a lock, beside those of all later calls until the server has no
- * connection left, and then lease jobs to nobody. A limit that the role has is kept.
+ * The server does not notice a client-side timeout. Abandoned statements would keep waiting for locks, use up the
+ * server's connections, and then lease jobs to nobody. A timeout that is set on the role takes precedence.
  */
 function statementLimit(ms: number): string {
   return `select set_config('statement_timeout', '${ms}', false) where current_setting('statement_timeout') = '0'`;
@@ -83,7 +82,7 @@ type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
 function ownPool(config: () => pg.PoolConfig, max: number, limits: TimeLimits, isSession: boolean) {
   const { connectTimeoutMs, callTimeoutMs } = limits;
   const defaults = { keepAlive: true, application_name: 'holdfast', query_timeout: callTimeoutMs };
-  // The pool has one limit for making a connection and for waiting until one is free, but a busy server is not one that cannot be reached.
+  // The pool has one timeout for both connecting and waiting for a free connection. A busy pool needs the longer one.
   class Client extends pg.Client {
     constructor() {
       super({ ...defaults, ...config(), connectionTimeoutMillis: connectTimeoutMs });
@@ -95,7 +94,7 @@ function ownPool(config: () => pg.PoolConfig, max: number, limits: TimeLimits, i
   const sockets = new PoolSockets();
   pool.on('connect', (client) => {
     if (client instanceof pg.Client) sockets.add(client.connection.stream);
-    // Behind a pooler a setting would stay with a connection that others use too.
+    // Only with a session: behind a pooler, the settings would leak to other clients.
     if (isSession) client.query(`${PLANNER}; ${statementLimit(callTimeoutMs)}`).catch(() => {});
   });
   return { pool, end: () => sockets.closeAfter(pool.end()) };
@@ -107,7 +106,10 @@ function givenPool(pool: PostgresPool, waitMs: number) {
   return { pool: { options: pool.options ?? {}, on: pool.on.bind(pool), connect }, end: async () => {} };
 }
 
-/** Host, port and database, as the driver understands them. @throws InvalidArgumentError */
+/**
+ * Returns the host, port and database as the driver parses them.
+ * @throws InvalidArgumentError
+ */
 function locationOf(config: pg.PoolConfig): string {
   const { host, port, database } = clientOf(config);
   return `${host}:${port}/${database ?? ''}`;
@@ -121,7 +123,7 @@ function clientOf(config: pg.PoolConfig): pg.Client {
   } catch (error) {
     if (!(error instanceof TypeError && 'code' in error && error.code === 'ERR_INVALID_URL')) throw error;
   }
-  // Neither the text nor the error of the driver: a password may be in them.
-  const given = isText ? 'a text that is no URL' : typeof connectionString;
-  throw new InvalidArgumentError('connectionString', given, 'a URL: postgres://user@host/database', URL_HINT);
+  // Omits the URL and the driver's error, because both may contain the password.
+  const given = isText ? 'an invalid URL' : typeof connectionString;
+  throw new InvalidArgumentError('connectionString', given, 'a URL such as postgres://user@host/database', URL_HINT);
 }

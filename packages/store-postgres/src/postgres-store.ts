@@ -1,5 +1,5 @@
 import type { SqlStore } from '@holdfast/sql-store';
 import type { PostgresTransaction } from './transactions/adapters.js';
 
-/** The jobs in tables of a PostgreSQL database. */
+/** A job store in a PostgreSQL database. */
 export type PostgresStore = SqlStore<PostgresTransaction>;

@@ -1,12 +1,12 @@
 import { inSchema } from './sql/schema.js';
 
-/** A piece of SQL whose tables are written as `hf.job`; the schema of the store stands for `hf`. */
+/** An SQL statement and its name as a prepared statement. */
 export interface Statement {
   readonly name: string;
   readonly text: string;
 }
 
-/** Texts by name, with the schema filled in. The name is that of the prepared statement. */
+/** Fills the schema into each text, and names the statements. */
 export function statementsIn<Name extends string>(
   texts: Readonly<Record<Name, string>>,
   schema: string,

@@ -6,8 +6,8 @@ const JOBS = 1000;
 const LOOKED_AT = [0, 1, JOBS / 2, JOBS - 1];
 const it = rigTests({ sweepMs: 60_000 });
 
-// Their numbers may be given out in turns; then an answer cannot count on from the first.
-it('answers each job of bulks that are stored at once with its own id', async (rig) => {
+// Concurrent calls can interleave their job numbers, so the ids cannot be derived from the first one.
+it('returns the right ids for concurrent bulk enqueues', async (rig) => {
   const store = await rig.open();
   const payload = (bulk: number, job: number) => JSON.stringify({ bulk, job, text: 'a"b\\c é' });
   const bulks = await Promise.all(
@@ -30,7 +30,7 @@ it('answers each job of bulks that are stored at once with its own id', async (r
   }
 });
 
-it('answers each job with its own id where numbers do not follow each other', async (rig) => {
+it('returns the right ids if job numbers are not consecutive', async (rig) => {
   const store = await rig.open();
   await rig.query(`alter sequence ${rig.schema}.job_number increment by 2`);
   const payloads = ['first', 'second', 'third'];
@@ -39,7 +39,7 @@ it('answers each job with its own id where numbers do not follow each other', as
   expect(jobs.map((job) => job?.payload)).toEqual(payloads);
 });
 
-it('keeps texts with characters that are stored as others, among texts without', async (rig) => {
+it('stores a bulk in which only some payloads need escaping', async (rig) => {
   const store = await rig.open();
   const texts = ['plain', 'a\0b', '\u0001', ''];
   const answers = await store.enqueue(texts.map((payload) => ({ queue: 'mail', name: 'send', payload })));

@@ -5,14 +5,14 @@ import { findTestDatabase, NO_DATABASE, PostgresRig } from './harness/test-datab
 
 const database = await findTestDatabase();
 
-/** No rule of the suite is about a crash of the server, so nothing has to wait for its disk. */
+/** The suite never crashes the server, so commits need not wait for the disk. */
 function quickly(url: string): string {
   const quick = new URL(url);
   quick.searchParams.set('options', '-c synchronous_commit=off');
   return quick.href;
 }
 
-/** Schemas that a test has left empty for the next one. */
+/** Emptied schemas, for reuse by later tests. */
 const empty: PostgresRig[] = [];
 
 async function openRig(url: string, retention: RetentionOptions) {
@@ -32,10 +32,10 @@ afterAll(async () => {
 if (database === undefined) it('runs the conformance suite', (context) => context.skip(NO_DATABASE));
 else {
   const { url, version } = database;
-  // The suite waits in real time, and each test has a schema of its own: several wait at once.
+  // The suite waits in real time, so its tests run concurrently, each in its own schema.
   describe.concurrent(`PostgreSQL ${version}`, () =>
     exerciseJobStore({
-      name: 'the store on PostgreSQL',
+      name: 'the PostgreSQL store',
       timeoutMs: 60_000,
       open: ({ retention }) => openRig(url, retention),
     }));

@@ -21,7 +21,7 @@ exerciseMoving(overRigs, {
   port: 5432,
   movable: ({ url, schema }: PostgresRig, other = url) => movablePostgresStore({ connectionString: other, schema }),
   change: (rig) => rig.query(`set lock_timeout = '100ms'; update ${rig.schema}.ready set priority = priority`),
-  // No lock holds a sequence.
+  // Table locks do not protect sequences.
   disturb: (rig) => rig.query(`select nextval('${rig.schema}.end_number')`),
   disturbed: 'MOVE_REFUSED',
 });

@@ -11,12 +11,12 @@ const overRig = rigTests();
 
 exercisePlans(overRig);
 
-overRig('a store that was copied to another server knows all of its jobs there, and none of its plans', async (rig) => {
+overRig("a store copied to another server keeps its jobs and rejects the original's plans", async (rig) => {
   const first = await rig.open();
   const ids = (await first.enqueue([JOB, JOB])).map(({ id }) => id);
   const { asOf } = await first.plan({ all: ALL });
   await first.close();
-  // As a dump leaves it: transactions of a server that has had many more of them.
+  // Simulate a dump from a server with much higher transaction ids.
   await rig.query(
     `update ${rig.schema}.meta set cluster = '1'; update ${rig.schema}.ready set changed_in = '9000000000000'`,
   );
@@ -25,7 +25,7 @@ overRig('a store that was copied to another server knows all of its jobs there, 
   const plan = await copied.plan({ all });
   expect(plan).toMatchObject({ matched: { value: 2, relation: 'exact' }, samples: ids.toReversed() });
   expect(await copied.cancel({ all, asOf: plan.asOf, limit: 1 }, BY)).toMatchObject({ matched: 1, done: 1 });
-  // The same server as before under another name: what was named there means nothing here.
+  // A token with another server's prefix is rejected.
   const elsewhere = asOf.replace(/^([^.]+)/, '$1x');
   await expect(copied.cancel({ all, asOf: elsewhere, limit: 1 }, BY)).rejects.toThrow(InvalidArgumentError);
 });

@@ -12,25 +12,25 @@ export type Act =
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
 
-/** Jobs of one step; claims go on between two of them. */
+/** Jobs per statement. Short statements let claims run between batches. */
 const SLICE = 500;
-/** A job that moves on between two looks is looked for again, but not for ever. */
+/** A job that changes state during an action is retried, up to this many attempts. */
 const LOOKS_MAX = 20;
-/** One that was in a state at a moment has left it, or was just changed in its place. */
+/** With a snapshot, one retry is enough: the job has either left its planned state or was updated in place. */
 const PLANNED_LOOKS_MAX = 2;
 
-/** `null`: in whatever state they are. */
+/** A `null` snapshot selects the jobs whether or not they have changed. */
 type Selected = Omit<Piece, 'snapshot'> & { readonly snapshot: string | null };
 
-/** The id of no queue: the statement takes no job there. */
+/** No queue has this id, so a transfer to it moves nothing. */
 const NO_QUEUE = 0;
 
 type Skipped = Partial<Record<JobState | 'missing', number>>;
 
 export interface ActListeners {
-  /** Jobs of these queues may have become ready. */
+  /** Called with the queues in which jobs may have become ready. */
   readonly changed: (queueIds: readonly number[]) => void;
-  /** Leases that were ended. */
+  /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
 }
 
@@ -51,7 +51,7 @@ export class Acting {
     this.#told = told;
   }
 
-  /** Does an act to the jobs of a selection whose state allows it, and counts the others. */
+  /** Applies an action to the selected jobs whose state allows it, and counts the others as skipped. */
   async act(act: Act, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const { numbers, snapshot, next } = await this.#selected(selection);
     const known = numbers.filter((number) => number !== NOBODY);
@@ -63,7 +63,7 @@ export class Acting {
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
   }
 
-  /** A job that moved on while it was looked for is looked for again. */
+  /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
   async #step(act: Act, { numbers, snapshot }: Selected, by: ActionOrigin, skipped: Skipped): Promise<number> {
     const looksMax = snapshot === null ? LOOKS_MAX : PLANNED_LOOKS_MAX;
     let left = numbers;
@@ -101,7 +101,7 @@ export class Acting {
     return database.run(act.kind, values);
   }
 
-  /** A queue to which no job would go is not made. */
+  /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */
   async #target(queue: string, numbers: readonly number[]): Promise<number> {
     const { database, queues } = this.#parts;
     const [known] = await queues.known([queue]);
@@ -114,7 +114,7 @@ export class Acting {
     return (await queues.idsOf([queue])).get(queue) ?? NO_QUEUE;
   }
 
-  /** A job that is named twice counts once. */
+  /** Resolves a selection to job numbers. Duplicate ids count once. */
   async #selected(selection: Selection): Promise<Selected> {
     const { browsing, names, planning } = this.#parts;
     if ('ids' in selection) {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { asOfText, snapshotOf } from './as-of.js';
 
 it.each(['735:735:', '735:740:735,738', '18446744073709551000:18446744073709551010:18446744073709551000'])(
-  'gives back the snapshot %s',
+  'round-trips the snapshot %s',
   (snapshot) => {
     const asOf = asOfText(snapshot, 'p1');
     expect(snapshotOf(asOf, 'p1')).toEqual({ text: snapshot, end: snapshot.split(':')[1] });
@@ -13,11 +13,11 @@ it.each(['735:735:', '735:740:735,738', '18446744073709551000:184467440737095510
 );
 
 it.each(['p1.0.0.', 'p1.0.5.1', 'p1.k.0.0', 'p1.k.5.5', 'p1.k.5.9', 'p1.k.5.3-2', 'p1.k.5.2-2'])(
-  'takes %s for no moment: no snapshot is written so, and a database fails on it',
+  'rejects %s, which encodes a snapshot that the database would not accept',
   (asOf) => expect(snapshotOf(asOf, 'p1')).toBeUndefined(),
 );
 
-it('counts transactions as open that a name has no room for', () => {
+it('treats transactions that do not fit into the token as still open', () => {
   const open = Array.from({ length: 1000 }, (_, index) => 5_000_000_000 + 7 * index);
   const asOf = asOfText(`${open[0]}:${(open.at(-1) ?? 0) + 1}:${open.join(',')}`, 'p123456789a1b2c3d4');
   expect(asOf.length).toBeLessThanOrEqual(STORE_LIMITS.searchTextBytesMax);

@@ -1,19 +1,22 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import type { MetaRow } from '../statements.js';
 
-/** What a moment is called outside of the store: `store.base.transactions.open-open-…`, numbers in base 36, open ones from the base on. */
+/**
+ * The format of an `asOf` token: `prefix.xmin.xmax.open-open-…`. Numbers are in base 36; all but `xmin` are offsets
+ * from it.
+ */
 const AS_OF = /^([a-z0-9]+)\.([0-9a-z]{1,13})\.([0-9a-z]{1,13})\.((?:[0-9a-z]{1,13}(?:-[0-9a-z]{1,13})*)?)$/;
 const RADIX = 36;
 
-/** What moments of a store are called by: its own name, and that of the database server. */
+/** Ties an `asOf` token to one store on one database server. */
 export function momentPlace({ store_id, cluster = '0' }: Pick<MetaRow, 'store_id' | 'cluster'>): string {
   return `${store_id}${BigInt(cluster).toString(RADIX)}`;
 }
 
 /**
- * A snapshot of the database as the name of a moment: `xmin:xmax:xip,xip,…`. Jobs that a transaction changed which the snapshot does not
- * show have changed since, whenever their calls began. Where too many transactions were open for a name, those behind the last that it can
- * hold count as open: fewer jobs are then in the plan, never others.
+ * Encodes a database snapshot (`xmin:xmax:xip,xip,…`) as an `asOf` token. A job counts as changed since the token if
+ * the snapshot cannot see the transaction that changed it. If the open transactions do not all fit, `xmax` is lowered
+ * to the first one left out, which can only remove jobs from the plan.
  */
 export function asOfText(snapshot: string, place: string): string {
   const [first = '0', end = '0', open = ''] = snapshot.split(':');
@@ -30,14 +33,14 @@ export function asOfText(snapshot: string, place: string): string {
   return [place, base.toString(RADIX), (BigInt(end) - base).toString(RADIX), kept.join('-')].join('.');
 }
 
-/** The snapshot of a moment, or `undefined` for one that no store has named so. */
+/** Decodes an `asOf` token. Returns `undefined` if this store cannot have issued it. */
 export function snapshotOf(asOf: string, place: string): { readonly text: string; readonly end: string } | undefined {
   const [, ofPlace, base = '', since = '', open = ''] = asOf.match(AS_OF) ?? [];
   if (ofPlace !== place) return undefined;
   const first = numberIn(base);
   const transactions = open === '' ? [] : open.split('-').map((text) => first + numberIn(text));
   const end = first + numberIn(since);
-  // A database would take any other list for no snapshot, and fail the call.
+  // The database would reject such a snapshot with an error of its own.
   if (first === 0n || !isAscending([...transactions, end])) return undefined;
   return { text: `${first}:${end}:${transactions.join(',')}`, end: String(end) };
 }

@@ -17,12 +17,12 @@ import type { Queries } from '../statements.js';
 import { asOfText, snapshotOf } from './as-of.js';
 
 const SAMPLES_MAX = 5;
-/** Of one piece: one that has looked for so long says where the next begins, and has perhaps found none. */
+/** A batch that has searched this long returns its cursor, even if it has found no jobs. */
 const PIECE_MS_MAX = 1000;
 
 type Counted = { readonly state: JobState | 'missing'; readonly queue?: string; readonly count: number };
 
-/** Jobs that are to be changed, if they have not changed since a snapshot. */
+/** Jobs that an action applies to, unless they have changed since the snapshot. */
 export interface Piece {
   readonly numbers: readonly number[];
   readonly snapshot: string;
@@ -34,11 +34,11 @@ export interface PlanningParts {
   readonly queues: QueueNames;
   readonly names: JobNames;
   readonly browsing: Browsing;
-  /** What moments of this store are called by: its own name, and that of the database server. */
+  /** The prefix of this store's `asOf` tokens. */
   readonly place: string;
 }
 
-/** What an act would meet, and the pieces in which it is done. */
+/** Previews the jobs that a selection matches, and splits them into batches. */
 export class Planning {
   readonly #parts: PlanningParts;
 
@@ -65,19 +65,22 @@ export class Planning {
     return this.#planOf(filter, row?.snapshot ?? '', counts);
   }
 
-  /** What the database shows now. */
+  /** Returns the current database snapshot. */
   async snapshot(): Promise<string> {
     const [row] = await this.#parts.database.run('snapshot', []);
     return row?.snapshot ?? '';
   }
 
-  /** What it showed when a plan was made. @throws InvalidArgumentError */
+  /**
+   * Returns the snapshot of an earlier plan.
+   * @throws InvalidArgumentError if this store did not issue `asOf`
+   */
   async snapshotAt(asOf: string): Promise<string> {
     const { database, place } = this.#parts;
     const moment = snapshotOf(asOf, place);
     const [row] = moment === undefined ? [] : await database.run('hasBeen', [moment.end]);
     if (moment === undefined || row?.has_been !== true) {
-      throw new InvalidArgumentError('selection.asOf', asOf, 'what plan gave');
+      throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
     }
     return moment.text;
   }

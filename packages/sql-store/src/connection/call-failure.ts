@@ -1,23 +1,23 @@
 import { HoldfastError, StoreFailedError, StoreFullError } from '@holdfast/contract';
 
 /**
- * Where a call was when it failed. `unsent`: it had no connection yet. `sent`: one statement that commits by itself. `open`: in a transaction that
- * was not asked to commit. `committing`: after that.
+ * How far a call had got when it failed. `unsent`: no connection yet. `sent`: an autocommit statement was sent. `open`:
+ * inside a transaction, before the commit. `committing`: the commit was sent.
  */
 export type Phase = 'unsent' | 'sent' | 'open' | 'committing';
 
-/** What the errors of a driver mean. */
+/** Classifies the errors of a database driver. */
 export interface DriverErrors {
-  /** The database undid the call and asks to repeat it: a deadlock, a serialization failure. */
+  /** The database rolled the call back and it can be retried: a deadlock or a serialization failure. */
   isRepeatable(error: unknown): boolean;
-  /** The server is well and refused this statement: nothing is wrong with the connection. */
+  /** The server rejected the statement, and the connection is still usable. */
   isRefusal(error: unknown): boolean;
   isDiskFull(error: unknown): boolean;
-  /** In words, for people. */
+  /** Describes the error for a message. */
   detailOf(error: unknown, location: string): string;
 }
 
-/** What the caller is told. An error of the store's own is passed on. */
+/** Converts a driver error to a `HoldfastError` whose outcome says whether the call may have taken effect. */
 export function callFailure(error: unknown, phase: Phase, location: string, errors: DriverErrors): HoldfastError {
   if (error instanceof HoldfastError) return error;
   if (errors.isDiskFull(error)) return new StoreFullError(location, undefined);
@@ -25,7 +25,7 @@ export function callFailure(error: unknown, phase: Phase, location: string, erro
   return new StoreFailedError(isUndone ? 'rejected' : 'unknown', errors.detailOf(error, location), { cause: error });
 }
 
-/** An attempt to connect to several addresses fails with an error that has no message of its own. */
+/** Returns an error's message. A failed connection to several addresses is an `AggregateError` without one. */
 export function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ');
   return error instanceof Error ? error.message : String(error);

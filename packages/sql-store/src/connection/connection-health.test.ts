@@ -1,15 +1,15 @@
 import { expect, it, vi } from 'vitest';
 import { ConnectionHealth } from './connection-health.js';
 
-it('asks nothing of a database that was reached', async () => {
+it('does not probe a database that is reachable', async () => {
   const call = vi.fn(async () => {});
   await new ConnectionHealth(String).checkAgain(call);
   expect(call).not.toHaveBeenCalled();
 });
 
-it('checks a failed store with one call at a time, until one is answered', async () => {
+it('probes a failed database with one call at a time until it responds', async () => {
   const condition = new ConnectionHealth(String);
-  condition.reached(new Error('no answer'));
+  condition.reached(new Error('no response'));
   const refused = vi.fn(() => Promise.reject(new Error('too many connections')));
   await Promise.all([condition.checkAgain(refused), condition.checkAgain(refused)]);
   expect(refused).toHaveBeenCalledOnce();

@@ -1,9 +1,9 @@
 import type { StoreHealth } from '@holdfast/contract';
 import { Listeners } from '@holdfast/contract/rules';
 
-/** Whether the database can be reached, as the last call and the listening connection found it. */
+/** Tracks whether the database is reachable, based on the latest call and on the session connection. */
 export class ConnectionHealth {
-  /** Told each time that it could not. */
+  /** Notified of each connection failure. */
   readonly failures = new Listeners<unknown>();
   readonly #detailOf: (error: unknown) => string;
   #problem: string | undefined;
@@ -11,12 +11,12 @@ export class ConnectionHealth {
   #reopened = 0;
   #isChecking = false;
 
-  /** @param detailOf says in words what an error of the driver means */
+  /** @param detailOf describes a driver error */
   constructor(detailOf: (error: unknown) => string) {
     this.#detailOf = detailOf;
   }
 
-  /** @param error why the database could not be reached; `undefined` when it was */
+  /** @param error why the database was unreachable, or `undefined` if it responded */
   readonly reached = (error: unknown): void => {
     if (error === undefined && this.#problem !== undefined) this.#reopened++;
     this.#problem = error === undefined ? undefined : this.#detailOf(error);
@@ -24,8 +24,9 @@ export class ConnectionHealth {
   };
 
   /**
-   * A call may time out after the database is back. In an idle process it would remain the last one, and the store failed.
-   * @param call tells `reached` how it went, as every call does
+   * Probes the database if the store is marked as failed. A call can time out after the database has recovered, and an
+   * idle process would otherwise stay failed.
+   * @param call must report its outcome to `reached`, as every call does
    */
   async checkAgain(call: () => Promise<unknown>): Promise<void> {
     if (this.#problem === undefined || this.#closed || this.#isChecking) return;
@@ -40,9 +41,9 @@ export class ConnectionHealth {
 
   health(): StoreHealth {
     const reopened = this.#reopened;
-    if (this.#closed) return { status: 'closed', detail: 'The store was closed. Open a new one to go on.', reopened };
+    if (this.#closed) return { status: 'closed', detail: 'The store is closed. Open a new one to continue.', reopened };
     if (this.#problem === undefined) return { status: 'open', reopened };
-    const detail = `${this.#problem} The store connects again by itself as soon as the database answers; nothing that it holds is lost.`;
+    const detail = `${this.#problem} The store reconnects automatically when the database is available. No stored jobs are lost.`;
     return { status: 'failed', detail, reopened };
   }
 }

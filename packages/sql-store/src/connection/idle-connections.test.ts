@@ -15,7 +15,7 @@ interface Line {
   asked: number;
 }
 
-/** Gives the line again that came back last, as pools do. */
+/** A fake pool. Like real ones, it hands out the most recently returned connection first. */
 class Lines {
   readonly free: Line[] = [];
   made = 0;
@@ -35,7 +35,7 @@ class Lines {
   }
 }
 
-it('asks a connection that was idle for ten seconds before it is used, and no other', async () => {
+it('pings a connection before use only if it was idle for ten seconds', async () => {
   const lines = new Lines();
   const line = await lines.idle.take();
   expect(line.asked).toBe(0);
@@ -51,7 +51,7 @@ it('asks a connection that was idle for ten seconds before it is used, and no ot
   }
 });
 
-it('takes another one in the place of those that fell silent', async () => {
+it('replaces connections that stopped responding', async () => {
   const lines = new Lines();
   const all = [await lines.idle.take(), await lines.idle.take()];
   for (const line of all) lines.giveBack(line);

@@ -1,22 +1,22 @@
 import { withTimeout } from './timeouts.js';
 
-/** One that was used so recently is used again as it is. */
+/** A connection that was idle for less than this is used without a ping. */
 const ASKED_AFTER_MS = 10_000;
 const ANSWER_MS = 5000;
 
 export interface IdleConnectionsOptions<Connection> {
-  /** Takes one of the pool, or a new one. */
+  /** Takes a connection from the pool. */
   readonly take: () => Promise<Connection>;
-  /** What stays the same each time the pool gives a connection. */
+  /** Returns an object that identifies the connection across checkouts. */
   readonly sameOf: (connection: Connection) => object;
-  /** Asks for an answer, whatever it is. */
+  /** Pings the server. The result is ignored. */
   readonly ask: (connection: Connection) => Promise<unknown>;
   readonly close: (connection: Connection) => void;
 }
 
 /**
- * Connections of a pool, none of which has died unnoticed while nobody used it: a firewall may have forgotten it, the server may have ended it. One that does not
- * answer is closed, and the next one is taken.
+ * Hands out pool connections, first pinging those that were idle: a firewall or the server may have dropped them
+ * silently. A connection that does not respond is closed, and the next one is tried.
  */
 export class IdleConnections<Connection> {
   readonly #options: IdleConnectionsOptions<Connection>;
@@ -26,7 +26,7 @@ export class IdleConnections<Connection> {
     this.#options = options;
   }
 
-  /** @throws what the driver throws where there is none */
+  /** @throws the driver's error if no connection can be made */
   async take(): Promise<Connection> {
     const { take, close } = this.#options;
     for (;;) {
@@ -36,12 +36,12 @@ export class IdleConnections<Connection> {
     }
   }
 
-  /** It has answered by now. */
+  /** Records that the connection has just responded. */
   used(connection: Connection): void {
     this.#usedAtMs.set(this.#options.sameOf(connection), performance.now());
   }
 
-  /** A new one was answered when it was made. */
+  /** A new connection needs no ping, because it has just completed its handshake. */
   async #answers(connection: Connection): Promise<boolean> {
     const { sameOf, ask } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));

@@ -1,10 +1,13 @@
 import type { Duplex } from 'node:stream';
 import { withTimeout } from './timeouts.js';
 
-/** For a pool to take its leave of the server. */
+/** How long a pool may take to disconnect cleanly. */
 const END_MS_MAX = 3000;
 
-/** Those of a pool of the store's own. Drivers leave a socket open until the server closes it, so a silent server would keep the process alive. */
+/**
+ * Tracks the sockets of the store's own pool. Drivers leave a socket open until the server closes it, so an
+ * unresponsive server would keep the process alive.
+ */
 export class PoolSockets {
   readonly #open = new Set<Duplex>();
 
@@ -13,7 +16,7 @@ export class PoolSockets {
     socket.once('close', () => this.#open.delete(socket));
   }
 
-  /** @param ending of the pool. It fails where a connection could not even be made, which its call has told. */
+  /** @param ending the pool's shutdown. It rejects if a connection attempt failed, which was already reported. */
   async closeAfter(ending: Promise<unknown>): Promise<void> {
     await withTimeout(END_MS_MAX, ending).catch(() => {});
     for (const socket of this.#open) socket.destroy();

@@ -1,4 +1,4 @@
-/** One after the other. */
+/** Runs asynchronous tasks one at a time, in order. */
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
@@ -9,12 +9,13 @@ export class SerialQueue {
   }
 }
 
-/** The last call on each connection that has one under way. */
+/** The latest pending call, by transaction source and connection. */
 const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /**
- * Turns are shared by all stores of the process, and by all that was made from one object of a library.
- * @param connection or its transaction, as the server calls it. One object may be a proxy for many transactions, and one that waits for a lock of another must not hold up its calls.
+ * Runs calls in the same transaction one at a time, across all stores in the process and all adapters of one source.
+ * @param connection the server's id for the connection or transaction. One source can be a proxy for many transactions,
+ *   and one that waits for another's lock must not block that other's calls.
  */
 export async function serializeInTransaction<Answer>(
   transaction: { readonly source?: object },

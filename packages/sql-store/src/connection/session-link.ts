@@ -3,39 +3,39 @@ import type { Queries } from '../statements.js';
 const SILENCE_MS_MIN = 3000;
 const SILENCE_MS_MAX = 30_000;
 
-/** A process that is busy for a moment is not silent, and nobody waits for a new leader for longer than half a minute. */
+/** Long enough to tolerate a briefly busy process, and short enough to replace a lost leader within 30 seconds. */
 export function sessionTimeoutMs(callTimeoutMs: number): number {
   return Math.min(SILENCE_MS_MAX, Math.max(SILENCE_MS_MIN, callTimeoutMs));
 }
 
-/** How one kind of database keeps a connection for a process. */
+/** Opens the session connection of a process. Each dialect implements it. */
 export interface SessionLink {
-  /** A connection on which nothing was heard for so long is ended by both sides: by the process, and by the server, which then frees its locks. */
+  /** After this long without traffic both sides close the connection, and the server releases its locks. */
   readonly silenceMs: number;
-  /** @throws what the driver throws; nothing is left open then */
+  /** @throws the driver's error, leaving no connection open */
   connect(processId: number, listener: SessionListener): Promise<SessionConnection>;
 }
 
 export interface SessionListener {
-  /** The connection is gone, told at least once. */
+  /** Called at least once when the connection is lost. */
   readonly lost: (error?: unknown) => void;
-  /** Another process told this. */
+  /** Called with each broadcast message. */
   readonly heard: (message: string) => void;
 }
 
-/** Holds the lock of the process until it ends, in whatever way: a process whose lock is free did not close. */
+/** Holds the lock of the process for as long as it is open. A registered process whose lock is free has crashed. */
 export interface SessionConnection {
-  /** How many processes were found that had ended without closing. */
+  /** The number of crashed processes found on connecting. */
   readonly lostProcesses: number;
-  /** For what must not wait for a connection of the pool. */
+  /** For queries that must not wait for a pool connection. */
   readonly queries: Queries;
-  /** Takes the lock of the leader, unless another process has it. It ends with the connection. */
+  /** Tries to take the leader lock, which is held until the connection ends. */
   leads(): Promise<boolean>;
-  /** Asks for an answer, whatever it is. @throws where the connection is dead */
+  /** Rejects if the connection is dead. */
   ping(): Promise<unknown>;
-  /** Tells all who listen, this process too. Absent where the database has no way to. */
+  /** Broadcasts to all processes, including this one. Absent if the database has no notifications. */
   readonly tell?: (message: string) => Promise<unknown>;
-  /** The process closes. */
+  /** Unregisters the process on a clean shutdown. */
   leave(): Promise<unknown>;
   end(): void;
 }

@@ -7,7 +7,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A connection on which nothing happens. */
 const QUIET: SessionConnection = {
   lostProcesses: 0,
   queries: { run: async () => [] },
@@ -17,7 +16,7 @@ const QUIET: SessionConnection = {
   end: () => {},
 };
 
-/** Loses each connection in the moment in which it is made. */
+/** Loses each connection while it is being opened. */
 class BrokenLink implements SessionLink {
   readonly silenceMs = 30_000;
   open = 0;
@@ -32,7 +31,7 @@ class BrokenLink implements SessionLink {
   }
 }
 
-it('keeps no connection that was lost while it was made: there may be only one', async () => {
+it('closes a connection that was lost while connecting', async () => {
   const link = new BrokenLink();
   const session = new Session({ link, heard: () => {}, cancelled: () => {}, reached: () => {} }, 1);
   await expect(session.connect()).rejects.toThrow('closed by the server');
@@ -40,7 +39,7 @@ it('keeps no connection that was lost while it was made: there may be only one',
   expect(session.queries).toBeUndefined();
 });
 
-/** Carries no message that PostgreSQL would refuse, and sends what it carries to all. */
+/** Broadcasts messages, and enforces PostgreSQL's limit on their size. */
 class TellingLink implements SessionLink {
   readonly silenceMs = 30_000;
   readonly told: string[] = [];
@@ -62,9 +61,9 @@ class TellingLink implements SessionLink {
 const MESSAGE_BYTES_END = 8000;
 
 it.each([
-  ['each by its number', 3, [2_000_000_000, 2_000_000_001, 2_000_000_002]],
-  ['as all, where they are too many for one message', 5000, undefined],
-] as const)('tells other processes of queues with ready jobs: %s', async (_, count, heard) => {
+  ['by id', 3, [2_000_000_000, 2_000_000_001, 2_000_000_002]],
+  ['as a wildcard if there are too many for one message', 5000, undefined],
+] as const)('announces queues with ready jobs to other processes %s', async (_, count, heard) => {
   const link = new TellingLink();
   const heardBy: (readonly number[] | undefined)[] = [];
   const sessions = [1, 2].map((process) => {
@@ -77,7 +76,7 @@ it.each([
   expect(heardBy).toEqual([heard]);
 });
 
-/** Gives connections that answer until they fall silent. */
+/** The first connection stops responding when `isSilent` is set. */
 class SilentLink implements SessionLink {
   readonly silenceMs = 30_000;
   isSilent = false;
@@ -90,7 +89,7 @@ class SilentLink implements SessionLink {
   }
 }
 
-it('gives up a connection that was silent for half a minute, tells it, and makes another one', async () => {
+it('reports and replaces a connection that is unresponsive for 30 seconds', async () => {
   vi.useFakeTimers();
   const link = new SilentLink();
   const reached = vi.fn();
@@ -101,14 +100,14 @@ it('gives up a connection that was silent for half a minute, tells it, and makes
   expect(link.made).toBe(1);
   link.isSilent = true;
   await vi.advanceTimersByTimeAsync(30_000);
-  expect(String(reached.mock.calls[0])).toContain('no answer came within 20000 ms');
+  expect(String(reached.mock.calls[0])).toContain('timed out after 20000 ms');
   await vi.advanceTimersByTimeAsync(1000);
   expect(reached).toHaveBeenLastCalledWith(undefined);
   expect(link.made).toBe(2);
   await session.close();
 });
 
-it('tells of each ping that was answered, and of no other', async () => {
+it('reports only successful pings', async () => {
   vi.useFakeTimers();
   const link = new SilentLink();
   const pinged = vi.fn();

@@ -6,34 +6,34 @@ import { withTimeout } from './timeouts.js';
 
 const RECONNECT_MS_MIN = 100;
 const RECONNECT_MS_MAX = 3000;
-/** Whoever does not lead asks again after this long. */
+/** How often a follower tries to become the leader. */
 const LEAD_AGAIN_MS = 3000;
-/** A connection that is dead without a word is noticed by asking it now and then: so often before it counts as silent. */
+/** Pings per session timeout. They detect a connection that was dropped silently. */
 const PINGS = 3;
-/** What begins a message of ended leases, and how many are in one: that of PostgreSQL may have 8,000 bytes. */
+/** The prefix of a cancellation message, and the leases per message. PostgreSQL limits a message to 8,000 bytes. */
 const CANCELLED = 'cancelled ';
 const CANCELLED_MAX = 200;
-/** Messages of a process about its queues: not more often, and not of more queues, whose numbers have up to ten digits. */
+/** The minimum interval between announcements, and the queue ids (up to ten digits each) in one of them. */
 const ANNOUNCE_MS = 100;
 const ANNOUNCED_MAX = 500;
 
 export interface SessionOptions {
   readonly link: SessionLink;
-  /** Other processes made jobs of these queues ready; `undefined`: of any, because some may have been missed. */
+  /** Called when another process made jobs ready. `undefined` means any queue, as messages may have been missed. */
   readonly heard: (queueIds: readonly number[] | undefined) => void;
-  /** Other processes ended these leases by an act of an operator. */
+  /** Called when an operator action in another process ended leases. */
   readonly cancelled: (leases: readonly LeaseKey[]) => void;
   readonly reached: (error: unknown) => void;
-  /** The server has answered a ping. */
+  /** Called after each successful ping. */
   readonly pinged?: () => void;
 }
 
 /**
- * The one connection that a process keeps: it listens to the others and tells them, and holds the locks that end with it. When it is lost it is
- * made again, for as long as that takes.
+ * The dedicated connection of a process. It exchanges notifications with other processes, holds the process and leader
+ * locks, and reconnects indefinitely.
  */
 export class Session {
-  /** How many processes had ended without closing when this one opened. */
+  /** The number of crashed processes found on connecting. */
   lost = 0;
   readonly #options: SessionOptions;
   readonly #processId: number;
@@ -51,7 +51,7 @@ export class Session {
     this.#processId = processId;
   }
 
-  /** @throws what the driver throws */
+  /** @throws the driver's error */
   async connect(): Promise<void> {
     let isLost = false;
     let connection: SessionConnection | undefined;
@@ -70,12 +70,12 @@ export class Session {
     this.#askedAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** For what must not wait for a connection of the pool. Absent while there is none. */
+  /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
   get queries(): Queries | undefined {
     return this.#connection?.queries;
   }
 
-  /** Whether this process does what is due. The lock ends with the connection, so it is asked for once each. */
+  /** Whether this process is the leader, which runs maintenance. The lock lasts as long as the connection. */
   async leads(): Promise<boolean> {
     const connection = this.#connection;
     if (connection === undefined) return false;
@@ -86,7 +86,7 @@ export class Session {
     return this.#leads;
   }
 
-  /** Tells other processes, soon, that jobs of these queues may be ready. */
+  /** Notifies other processes that these queues may have ready jobs. Announcements are throttled. */
   announce(queueIds: Iterable<number>): void {
     for (const id of queueIds) this.#announced.add(id);
     if (this.#announced.size === 0 || this.#closed || this.#announcing !== undefined) return;
@@ -97,7 +97,7 @@ export class Session {
     }, ANNOUNCE_MS).unref();
   }
 
-  /** Tells other processes of leases that an operator has ended here: whoever runs their jobs can stop. */
+  /** Notifies other processes of cancelled leases, so that their workers can abort the jobs. */
   announceCancelled(leases: readonly LeaseKey[]): void {
     for (let from = 0; from < leases.length && !this.#closed; from += CANCELLED_MAX) {
       const names = leases.slice(from, from + CANCELLED_MAX).map(({ number, token }) => `${number}.${token}`);
@@ -115,7 +115,7 @@ export class Session {
     this.abandon();
   }
 
-  /** As when the process is killed: nothing is told to anybody. */
+  /** Drops the connection without unregistering, as a killed process would. */
   abandon(): void {
     this.#closed = true;
     clearTimeout(this.#retry);
@@ -125,7 +125,7 @@ export class Session {
     this.#connection = undefined;
   }
 
-  /** The last ping of a silence is given up with it. */
+  /** A ping is sent after one interval and times out after the rest, which adds up to the session timeout. */
   #pinging(connection: SessionConnection, lost: (error: unknown) => void): NodeJS.Timeout {
     const everyMs = this.#options.link.silenceMs / PINGS;
     const ping = () => void withTimeout((PINGS - 1) * everyMs, connection.ping()).then(this.#options.pinged, lost);
@@ -136,14 +136,14 @@ export class Session {
     if (this.#connection !== undefined) void this.#tell(this.#takeAnnounced());
   }
 
-  /** Too many for one message are told as all. */
+  /** An empty list stands for all queues, and is sent when there are too many for one message. */
   #takeAnnounced(): string {
     const payload = this.#announced.size > ANNOUNCED_MAX ? '' : [...this.#announced].join(',');
     this.#announced = new Set();
     return payload;
   }
 
-  /** What this process tells it has done already itself. */
+  /** Ignores the messages of this process, which has already handled them. */
   #hear(message: string): void {
     const [sender, payload = ''] = message.split(':', 2);
     if (Number(sender) === this.#processId) return;

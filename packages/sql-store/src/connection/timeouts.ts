@@ -1,11 +1,11 @@
 /**
- * What the query answers, or an error after so long. The time that the driver keeps begins when a query is sent: one that stands behind another
- * that is never answered would wait for ever. So the connection is of no use any more, and is closed by whoever has it.
+ * Rejects if `query` does not settle within `ms`. A driver's own timeout starts only when a query is sent, so one that
+ * is queued behind a stuck query would wait forever. After a timeout the caller must close the connection.
  */
 export async function withTimeout<Answer>(ms: number, query: Promise<Answer>, what = 'answer'): Promise<Answer> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no ${what} came within ${ms} ms`)), ms);
+    timer = setTimeout(() => reject(new Error(`timed out after ${ms} ms waiting for a ${what}`)), ms);
   });
   try {
     return await Promise.race([query, late]);
@@ -14,20 +14,20 @@ export async function withTimeout<Answer>(ms: number, query: Promise<Answer>, wh
   }
 }
 
-/** A pool may keep whoever asks it waiting for ever. A connection that comes too late goes back to it. */
+/** Takes a pool connection with a timeout. A connection that arrives too late is released. */
 export async function acquireWithTimeout<Connection extends { release(): void }>(
   ms: number,
   taking: Promise<Connection>,
 ): Promise<Connection> {
   try {
-    return await withTimeout(ms, taking, 'connection of the pool');
+    return await withTimeout(ms, taking, 'pool connection');
   } catch (error) {
     taking.then((connection) => connection.release()).catch(() => {});
     throw error;
   }
 }
 
-/** Resolves when the work has ended, or after so long. */
+/** Waits for `work`, but no longer than `ms`. */
 export async function within(ms: number, work: Promise<unknown> | undefined): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<void>((resolve) => {

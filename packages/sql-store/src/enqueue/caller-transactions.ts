@@ -1,12 +1,15 @@
 import type { Queries } from '../statements.js';
 import type { CommitCheck } from './commit-watch.js';
 
-/** Works in transactions of callers. */
+/** Lets `enqueue` and `ack` run inside a transaction that the application owns. */
 export interface CallerTransactions<Transaction> {
-  /** @throws InvalidArgumentError for what is no transaction */
+  /** @throws InvalidArgumentError if `transaction` is not a transaction adapter */
   queriesIn(call: 'enqueue' | 'ack', transaction: Transaction): Queries;
-  /** Makes a call when those before it in the same transaction have ended: locks keep out other transactions only. */
+  /** Runs calls in the same transaction one at a time, because database locks only exclude other transactions. */
   inTurn<Answer>(transaction: Transaction, queries: Queries, call: () => Promise<Answer>): Promise<Answer>;
-  /** Called in the transaction, with the last job that it stored. @returns how to find out what became of it */
+  /**
+   * Returns a function that checks whether the transaction has committed. Called inside the transaction, with the last
+   * job that it stored.
+   */
   look(queries: Queries, job: { readonly number: number }): Promise<CommitCheck>;
 }

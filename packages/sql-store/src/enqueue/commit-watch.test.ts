@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('asks little of the database however many calls are not committed, and tells of the last one', async () => {
+it('limits its queries however many calls are uncommitted, and still reports the last commit', async () => {
   const commits = new CommitWatch();
   let status: 'open' | 'committed' = 'open';
   const look = vi.fn(async () => status);
@@ -22,7 +22,7 @@ it('asks little of the database however many calls are not committed, and tells 
   expect(told).toContain(1000);
 });
 
-it('tells of commits all along where many calls begin before the first is committed', async () => {
+it('keeps reporting commits when many transactions overlap', async () => {
   const commits = new CommitWatch();
   const told = vi.fn();
   for (let call = 0; call < 1000; call++) {
@@ -33,7 +33,7 @@ it('tells of commits all along where many calls begin before the first is commit
   expect(told.mock.calls.length).toBeGreaterThan(50);
 });
 
-it('asks no more once it is stopped, also where a look was under way', async () => {
+it('stops polling after stop(), even if a check was in flight', async () => {
   const commits = new CommitWatch();
   const look = vi.fn(async () => {
     commits.stop();

@@ -1,14 +1,14 @@
 const POLL_INTERVAL_MS_MIN = 10;
 const LOOK_MS_MAX = 500;
-/** Then whoever waits has found the jobs by polling. */
+/** By then, waiting claims find the jobs by polling anyway. */
 const WATCH_MS_MAX = 60_000;
 /**
- * Others are left to polling too: the looks for thousands of calls in one transaction would use up the pool. The one in the middle makes way,
- * since the latest may be the last of all, and under a steady load only the oldest are watched for long enough to see their commit.
+ * Watching thousands of calls would exhaust the pool, so the rest are left to polling. The middle watch is evicted: the
+ * newest may be the last call of all, and under steady load only the oldest live long enough to see a commit.
  */
 const WATCHES_MAX = 32;
 
-/** What became of a transaction, as far as the database can tell; `ended` where it never will be committed. */
+/** Checks the status of a transaction. `ended` means that it will never commit. */
 export type CommitCheck = () => Promise<'open' | 'committed' | 'ended'>;
 
 interface Watch {
@@ -18,9 +18,9 @@ interface Watch {
   timer?: NodeJS.Timeout;
 }
 
-/** Waits for the end of transactions of callers, to wake those who wait for their jobs. */
+/** Polls the application's transactions until they commit, in order to wake the claims that wait for their jobs. */
 export class CommitWatch {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly #watches = new Set<Watch>();
 
   watch(look: CommitCheck, committed: () => void): void {

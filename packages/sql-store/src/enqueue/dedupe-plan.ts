@@ -2,31 +2,31 @@ import type { Enqueued, JobState } from '@holdfast/contract';
 import type { KeyHolderRow } from '../statements.js';
 import type { CheckedJob } from './new-jobs.js';
 
-/** A live job that takes a key; one that this very call will store has a place in the call instead of a number. */
+/** A live job that holds a dedupe key. A job that this call will insert has an index instead of a number. */
 interface Holder {
   readonly number?: number;
   readonly place?: number;
   state: JobState;
 }
 
-/** How one job of the call is answered: by the number that it has, or that the job at this place will get. */
+/** The result for one input job: the number of an existing job, or the index of the insert that will assign one. */
 export interface PlannedAnswer extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
   readonly place?: number;
 }
 
-/** What a call with dedupe keys has to do, decided in order of its jobs. The keys are locked meanwhile. */
+/** Decides, in input order, which jobs are inserted, replaced or duplicates. The caller must hold the key locks. */
 export class DedupePlan {
   readonly inserts: CheckedJob[] = [];
   readonly replaces = new Map<number, CheckedJob>();
-  /** Waiting jobs that stand in for a `runOnceMore`. */
+  /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
   readonly answers: PlannedAnswer[] = [];
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, number>();
   readonly #nowMs: number;
 
-  /** @param windows keys of completed jobs, within their time */
+  /** @param windows keys of completed jobs whose dedupe window is still open */
   constructor(holders: readonly KeyHolderRow[], windows: readonly Omit<KeyHolderRow, 'state'>[], nowMs: number) {
     for (const { queue_id, key, number, state } of holders) {
       this.#holdersOf(keyName(queue_id, key)).push({ number, state });

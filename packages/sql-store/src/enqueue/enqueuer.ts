@@ -8,7 +8,7 @@ import { type CheckedJob, jobRow, jobRows } from './new-jobs.js';
 
 export interface Stored {
   readonly answers: Enqueued[];
-  /** Of jobs that were stored or held: the queue, and after how long the job may start. */
+  /** The jobs that were stored or locked, with their queue and the time until they can start. */
   readonly starts: readonly EnqueuedRow[];
 }
 
@@ -22,10 +22,10 @@ interface OpenTransaction {
   readonly owner: 'store' | 'caller';
 }
 
-/** A job that was to be replaced may be claimed at the same moment; then the plan is made anew, but not for ever. */
+/** A job can be claimed just before it is replaced. The plan is then rebuilt, up to this many times. */
 const PLANS_MAX = 50;
 
-/** Stores jobs: in one statement, or in a transaction where keys or a request have to be looked at first. */
+/** Stores jobs in one statement, or in a transaction if dedupe keys or a request id must be checked first. */
 export class Enqueuing {
   readonly #database: SqlDatabase;
   readonly #queues: QueueNames;
@@ -46,8 +46,8 @@ export class Enqueuing {
   }
 
   /**
-   * In a transaction of the caller's.
-   * @param kept the connection that the store keeps, if it has one
+   * Enqueues inside the application's transaction.
+   * @param session the store's session connection, if it has one
    */
   async enqueueIn(
     queries: Queries,
@@ -91,7 +91,7 @@ export class Enqueuing {
     const { plan, taken } = await this.#lastingPlan(open, jobs, queueIds);
     const inserted =
       plan.inserts.length === 0 ? [] : await open.queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
-    // New ones last: a commit may be recognised by the last one.
+    // Inserted jobs go last, because the commit check may look for the last job.
     const starts = [...taken, ...inserted];
     const numbers = inserted.map(({ number }) => number);
     const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
@@ -100,7 +100,10 @@ export class Enqueuing {
     return { answers, starts };
   }
 
-  /** A plan whose waiting jobs are locked and replaced. One that has gone does not end a round: workers would take the next one during each new plan. */
+  /**
+   * Builds a plan, then locks and replaces its waiting jobs. A round continues past a job that was claimed: if it
+   * restarted at once, workers could take another job during every new plan.
+   */
   async #lastingPlan(
     { queries, owner }: OpenTransaction,
     jobs: readonly CheckedJob[],
@@ -111,7 +114,7 @@ export class Enqueuing {
     for (let plans = 0; plans < PLANS_MAX; plans++) {
       const plan = await this.#plan(queries, jobs, queueIds);
       const replaces = [...plan.replaces].filter(([number, job]) => replaced.get(number) !== job);
-      // One that started before the caller commits would not see the data that it is asked to run for.
+      // These must not start before the application commits, or they would miss the data they are meant to see.
       const standIns = owner === 'caller' ? [...plan.standIns] : [];
       const wanted = taken.length + replaces.length + standIns.length;
       if (standIns.length > 0) taken.push(...(await queries.run('holdWaiting', [standIns])));
@@ -123,7 +126,9 @@ export class Enqueuing {
       }
       if (taken.length === wanted) return { plan, taken };
     }
-    throw new Error(`The jobs of these keys moved on ${PLANS_MAX} times while they were to be locked.`);
+    throw new Error(
+      `Could not lock the jobs that hold these dedupe keys: they changed state ${PLANS_MAX} times in a row.`,
+    );
   }
 
   async #plan(
@@ -143,7 +148,10 @@ export class Enqueuing {
     return plan;
   }
 
-  /** Makes the call unless it was made before. @throws RequestMismatchError */
+  /**
+   * Runs `store` once per request id. A repeated request gets the recorded results.
+   * @throws RequestMismatchError if the id was used for different jobs
+   */
   async #once(queries: Queries, { id, fingerprint }: EnqueueRequest, store: () => Promise<Stored>): Promise<Stored> {
     await queries.run('lockNames', ['request', [id]]);
     const [known] = await queries.run('findRequest', [id, LIMITS.requestKeptMs]);

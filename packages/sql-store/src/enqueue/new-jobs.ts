@@ -17,15 +17,15 @@ import { backoffColumns } from '../backoff-columns.js';
 import { payloadColumns } from '../payload-columns.js';
 import type { NewJobRow } from '../statements.js';
 
-/** A job as it will be stored: checked, copied, with its defaults. */
+/** A validated copy of a job, with defaults applied. */
 export interface CheckedJob {
   readonly queue: string;
   readonly dedupe?: CheckedDedupe;
-  /** Its queue is found later, and written here: a row for each job is what is stored, not one of two. */
+  /** `queue_id` is filled in later, in place, to avoid allocating a second row per job. */
   readonly row: Omit<NewJobRow, 'queue_id'> & { queue_id: number };
 }
 
-/** @throws InvalidArgumentError, InvalidJobError: all jobs or none */
+/** @throws InvalidArgumentError, InvalidJobError if any job is invalid */
 export function checkedJobs(jobs: readonly NewJob[]): CheckedJob[] {
   checkEnqueue(jobs);
   return jobs.map(checkedJob);

@@ -23,7 +23,7 @@ export class EndWaits {
   readonly #database: SqlDatabase;
   readonly #processId: number;
   readonly #waiters = new EndWaiters<number>((number) => this.#unwaited(number));
-  /** Waits that the database has not confirmed yet. */
+  /** Waits that are not yet recorded in the database. */
   readonly #new = new Set<number>();
   /** Jobs that this process has just settled. */
   readonly #settled = new Set<number>();
@@ -86,7 +86,7 @@ export class EndWaits {
     if (this.#waiters.size > 0) this.#timer = setTimeout(() => this.#wake(), this.#pollAtMs - performance.now());
   }
 
-  /** A failure rejects only new waits. The others outlast an outage, and the next poll checks them. */
+  /** A failure rejects only new waits. The others survive an outage and are checked by the next poll. */
   async #round(): Promise<void> {
     const [added, settled, unneeded] = [take(this.#new), take(this.#settled), take(this.#unneeded)];
     const startedAtMs = performance.now();

@@ -15,7 +15,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** The table of events. */
+/** A fake of the event table. */
 class EventTable implements SqlDatabase {
   isDown = false;
   questions = 0;
@@ -29,12 +29,12 @@ class EventTable implements SqlDatabase {
 
   async run(name: string, values: readonly unknown[]): Promise<never[]> {
     this.questions++;
-    if (this.isDown) throw new Error('nobody answers');
+    if (this.isDown) throw new Error('database is down');
     return this.#answer(name, values) as never[];
   }
 
   async transaction<Answer>(): Promise<Answer> {
-    throw new Error('Nothing here is done in several steps.');
+    throw new Error('This fake does not support transactions.');
   }
 
   #answer(name: string, values: readonly unknown[]): readonly object[] {
@@ -52,7 +52,7 @@ function listening(signal?: AbortSignal) {
   return { table, feed, events };
 }
 
-/** Those that have come, as a list that grows. */
+/** Returns an array that grows as events arrive. */
 function told(events: AsyncIterable<StoreEvent>): readonly string[] {
   const kinds: string[] = [];
   void (async () => {
@@ -61,7 +61,7 @@ function told(events: AsyncIterable<StoreEvent>): readonly string[] {
   return kinds;
 }
 
-/** Questions to the database within a minute, long after a listener has left. */
+/** Counts the queries in one minute, starting after the linger period. */
 async function questionsLater(table: EventTable): Promise<number> {
   await vi.advanceTimersByTimeAsync(120_000);
   table.questions = 0;
@@ -69,7 +69,7 @@ async function questionsLater(table: EventTable): Promise<number> {
   return table.questions;
 }
 
-it('asks for events as long as somebody listens, from the call on', async () => {
+it('polls for events from the call to listen() for as long as there is a listener', async () => {
   const { table, feed, events } = listening();
   await vi.advanceTimersByTimeAsync(1000);
   table.pause('mail');
@@ -80,14 +80,14 @@ it('asks for events as long as somebody listens, from the call on', async () => 
   feed.end();
 });
 
-it('asks for nothing after a listener that left before it asked for an event', async () => {
+it('stops polling if the listener returns before reading an event', async () => {
   const { table, feed, events } = listening();
   await events.return?.();
   expect(await questionsLater(table)).toBe(0);
   feed.end();
 });
 
-it('asks for nothing after a listener whose signal came before it asked for an event', async () => {
+it('stops polling if the signal aborts before the listener reads an event', async () => {
   const stop = new AbortController();
   const { table, feed } = listening(stop.signal);
   stop.abort();
@@ -95,7 +95,7 @@ it('asks for nothing after a listener whose signal came before it asked for an e
   feed.end();
 });
 
-it('lets a listener leave that waits for an event', async () => {
+it('lets a listener return while it waits for an event', async () => {
   const { table, feed, events } = listening();
   const next = events.next();
   await vi.advanceTimersByTimeAsync(1000);
@@ -105,7 +105,7 @@ it('lets a listener leave that waits for an event', async () => {
   feed.end();
 });
 
-it('tells a gap, and nothing of before, where the database did not answer when somebody began to listen', async () => {
+it('reports a gap and no earlier events if the database was down when listening began', async () => {
   const table = new EventTable();
   table.pause('before');
   table.isDown = true;

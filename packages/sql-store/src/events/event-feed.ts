@@ -6,30 +6,30 @@ import type { EventRow, SqlDatabase } from '../statements.js';
 const PAGE_EVENTS_MAX = 500;
 const READ_EVENTS_MAX = 10_000;
 const POLL_MS = 250;
-/** After the last listener, for one who comes back. */
+/** Polling continues this long after the last listener leaves, in case it reconnects. */
 const LINGER_MS = 60_000;
-/** How long what is written counts as listened to, unless it is said again. */
+/** Processes write events for this long after a listener last registered. */
 const LISTENING_MS = 120_000;
-/** An event may be committed after one with a greater number: for so long it is looked for. */
+/** An event can commit after one with a higher id. Such late events are looked for this long. */
 const LATE_MS = 5000;
 const RUNS_MAX = 0xffffff;
 
 /**
- * Events of all processes, read from the table while somebody listens here. Each process numbers them for itself: who goes on at another one is
- * told a gap.
+ * Polls the event table for the events of all processes while this process has listeners. Cursors are local to a
+ * process, so a listener that resumes on another process gets a `gap` event.
  */
 export class EventFeed {
   readonly #database: SqlDatabase;
   readonly #names: JobNames;
   readonly #buffer: EventBuffer;
-  /** Events up to this one are not asked for any more. */
+  /** Events up to this id are no longer queried. */
   #floor = 0;
-  /** Those above that were read, and when. */
+  /** The ids above the floor that were read, with the time of reading. */
   readonly #seen = new Map<number, number>();
   #listeners = 0;
   #lastLeftAtMs = 0;
   #ended = false;
-  /** It is known what was written before somebody listened. */
+  /** Whether the floor has been set to the last event before listening began. */
   #hasBegun = false;
   #started: Promise<void> | undefined;
   #reading: Promise<void> | undefined;
@@ -42,12 +42,12 @@ export class EventFeed {
     this.#buffer = new EventBuffer(processId % RUNS_MAX, STORE_LIMITS.eventsKept);
   }
 
-  /** Calls that are made after somebody began to listen wait until what they do is written down. */
+  /** Pending while a listener registers. Store calls wait for it, so that their events are written. */
   get ready(): Promise<void> | undefined {
     return this.#started;
   }
 
-  /** From this call on, not from the first `next`. */
+  /** Delivers events from this call on, not from the first `next()`. */
   listen(request: CheckedEvents, signal: AbortSignal | undefined): AsyncIterableIterator<StoreEvent> {
     const { after = this.#buffer.cursor } = request;
     this.#listeners++;
@@ -65,7 +65,7 @@ export class EventFeed {
   async *#follow(request: CheckedEvents, listening: Listening): AsyncGenerator<StoreEvent, undefined> {
     try {
       await this.#started;
-      // One that is under way may have begun before what was written until now.
+      // A read in flight may have started before the latest events were written.
       await this.#reading;
       await this.#read();
       for (let after = request.after; !this.#ended && !listening.isOver; ) {
@@ -105,13 +105,13 @@ export class EventFeed {
     this.#hasBegun = true;
   }
 
-  /** What happened since they began to listen cannot be told from what was before. */
+  /** Events since listening began cannot be distinguished from older ones, so listeners get a gap. */
   async #beginLate(): Promise<void> {
     await this.#begin();
     this.#buffer.interrupt();
   }
 
-  /** While the database cannot be reached nothing is told; what was written meanwhile is told then. */
+  /** Never rejects. Events that are written while the database is unreachable are delivered afterwards. */
   #read(): Promise<void> {
     this.#reading ??= this.#readNew()
       .catch(() => {})

@@ -7,17 +7,21 @@ const PAUSE_MS_MAX = 100;
 export const WAIT_MS_MAX = 30_000;
 
 interface LockWaits {
-  /** For a transaction that is ending a lease. A sweep is waited for beyond that: it gives the job to somebody else. */
+  /**
+   * How long to wait for a transaction that is ending a lease. A sweep is awaited beyond this, because it hands the job
+   * to another worker.
+   */
   readonly patienceMs: number;
-  /** For any other lock; then the call fails. */
+  /** How long to wait for any other lock before the call fails. */
   readonly waitMs: number;
 }
 
 /**
- * Does something to leases without standing in line for their locks. An ack in a caller's transaction holds its lease for as long as the caller likes, and a
- * worker whose call waited for it would lose its other leases. All other locks are brief, so those leases are tried again.
- * @param attempt leaves out the leases that are locked, and answers all live ones
- * @returns the live ones. Those that are locked still are being ended.
+ * Updates leases without blocking on their row locks. An ack in an application's transaction can hold its lock
+ * indefinitely, and a worker that waited for it would lose its other leases. All other locks are brief, so locked
+ * leases are retried.
+ * @param attempt skips locked leases, and returns all live ones
+ * @returns the live leases; those that are still locked are being ended
  */
 export async function pastLocks<Lease extends LeaseKey, Row extends LeaseLockRow>(
   queries: Queries,
@@ -30,7 +34,7 @@ export async function pastLocks<Lease extends LeaseKey, Row extends LeaseLockRow
     const tokens = new Map(rows.filter((row) => row.is_locked).map(({ number, token }) => [number, token]));
     if (tokens.size === 0) return rows;
     const locked = leases.filter(({ number, token }) => tokens.get(number) === token);
-    // One more attempt follows even so: a lease may have ended since the last one.
+    // Even the last round makes one more attempt, because a lease may have ended since the previous one.
     const isLast = waitedMs >= patienceMs && (await queries.run('leasesToAwait', [locked])).length === 0;
     const pauseMs = Math.min(PAUSE_MS_MIN + waitedMs, PAUSE_MS_MAX);
     if (!isLast) await new Promise((resolve) => setTimeout(resolve, pauseMs));

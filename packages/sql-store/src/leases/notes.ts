@@ -30,7 +30,10 @@ export function checkedNotes(items: readonly NoteItem[], names: JobNames): NoteC
   return { leases: items.map(({ id, token }) => ({ number: names.number(id), token: tokenNumber(token) })), notes };
 }
 
-/** Keeps notes of live leases. They are few beside claims and acks, so that what is too much is cut off here and not in the database. */
+/**
+ * Stores the notes of live leases. Notes are rare compared with claims and acks, so they are truncated here rather than
+ * in SQL.
+ */
 export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<SettleResult[]> {
   const { leases } = call;
   if (leases.length === 0) return [];
@@ -43,7 +46,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
       return tried;
     }),
   );
-  // Without their locks: a worker settles none of the jobs that have notes until this call is answered.
+  // Writing without the lock is safe: a worker does not settle a job while its `note` call is pending.
   const ending = rows.filter((row) => row.is_locked);
   await keepIn(database, ending, call);
   const live = new Set(rows.map(leaseName));
@@ -52,7 +55,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
   return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : answerOf(located.get(lease.number), undefined)));
 }
 
-/** What a note tells beside an attempt. */
+/** The fields that a note adds to an attempt. */
 export function toldOf(row: AttemptNoteRow | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
   if (row === undefined) return {};
   const { progress, lines, droppedLines } = notesOf(row);
@@ -82,7 +85,7 @@ async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, not
   if (kept.length > 0) await queries.run('keepNotes', [kept]);
 }
 
-/** All attempts of a job together keep so many lines: those of the newest. */
+/** Adds a note to its attempt. All attempts of a job share one line limit, and the newest lines are kept. */
 function withNote(
   attempts: readonly NotesOfAttempt[],
   token: number,

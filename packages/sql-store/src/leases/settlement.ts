@@ -16,21 +16,20 @@ import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow }
 import type { LocatedRow, Queries } from '../statements.js';
 import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
 
-/** What was settled, beside the answers. */
 export interface Settled {
   readonly answers: SettleResult[];
-  /** Jobs that wait again: the queue, and for how long. */
+  /** The jobs that are waiting again, with their queue and delay. */
   readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
-  /** Whose leases were extended. */
+  /** The workers whose leases were extended. */
   readonly workers: readonly string[];
 }
 
-/** A checked call: leases in input order, and how to settle those at some places of it. */
+/** A validated call: its leases in input order, and a function that settles those at the given indexes. */
 export interface SettleCall {
   readonly leases: readonly LeaseKey[];
-  /** Whether all of several items that name one lease are answered as the first is. */
+  /** Whether repeated items for one lease get the same result as the first. */
   readonly isEachOk: boolean;
-  /** Whether a lease that has completed its job before is answered `ok`. */
+  /** Whether a lease that has already completed its job gets `ok`. */
   readonly isAck: boolean;
   readonly run: (
     queries: Queries,
@@ -47,7 +46,7 @@ export class SettleChecks {
 
   ack(items: readonly AckItem[]): SettleCall {
     checkAck(items);
-    // One object an item: what is copied for each job of a drain is garbage that the application's thread collects.
+    // Allocates one object per item, because every copy adds garbage collection on the application's thread.
     const leases = items.map((item, index): CompletedLease => {
       checkLease('ack', index, item);
       checkResult(index, item);
@@ -100,7 +99,7 @@ export class SettleChecks {
     };
   }
 
-  /** The last of several extensions of one lease holds, and each counts. */
+  /** If a lease is listed several times, the last duration applies and each item counts as an extension. */
   extend(items: readonly ExtendItem[]): SettleCall {
     checkItems('extend', items);
     const lengths = items.map((item, index) => {
@@ -129,15 +128,15 @@ export class SettleChecks {
 }
 
 const PATIENCE_MS_MAX = 1000;
-/** So long a brief lock may last on a busy server. */
+/** On a busy server even a brief lock can last this long. */
 const WAIT_MS_MIN = 3000;
 
-/** A lease that an open transaction is ending counts as extended: it cannot run out while it is locked. */
+/** A lease that an open transaction is ending counts as extended, because it cannot expire while it is locked. */
 function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
   const leaseMs = leases.reduce((least, { lease_ms }) => Math.min(least, lease_ms), Number.POSITIVE_INFINITY);
-  // Well before the next extension of the others is due.
+  // Ends well before the other leases need their next extension.
   const patienceMs = Math.min(leaseMs / 10, PATIENCE_MS_MAX);
-  // When it is due, at the latest: a worker makes none while this one is under way.
+  // Ends when the next extension is due, because a worker sends none while this one is pending.
   const waitMs = Math.min(Math.max(Math.floor(leaseMs / 3), WAIT_MS_MIN), WAIT_MS_MAX);
   return pastLocks(queries, leases, { patienceMs, waitMs }, (left) => queries.run('extend', [left]));
 }
@@ -159,7 +158,7 @@ export function errorColumns(error: JobError): ErrorColumns {
   };
 }
 
-/** Settles leases, and finds out why some were not. */
+/** Settles leases, and looks up the reason for each one that could not be settled. */
 export async function settle(queries: Queries, call: SettleCall): Promise<Settled> {
   const places = firstPlaces(call.leases);
   const rows = places.length === 0 ? [] : await call.run(queries, places);
@@ -169,7 +168,7 @@ export async function settle(queries: Queries, call: SettleCall): Promise<Settle
   return { answers, starts: rows.filter(isStart), workers: [...workers] };
 }
 
-/** Of a call in which not every lease was settled, or one was named twice. */
+/** The slow path, for a call with a duplicate lease or one that was not settled. */
 async function answersOf(
   queries: Queries,
   call: SettleCall,
@@ -202,14 +201,14 @@ export async function locate(
   return new Map(rows.map((row) => [row.number, row]));
 }
 
-/** @param ackedWith the token of an ack: the one that completed the job is good again */
+/** @param ackedWith the token of an ack. Repeating the ack that completed the job returns `ok`. */
 export function answerOf(located: LocatedRow | undefined, ackedWith: number | undefined): SettleResult {
   if (located === undefined) return 'missing';
   if (located.state === 'cancelled') return 'cancelled';
   return located.state === 'completed' && located.token === ackedWith ? 'ok' : 'stale';
 }
 
-/** Where each lease stands for the first time; without those that are none. */
+/** The index of the first occurrence of each lease, skipping malformed ones. */
 function firstPlaces(leases: readonly LeaseKey[]): number[] {
   if (areInOrder(leases)) return leases.map((_, place) => place);
   const seen = new Set<string>();
@@ -221,7 +220,7 @@ function firstPlaces(leases: readonly LeaseKey[]): number[] {
   });
 }
 
-/** Leases as a claim hands them out, each with a greater token than the one before: most calls, and none of them names a lease twice. */
+/** The fast path: a claim returns strictly increasing tokens, which rules out duplicates. */
 function areInOrder(leases: readonly LeaseKey[]): boolean {
   return leases.every(
     ({ number, token }, place) => number !== NOBODY && token > (place === 0 ? NOBODY : leases[place - 1]!.token),

@@ -23,7 +23,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Claims over a queue whose jobs are given by the test, which also hears when somebody looked. */
+/** Waiting claims over a fake queue that records when it is polled. */
 function waitingClaims(pollMsMin: number) {
   const looksAtMs: number[] = [];
   const jobs: LeasedJob[] = [];
@@ -38,7 +38,7 @@ function waitingClaims(pollMsMin: number) {
       jobs.push(...given);
     },
   });
-  /** Between the looks of so many milliseconds. */
+  /** Advances time by `ms`, and returns the intervals between polls. */
   const pauses = async (ms: number) => {
     looksAtMs.length = 0;
     await vi.advanceTimersByTimeAsync(ms);
@@ -47,7 +47,7 @@ function waitingClaims(pollMsMin: number) {
   return { claims, jobs, pauses };
 }
 
-it('looks often where jobs were found a moment ago, and more and more seldom', async () => {
+it('polls quickly after finding jobs, and backs off when idle', async () => {
   const { claims, jobs, pauses } = waitingClaims(50);
   const first = claims.wait(CLAIM, undefined);
   const fresh = await pauses(400);
@@ -64,7 +64,7 @@ it('looks often where jobs were found a moment ago, and more and more seldom', a
   void claims.endAll();
 });
 
-it('remembers between two claims that nothing was found for long', async () => {
+it('keeps its backoff from one claim to the next', async () => {
   const { claims, pauses } = waitingClaims(50);
   void claims.wait(CLAIM, undefined);
   await pauses(20_000);
@@ -74,7 +74,7 @@ it('remembers between two claims that nothing was found for long', async () => {
   void claims.endAll();
 });
 
-it('looks evenly where others tell what there is', async () => {
+it('polls at a fixed interval if the database has notifications', async () => {
   const { claims, pauses } = waitingClaims(1000);
   void claims.wait(CLAIM, undefined);
   expect(new Set(await pauses(5000))).toEqual(new Set([1000]));
@@ -84,7 +84,7 @@ it('looks evenly where others tell what there is', async () => {
   void claims.endAll();
 });
 
-it('is at an end only when jobs that came too late were handed back: their leases would stand until they run out', async () => {
+it('resolves endAll() only after late jobs have been released', async () => {
   const given: LeasedJob[] = [];
   const claims = new WaitingClaims({
     pollMs: 1000,

@@ -4,16 +4,16 @@ import type { CheckedClaim } from '@holdfast/contract/rules';
 interface WaitingClaim {
   readonly request: CheckedClaim;
   readonly answer: (jobs: LeasedJob[]) => void;
-  /** It was answered; jobs that are on their way to it are handed back. */
+  /** The claim has resolved, so jobs that arrive for it are released. */
   over: boolean;
 }
 
-/** Claims that look for the same jobs: one of them looks for all. */
+/** Claims for the same queues and names, which share one polling loop. */
 class WaitingGroup {
   readonly name: string;
   readonly queues: ReadonlySet<string>;
   claims: WaitingClaim[] = [];
-  /** Somebody is looking; what came since is looked for when they are done. */
+  /** A poll is in flight. A wake-up during it sets `again`. */
   looking = false;
   again = false;
   poll: NodeJS.Timeout | undefined;
@@ -24,39 +24,38 @@ class WaitingGroup {
   }
 }
 
-/** After a time without jobs, a claim looks again after this part of it. */
+/** The polling interval is the idle time divided by this. */
 const POLLS = 8;
-/** Of so many kinds of claims it is remembered when they found jobs. */
+/** The maximum number of groups whose last success is remembered. */
 const FOUND_MAX = 1000;
 
 export interface WaitingClaimsOptions {
-  /** Where nothing was found for long. */
+  /** The polling interval after a long idle time. */
   readonly pollMs: number;
-  /** Where jobs were found a moment ago. */
+  /** The polling interval just after jobs were found. */
   readonly pollMsMin: number;
   readonly take: (request: CheckedClaim) => Promise<LeasedJob[]>;
   readonly handBack: (jobs: readonly LeasedJob[]) => Promise<void>;
 }
 
 /**
- * Claims that found nothing and wait, in order of their calls. They are woken when jobs of their queues may be ready, and look by
- * themselves now and then: a wake-up that is lost costs time, never a job. While the database cannot be reached they go on waiting.
+ * Holds the claims that found no jobs, in call order. They are woken when jobs may be ready and also poll, so a lost
+ * wake-up only causes a delay. They keep waiting while the database is unreachable.
  */
 export class WaitingClaims {
   readonly #options: WaitingClaimsOptions;
   readonly #groups = new Map<string, WaitingGroup>();
-  /** When claims of a group found jobs, or began to look, by the name of the group. */
+  /** When each group last found jobs, or began to wait. */
   readonly #foundAtMs = new Map<string, number>();
-  /** That are under way. */
   #looks = 0;
-  /** Told when none is any more. */
+  /** Called when no poll is in flight any more. */
   readonly #ended: (() => void)[] = [];
 
   constructor(options: WaitingClaimsOptions) {
     this.#options = options;
   }
 
-  /** Whose claims wait. */
+  /** The workers that have a waiting claim. */
   get workers(): ReadonlySet<WorkerName> {
     const workers = new Set<WorkerName>();
     for (const { claims } of this.#groups.values()) for (const { request } of claims) workers.add(request.worker);
@@ -84,20 +83,20 @@ export class WaitingClaims {
     });
   }
 
-  /** Jobs of these queues may be ready; of any, where it is not known. */
+  /** Polls for the claims on these queues, or for all claims if `queues` is undefined. */
   wake(queues?: readonly string[]): void {
     for (const group of this.#groups.values()) {
       if (queues === undefined || queues.some((queue) => group.queues.has(queue))) void this.#look(group);
     }
   }
 
-  /** Such a claim found jobs: there may soon be more. */
+  /** Resets the group's backoff, because more jobs are likely to follow. */
   found(request: CheckedClaim): void {
     if (this.#foundAtMs.size >= FOUND_MAX) this.#foundAtMs.clear();
     this.#foundAtMs.set(groupName(request), performance.now());
   }
 
-  /** Resolves when nobody is looking any more: jobs that were on their way to a claim that is over have been handed back by then. */
+  /** Ends all claims. Resolves when the polls in flight have finished and their jobs have been released. */
   async endAll(): Promise<void> {
     for (const group of [...this.#groups.values()]) for (const claim of [...group.claims]) claim.answer([]);
     if (this.#looks > 0) await new Promise<void>((resolve) => this.#ended.push(resolve));
@@ -111,7 +110,7 @@ export class WaitingClaims {
     group.claims.push(claim);
     if (!this.#foundAtMs.has(name)) this.found(claim.request);
     if (group.poll === undefined) this.#pollLater(group);
-    // What became ready after its own look and before it waited woke nobody.
+    // A job that became ready after the claim's own query, but before it joined, has woken nobody.
     void this.#look(group);
   }
 
@@ -146,7 +145,7 @@ export class WaitingClaims {
         await this.#serve(group);
       }
     } catch {
-      // The health of the store tells; the next poll looks again.
+      // The store's health reports the error, and the next poll retries.
     } finally {
       group.looking = false;
       if (--this.#looks === 0) for (const ended of this.#ended.splice(0)) ended();

@@ -2,21 +2,21 @@ import type { WorkerName, WorkerSummary } from '@holdfast/contract';
 import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
-/** Other processes learn of the workers of this one so often, and sooner of one that is new. */
+/** The heartbeat interval, and the delay of the extra heartbeat for a new worker. */
 const TELL_MS = 10_000;
 const TELL_NEW_MS = 500;
-/** A process that has not told for so long has none that wait any more. */
+/** After this long without a heartbeat, the workers of a process no longer count as waiting. */
 const SILENT_MS = 3 * TELL_MS;
 
 interface SeenWorker {
   readonly queues: readonly string[];
-  /** `undefined`: takes all names. */
+  /** `undefined` means all job names. */
   readonly names: readonly string[] | undefined;
   readonly slots: number;
   readonly seenAtMs: number;
 }
 
-/** A worker as a process tells of it. */
+/** A worker in a heartbeat. This is a stored format. */
 interface ToldWorker {
   readonly name: WorkerName;
   readonly queues: readonly string[];
@@ -32,14 +32,14 @@ type Shown = Omit<WorkerSummary, 'busy' | 'free'> & { readonly slots: number };
 export interface WorkerBookOptions {
   readonly database: SqlDatabase;
   readonly processId: number;
-  /** Workers of this process whose claims wait. */
+  /** The workers of this process that have a waiting claim. */
   readonly waiting: () => ReadonlySet<WorkerName>;
 }
 
-/** Who claims: in this process from the claims themselves, in others as they tell of it now and then. */
+/** Tracks workers: local ones from their claims, and those of other processes from heartbeats. */
 export class WorkerBook {
   readonly #options: WorkerBookOptions;
-  /** The one that was seen last is the last. */
+  /** Ordered from least to most recently seen. */
   readonly #seen = new Map<WorkerName, SeenWorker>();
   #timer: NodeJS.Timeout | undefined;
   #isNew = false;
@@ -75,7 +75,7 @@ export class WorkerBook {
     clearTimeout(this.#timer);
   }
 
-  /** By name. */
+  /** Sorted by name. */
   async list(): Promise<WorkerSummary[]> {
     const { database, processId } = this.#options;
     const [busyRows, crews] = await Promise.all([database.run('busyWorkers', []), database.run('crews', [processId])]);
@@ -89,7 +89,7 @@ export class WorkerBook {
       }
     }
     for (const worker of this.#own()) add(shown, summary(worker, nowMs, worker.waiting));
-    // A process that ended without a word may not have told of them.
+    // A crashed process may hold leases for workers that were in none of its heartbeats.
     for (const row of busyRows) if (!shown.has(row.worker ?? '')) addBusy(shown, row);
     return [...shown.values()]
       .map((worker) => withLoad(worker, busy.get(worker.name) ?? 0))
@@ -99,7 +99,7 @@ export class WorkerBook {
       .sort((one, other) => (one.name < other.name ? -1 : 1));
   }
 
-  /** Also where nothing is new: a process that is silent is taken for one that is gone. */
+  /** Heartbeats are sent even without changes, because a silent process is considered gone. */
   #tellIn(ms: number): void {
     clearTimeout(this.#timer);
     if (this.#stopped) return;
@@ -112,7 +112,7 @@ export class WorkerBook {
 
   async #tell(): Promise<void> {
     const { database, processId } = this.#options;
-    // The health of the store tells what is wrong; the next time says it all again.
+    // The store's health reports the error, and the next heartbeat repeats everything.
     await database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]).catch(() => {});
   }
 
@@ -156,7 +156,7 @@ function addBusy(shown: Map<WorkerName, Shown>, { worker, queues, leased_at_ms }
   shown.set(worker, { name: worker, queues: [...queues].sort(), ...seen });
 }
 
-/** Workers of one name in several processes are shown as one. */
+/** Merges workers that have the same name in several processes. */
 function add(shown: Map<WorkerName, Shown>, worker: Shown): void {
   const known = shown.get(worker.name);
   if (known === undefined) {

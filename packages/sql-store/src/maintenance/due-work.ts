@@ -4,21 +4,21 @@ import { BATCH_ROWS } from '../rows/counts.js';
 import type { FailedLease } from '../rows/lease-rows.js';
 import type { DueWorkRow, OverdueRow, SqlDatabase } from '../statements.js';
 
-/** Whatever else is done, what is due is looked for this often. */
+/** Due work is checked at least this often during other maintenance. */
 const LOOK_AGAIN_MS = 100;
 
 export interface DueWorkOptions {
   readonly database: SqlDatabase;
-  /** Jobs of these queues became ready. */
+  /** Called with the queues in which jobs became ready. */
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
-/** A step of what is due at this moment. @returns how many rows; fewer than `BATCH_ROWS` where there are no more */
+/** Processes one batch and returns its size. Fewer than `BATCH_ROWS` means that nothing is left. */
 type DueStep = () => Promise<number>;
 
-/** Jobs and leases whose time has come. Each step takes rows that nobody else is taking. */
+/** Ends overdue leases, expires jobs and promotes scheduled ones. Each batch skips rows that others have locked. */
 export class DueWork {
-  /** In how many milliseconds something else is due that was known by the last look. */
+  /** Milliseconds until the next item is due, as of the last check. */
   nextInMs = Number.POSITIVE_INFINITY;
   readonly #options: DueWorkOptions;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
@@ -29,24 +29,24 @@ export class DueWork {
 
   async look(): Promise<DueWorkRow> {
     const [look] = await this.#options.database.run('look', []);
-    if (look === undefined) throw new Error('The database answered nothing when it was asked what is due.');
+    if (look === undefined) throw new Error('The database returned no row for the due-work query.');
     this.#lookedAtMs = performance.now();
     this.nextInMs = nextOf(look);
     return look;
   }
 
-  /** Does what is due by a look, and what comes to be due meanwhile. */
+  /** Processes the work that `due` reports, and any that becomes due in the meantime. */
   async do(look: DueWorkRow): Promise<void> {
     for (let steps = this.#stepsOf(look); steps.length > 0; ) {
       const isDone = await inTurns(steps);
-      // What comes after the first that was due is seen only now.
+      // A check only sees the earliest item of each kind, so the next one is visible only now.
       const later = await this.look();
-      // What is still due is held by somebody, and is looked at again in good time.
+      // Anything still due is locked by another transaction, and is left to the next sweep.
       steps = isDone ? [] : this.#stepsOf(later);
     }
   }
 
-  /** To be called between the pieces of any other work. */
+  /** Call this between the batches of other maintenance, so that due work is not delayed. */
   async meanwhile(): Promise<void> {
     if (performance.now() - this.#lookedAtMs >= LOOK_AGAIN_MS) await this.do(await this.look());
   }
@@ -82,7 +82,10 @@ export class DueWork {
   }
 }
 
-/** A step of each, again and again, for a while. @returns whether all is done: much of one kind holds up none of another */
+/**
+ * Runs the steps round-robin for a limited time, so that a backlog of one kind cannot starve the others.
+ * @returns whether all steps finished
+ */
 async function inTurns(steps: readonly DueStep[]): Promise<boolean> {
   const untilMs = performance.now() + LOOK_AGAIN_MS;
   let left = steps;
@@ -94,7 +97,6 @@ async function inTurns(steps: readonly DueStep[]): Promise<boolean> {
   return left.length === 0;
 }
 
-/** Whether something is due that a look saw. */
 export function isOver(inMs: number | null): boolean {
   return inMs !== null && inMs <= 0;
 }

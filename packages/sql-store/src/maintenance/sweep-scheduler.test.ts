@@ -10,7 +10,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** The sweeper of a process that does not lead. @param dueInMs what each look finds, one after the other; nothing behind them */
+/**
+ * The scheduler of a process that is not the leader.
+ * @param dueInMs the results of successive sweeps; later sweeps find nothing due
+ */
 function follower(dueInMs: number[]) {
   const looksAtMs: number[] = [];
   const startedAtMs = performance.now();
@@ -18,14 +21,14 @@ function follower(dueInMs: number[]) {
     looksAtMs.push(Math.round(performance.now() - startedAtMs));
     return dueInMs.shift() ?? Number.POSITIVE_INFINITY;
   };
-  // It only asks what is due.
+  // A follower only calls `runDue`.
   const sweeping = { due } as unknown as Sweeping;
   const sweeper = new Sweeper({ sweepMs: 1000, sweeping, leads: async () => false });
   sweeper.start();
   return { sweeper, looksAtMs };
 }
 
-it('looks where it does not lead when a job is due that its process scheduled, and then no more', async () => {
+it('sweeps once on a follower when a job that it scheduled is due', async () => {
   const { sweeper, looksAtMs } = follower([]);
   await vi.advanceTimersByTimeAsync(3000);
   expect(looksAtMs).toEqual([]);
@@ -35,7 +38,7 @@ it('looks where it does not lead when a job is due that its process scheduled, a
   await sweeper.stop();
 });
 
-it('looks again where it does not lead when the next job is due that it has seen', async () => {
+it('sweeps again on a follower when the next known job is due', async () => {
   const { sweeper, looksAtMs } = follower([2500]);
   sweeper.note(500);
   await vi.advanceTimersByTimeAsync(600_000);

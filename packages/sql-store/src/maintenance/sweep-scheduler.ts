@@ -1,23 +1,23 @@
 import type { Sweeping } from './sweep.js';
 
-/** A wait is never shorter, so that what is due but cannot be done now is not asked for without end. */
+/** Prevents a busy loop when due work is locked by another transaction. */
 const WAIT_MS_MIN = 5;
-/** What is further away is left to the leader. */
+/** Work that is due later than this is left to the leader. */
 const NOTED_MS_MAX = 60_000;
 
 export interface SweeperOptions {
   readonly sweepMs: number;
   readonly sweeping: Sweeping;
-  /** Whether this process does what is due for all. */
+  /** Whether this process is the leader. */
   readonly leads: () => Promise<boolean>;
 }
 
-/** The loop that does what is due: all of it in the process that leads, and everywhere what the process itself scheduled. */
+/** Schedules sweeps. The leader runs all maintenance; other processes sweep only when a job they scheduled is due. */
 export class Sweeper {
   readonly #options: SweeperOptions;
   #timer: NodeJS.Timeout | undefined;
   #atMs = Number.POSITIVE_INFINITY;
-  /** When something is due that this process scheduled. */
+  /** When the earliest job that this process scheduled is due. */
   #notedAtMs = Number.POSITIVE_INFINITY;
   #turning: Promise<void> | undefined;
   #stopped = false;
@@ -30,7 +30,7 @@ export class Sweeper {
     this.#wakeIn(0);
   }
 
-  /** Something will be due in so many milliseconds. */
+  /** Requests a sweep in `inMs` milliseconds. */
   note(inMs: number): void {
     if (inMs > NOTED_MS_MAX) return;
     this.#notedAtMs = Math.min(this.#notedAtMs, performance.now() + inMs);
@@ -62,7 +62,7 @@ export class Sweeper {
     });
   }
 
-  /** The health of the store tells what went wrong; the next turn tries again. */
+  /** Errors are reported through the store's health, and the next sweep retries. */
   async #turn(): Promise<void> {
     const { sweepMs, sweeping, leads } = this.#options;
     let nextMs = sweepMs;
@@ -73,13 +73,13 @@ export class Sweeper {
       if (leading || isNoted) {
         const dueInMs = await (leading ? sweeping.all() : sweeping.due());
         nextMs = Math.min(nextMs, dueInMs);
-        // Where nothing is due that is known by now, there is nothing to look for.
+        // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
         if (!leading) this.note(dueInMs);
       }
     } catch {
       nextMs = sweepMs;
     }
-    // A turn that came before what was noted must not put it off.
+    // An earlier sweep must not postpone a requested one.
     this.#wakeIn(Math.min(nextMs, this.#notedAtMs - performance.now()));
   }
 }

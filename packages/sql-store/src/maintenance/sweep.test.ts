@@ -17,7 +17,7 @@ const NOTHING_DUE: DueWorkRow = {
 };
 const DAY_MS = 86_400_000;
 
-/** A database with one job that has been completed for longer than it is kept. */
+/** A database with one completed job that is past its retention age. */
 class OldJob implements SqlDatabase {
   isKept = true;
   isDown = false;
@@ -29,7 +29,7 @@ class OldJob implements SqlDatabase {
   }
 
   async transaction<Answer>(): Promise<Answer> {
-    throw new Error('Nothing here is done in several steps.');
+    throw new Error('This fake does not support transactions.');
   }
 
   #rows(name: string): readonly object[] {
@@ -48,7 +48,7 @@ class OldJob implements SqlDatabase {
   }
 }
 
-it('forgets an old job with the next look where the first one failed, though nothing else has happened', async () => {
+it('retries retention on the next sweep after a failure, even if nothing has changed', async () => {
   const database = new OldJob();
   const sweeping = new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} });
   database.isDown = true;
@@ -58,7 +58,7 @@ it('forgets an old job with the next look where the first one failed, though not
   expect(database.isKept).toBe(false);
 });
 
-it('does not ask again and again for old jobs that somebody holds', async () => {
+it('does not loop over old jobs that are locked', async () => {
   const database = new OldJob();
   const run = database.run.bind(database);
   const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
@@ -71,14 +71,14 @@ it('does not ask again and again for old jobs that somebody holds', async () => 
 const PIECE_MS = 50;
 const PIECES = 40;
 
-/** Work of one kind for many pieces, each of which takes a while, and meanwhile a lease runs out. */
+/** A database with a long backlog of one kind, during which a lease expires. */
 class MuchToDo implements SqlDatabase {
   readonly done: string[] = [];
   isOverdue = false;
   readonly #kind: string;
   #left = PIECES;
 
-  /** @param kind the statement that does a piece of it */
+  /** @param kind the statement that processes a batch of the backlog */
   constructor(kind: string) {
     this.#kind = kind;
   }
@@ -117,7 +117,6 @@ class MuchToDo implements SqlDatabase {
     await vi.advanceTimersByTimeAsync(PIECE_MS);
     this.#left--;
     this.done.push(name);
-    // In the middle of the pass.
     if (this.#left === PIECES / 2) this.isOverdue = true;
     const more = this.#left > 0;
     return name === 'expireJobs'
@@ -127,14 +126,14 @@ class MuchToDo implements SqlDatabase {
 }
 
 it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote', 'expireJobs'])(
-  'ends a lease that runs out in the middle of much other work (%s), and goes on with that',
+  'ends an overdue lease during a backlog of %s, and then finishes the backlog',
   async (kind) => {
     vi.useFakeTimers();
     const database = new MuchToDo(kind);
     await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).all();
     expect(database.done.filter((name) => name === kind)).toHaveLength(PIECES);
     expect(database.done.indexOf('overdueLeases')).toBeGreaterThan(PIECES / 2 - 1);
-    // So soon that nobody notices.
+    // The lease ends within a few batches.
     expect(database.done.indexOf('overdueLeases')).toBeLessThan(PIECES / 2 + 4);
   },
 );

@@ -4,33 +4,33 @@ import { BATCH_ROWS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import type { BatchRow, OldestEndedRow, SqlDatabase, StatementName, Statements } from '../statements.js';
 import { DueWork, isOver } from './due-work.js';
 
-/** Events are kept for those who read them a little later. */
+/** Events are kept long enough for slow readers. */
 const EVENTS_KEPT_MS = 120_000;
-/** What is forgotten without hurry is looked for this often. */
+/** The interval of low-priority cleanup. */
 const SLOW_MS = 30_000;
 /** An ended job is kept this long in any case, so that a `waitFor` that has just begun has time to hold it. */
 const MIN_AGE_MS = 1000;
 const GRAIN_MS_MAX = 60_000;
 
-/** Statements that do a piece of their work, and say whether there is more. */
+/** The statements that process one batch and report whether more remain. */
 type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends BatchRow ? Name : never }[StatementName];
 
 export interface SweepingOptions {
   readonly database: SqlDatabase;
   readonly retention: Retention;
-  /** Jobs of these queues became ready. */
+  /** Called with the queues in which jobs became ready. */
   readonly ready: (queueIds: readonly number[]) => void;
 }
 
 /**
- * What is due at this moment, done once. Each step takes rows that nobody else is taking, so several processes may do it at once. What has time is done in pieces,
- * between which it makes way for jobs and leases whose time comes.
+ * One round of maintenance. Every statement skips locked rows, so several processes can sweep at once. Cleanup runs in
+ * batches, and yields to due jobs and leases between them.
  */
 export class Sweeping {
   readonly #options: SweepingOptions;
   readonly #due: DueWork;
   #slowAtMs = Number.NEGATIVE_INFINITY;
-  /** Time of the database at which a job may be too old to be kept, though nothing else happens. */
+  /** The database time at which the next job reaches its retention age. */
   #retainAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: SweepingOptions) {
@@ -38,13 +38,16 @@ export class Sweeping {
     this.#due = new DueWork(options);
   }
 
-  /** @returns in how many milliseconds something else is due that is known by now */
+  /**
+   * Processes only due jobs and overdue leases.
+   * @returns milliseconds until the next item is due
+   */
   async due(): Promise<number> {
     await this.#due.do(await this.#due.look());
     return this.#due.nextInMs;
   }
 
-  /** That, and everything that need not be done to the millisecond. */
+  /** Like `runDue`, followed by ledger folding, retention and cleanup. */
   async all(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
     const look = await this.#due.look();
     await this.#due.do(look);
@@ -57,12 +60,14 @@ export class Sweeping {
     return this.#due.nextInMs;
   }
 
-  /** Until nothing is left of it, however much there was: what is not folded makes every count slower. */
+  /**
+   * Runs the statement until nothing is left, however large the backlog: unfolded ledger rows slow down every count.
+   */
   async #finish<Name extends PieceName>(name: Name, values: Statements[Name]['values']): Promise<void> {
     await this.#inPieces(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
   }
 
-  /** Forgets jobs that were kept for long enough. Where it fails it is done again with the next look. */
+  /** Deletes the jobs that exceed their retention limits. After a failure, the next sweep tries again. */
   async #retain(minAgeMs: number | null): Promise<void> {
     const { database, retention } = this.#options;
     this.#retainAtMs = Number.NEGATIVE_INFINITY;
@@ -116,7 +121,7 @@ export class Sweeping {
     await this.#finish('forgetAwaited', []);
   }
 
-  /** @param piece answers whether there may be more */
+  /** @param batch resolves to whether more may remain */
   async #inPieces(piece: () => Promise<boolean>): Promise<void> {
     for (let more = true; more; ) {
       more = await piece();

@@ -7,7 +7,7 @@ import { type ActionRow, type AttemptRow, actOf, attemptOf, headersOf } from '..
 import type { AttemptNoteRow } from '../statements.js';
 import type { ExportRow } from './movable-rows.js';
 
-/** What the rows of a job say, in the words that all stores share. */
+/** Converts the rows of a job to the store-independent format. */
 export function wholeJob(
   row: ExportRow,
   attempts: readonly AttemptRow[],
@@ -71,7 +71,7 @@ function endOf(row: ExportRow): ExportedEnd {
   };
 }
 
-/** The attempt that runs, or that completed the job, stands with its lease or its end. */
+/** A running or completing attempt is rebuilt from the `lease` or `ended` row. */
 function attemptLog(
   row: ExportRow,
   attempts: readonly AttemptRow[],

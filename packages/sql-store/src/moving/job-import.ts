@@ -6,10 +6,12 @@ import { payloadColumns } from '../payload-columns.js';
 import { resultColumns } from '../rows/columns.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
-/** Rows of the tables of one job, or of many. */
 export type RowsOfTables = Partial<Record<TableName, TableRow[]>>;
 
-/** The rows of a job. @param queueId of the queues by name @param atMs when a lease that is moved ends */
+/**
+ * Appends the table rows of one job to `rows`.
+ * @param atMs the deadline that an imported lease gets
+ */
 export function addJobRows(
   rows: RowsOfTables,
   job: ExportedJob,
@@ -41,7 +43,7 @@ export function addJobRows(
   });
 }
 
-/** The error that a dead job died of. */
+/** The fingerprint of a dead job's last error. */
 export function deathOf({ state, attemptLog }: ExportedJob) {
   if (state !== 'dead') return undefined;
   const { error } = attemptLog.at(-1) ?? {};
@@ -85,7 +87,7 @@ function waitingRow({ updatedAtMs, expiresAtMs }: ExportedJob): TableRow {
   return { updated_at_ms: updatedAtMs, expires_at_ms: expiresAtMs ?? null };
 }
 
-/** Nobody works under it any more. */
+/** The lease expires at once, because its worker has stopped. */
 function leaseRow({ lease }: ExportedJob, atMs: number): TableRow {
   return {
     token: lease?.token ?? 0,
@@ -118,7 +120,7 @@ function endedRow(job: ExportedJob, queue_id: number): TableRow {
   };
 }
 
-/** All but the one that stands with the lease or the end. */
+/** Omits a running or completing attempt, which is stored in the `lease` or `ended` row. */
 function endedAttempts({ state, attemptLog }: ExportedJob): readonly ExportedAttempt[] {
   return state === 'leased' || state === 'completed' ? attemptLog.slice(0, -1) : attemptLog;
 }

@@ -4,7 +4,7 @@ import type { ActionRow, AttemptRow, JobDetailRow } from '../rows/job-rows.js';
 import type { PauseRow } from '../rows/queue-rows.js';
 import type { AttemptNoteRow } from '../statements.js';
 
-/** A job with all that its places say of it. */
+/** A job joined with the row of its state table. */
 export interface ExportRow
   extends Omit<JobDetailRow, 'notes' | 'acts' | 'attempt_log' | 'error_class' | 'error_message' | 'remaining_ms'> {
   readonly backoff_base_ms: number;
@@ -14,7 +14,7 @@ export interface ExportRow
   readonly backoff_name: string | null;
   readonly rank_ms: number | null;
   readonly end_number: number | null;
-  /** Of the key that it takes: as a live job, or as a completed one. */
+  /** When the job's dedupe key is released: `held_until_ms` for a live job, `window_until_ms` for a completed one. */
   readonly held_until_ms: number | null;
   readonly window_until_ms: number | null;
 }
@@ -37,31 +37,31 @@ export interface RequestRow {
   readonly answer: string;
 }
 
-/** What is asked of a database of which a store is read as of one moment. Names of queues stand for their numbers. */
+/** Reads a store's tables from one consistent snapshot. Rows carry queue names instead of queue ids. */
 export interface TableReader {
   counts(): Promise<readonly { readonly queue: string; readonly state: JobState; readonly count: number }[]>;
   queues(): Promise<readonly (Partial<PauseRow> & { readonly name: string })[]>;
-  /** Jobs with greater numbers, in their order. */
+  /** The payload sizes of the jobs numbered above `after`, in order. */
   sizes(after: number, limit: number): Promise<readonly (NumberedRow & { readonly payload_size: number })[]>;
-  /** These are of all jobs between two numbers, in their order. */
+  /** This and the next three methods return the rows of jobs `first` to `last`, in job order. */
   jobs(first: number, last: number): Promise<readonly ExportRow[]>;
   attempts(first: number, last: number): Promise<readonly (AttemptRow & NumberedRow)[]>;
   notes(first: number, last: number): Promise<readonly (AttemptNoteRow & NumberedRow)[]>;
   acts(first: number, last: number): Promise<readonly (ActionRow & NumberedRow)[]>;
-  /** Of forgotten jobs, in the order of queues and keys. */
+  /** The dedupe windows of deleted jobs, ordered by queue and key. */
   windows(after: Pick<WindowRow, 'queue_id' | 'key'>, limit: number): Promise<readonly WindowRow[]>;
-  /** Made after that, the oldest first. */
+  /** The requests made after `sinceMs`, oldest first. */
   requests(sinceMs: number): Promise<readonly Omit<RequestRow, 'answer' | 'fingerprint'>[]>;
   requestsOf(ids: readonly string[]): Promise<readonly RequestRow[]>;
 }
 
-/** A row by the names of its columns. Rows of one call have the same. */
+/** Values by column name. All rows of one `insert` call have the same columns. */
 export type TableRow = Readonly<Record<string, string | number | boolean | Uint8Array | null>>;
 
-/** The tables of a store that is written whole, in one transaction. */
+/** Fills the tables of an empty store, in one transaction. */
 export interface TableWriter {
   readonly atMs: number;
-  /** @returns the numbers that the queues have got */
+  /** @returns the ids of the new queues, by name */
   addQueues(names: readonly string[]): Promise<ReadonlyMap<string, number>>;
   insert(table: TableName, rows: readonly TableRow[]): Promise<void>;
   pause(queueId: number, pause: TableRow): Promise<void>;

@@ -12,14 +12,15 @@ import {
 import { WholeStore } from './store-export.js';
 import { writeWhole } from './store-import.js';
 
-/** A process tells of its workers every 10 seconds, and counts as gone after 30. */
+/** A process sends a worker heartbeat every 10 seconds, and counts as gone after 30. */
 const TOLD_MS = 30_000;
 const TELLS_AGAIN_MS = 11_000;
 
-const STOP_FIRST = 'Stop the application first, in all its processes.';
-const OVERTAKEN = 'Another move of the same store has just ended there: run the command again to compare the two.';
+const STOP_FIRST = 'Stop all processes of the application first.';
+const OVERTAKEN =
+  'Another move of the same store has just finished there. Run the command again to compare the two stores.';
 
-/** The store in a schema of a database as one that is moved, or moved to. */
+/** An SQL store as the source or target of a move. */
 export class MovableSqlStore implements MovableStore {
   readonly location: string;
   readonly #database: MovingDatabase;
@@ -39,7 +40,7 @@ export class MovableSqlStore implements MovableStore {
     const { looks } = this.#database;
     return this.#failures.told(async () => {
       if (!(await this.#database.isThere())) return undefined;
-      // A store that never held anything may have been moved here, too.
+      // An empty store can also have been moved here.
       return (await looks.wasOpened()) ? (await looks.reach()).store_id : looks.heldId();
     });
   }
@@ -67,7 +68,7 @@ export class MovableSqlStore implements MovableStore {
       async ({ looks, rows, tables }) => {
         await this.#requireEmpty(looks, contents.identity.storeId);
         await writeWhole(contents, tables((await looks.reach()).at_ms));
-        // Nobody else sees it.
+        // Other connections cannot see the uncommitted copy, so it cannot change.
         return check(new WholeStore(rows, identityOf(await looks.reach()), async () => {}));
       },
     );
@@ -86,12 +87,12 @@ export class MovableSqlStore implements MovableStore {
   async #requireNoLease(looks: MoveChecks): Promise<void> {
     const lease = await looks.liveLease();
     if (lease === undefined) return;
-    const many = `${lease.leases} leases that have not run out, one of them`;
-    const problem = `has ${lease.leases === 1 ? 'a lease that has not run out,' : many} of the worker ${lease.worker}`;
+    const many = `${lease.leases} active leases, including one`;
+    const problem = `has ${lease.leases === 1 ? 'an active lease' : many} held by worker ${lease.worker}`;
     throw this.#refused(problem, 'Stop all workers, and wait until their leases have ended.');
   }
 
-  /** Processes without a session hold no lock; those with workers tell of them again and again. */
+  /** A process without a session holds no lock, so it is detected by waiting for its next worker heartbeat. */
   async #requireNoTellers(): Promise<void> {
     const { looks } = this.#database;
     const first = await looks.tellers(TOLD_MS);
@@ -108,19 +109,19 @@ export class MovableSqlStore implements MovableStore {
 
   async #requireEmpty(looks: MoveChecks, comingId: string): Promise<void> {
     await this.#requireClosed(looks);
-    const nextStep = 'Choose another schema (--schema), or drop this one.';
+    const nextStep = 'Choose another schema with --schema, or drop this one.';
     const heldId = await looks.heldId();
     if (heldId !== undefined) throw this.#refused('is not empty', heldId === comingId ? OVERTAKEN : nextStep);
     if (!(await looks.wasOpened())) return;
     const problem =
-      'is empty, but was opened before, and a process that has it open still would go on under its old id';
+      'is empty but was opened before, and a process that still has it open would keep using the old store id';
     throw this.#refused(problem, nextStep);
   }
 
   #requireSame(before: StoreCounters, after: StoreCounters): void {
     const names = ['next_job_number', 'next_token', 'next_end_number', 'next_process_id'] as const;
     if (names.every((name) => before[name] === after[name])) return;
-    throw this.#refused('was used while it was read, so nothing was moved', STOP_FIRST);
+    throw this.#refused('was modified while it was being read, so nothing was moved', STOP_FIRST);
   }
 
   #refused(problem: string, nextStep: string): MoveRejectedError {
@@ -132,11 +133,11 @@ function isSame(one: HeartbeatRow, other: HeartbeatRow): boolean {
   return one.process_id === other.process_id && one.told_at_ms === other.told_at_ms;
 }
 
-/** Somebody holds what has to be locked. */
+/** The error for a move that cannot get its locks. */
 export function storeInUseError(location: string): MoveRejectedError {
   return new MoveRejectedError(
     location,
     'is being used, opened or moved by another process',
-    'Wait until that has ended.',
+    'Try again when that process has finished.',
   );
 }

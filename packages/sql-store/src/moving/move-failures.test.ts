@@ -28,10 +28,10 @@ const failing = (error: unknown) => async () => {
 
 describe('MoveFailures', () => {
   it.each([
-    ['as the driver throws it', LOST],
-    ['as a failed call', new StoreFailedError('unknown', 'no', { cause: LOST })],
-    ['as a store that could not be opened', new StoreOpenError('db:1/app', 'no', { cause: LOST })],
-  ])('tells a loss %s from a wrong address by whether there was an answer before', async (_, error) => {
+    ['thrown by the driver', LOST],
+    ['wrapped in StoreFailedError', new StoreFailedError('unknown', 'no', { cause: LOST })],
+    ['wrapped in StoreOpenError', new StoreOpenError('db:1/app', 'no', { cause: LOST })],
+  ])('reports a connection error %s as an interruption only if the server responded earlier', async (_, error) => {
     await expect(failures().told(failing(error))).rejects.not.toMatchObject({ code: 'MOVE_INTERRUPTED' });
     await expect((await answered()).told(failing(error))).rejects.toMatchObject({
       code: 'MOVE_INTERRUPTED',
@@ -40,7 +40,7 @@ describe('MoveFailures', () => {
     });
   });
 
-  it('passes on what is said already, and tells a refusal and a full disk as such', async () => {
+  it('passes Holdfast errors through, and classifies a rejected statement and a full disk', async () => {
     const refused = new MoveRejectedError('a', 'b', 'c');
     const some = await answered();
     await expect(some.told(failing(refused))).rejects.toBe(refused);
@@ -48,7 +48,7 @@ describe('MoveFailures', () => {
     await expect(some.told(failing(FULL))).rejects.toMatchObject({ code: 'STORE_FULL' });
   });
 
-  it('passes on what another store throws in a transaction, and tells what the transaction itself fails with', async () => {
+  it('passes errors of the other store through a transaction, and classifies errors of the transaction itself', async () => {
     const some = await answered();
     const through = async (work: (held: string) => Promise<unknown>) => {
       try {

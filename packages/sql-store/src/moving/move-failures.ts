@@ -3,24 +3,27 @@ import { MoveInterruptedError } from '@holdfast/contract/moving';
 import type { DriverErrors } from '../connection/call-failure.js';
 
 /**
- * Two databases take part in a move, and one is asked within a transaction of the other. So what one of them fails with is told at once in words that
- * name it, and passes through the other as it is.
+ * Attributes the errors of a move to the right database. One store is queried inside a transaction of the other, so
+ * each error is classified where it occurs and then passes through the other store unchanged.
  */
 export class MoveFailures {
   readonly #location: string;
   readonly #server: string;
   readonly #errors: DriverErrors;
-  /** Once it has answered, its address is right. */
+  /** After one response the address is known to be right, so a connection error means an interruption. */
   #hasAnswered = false;
 
-  /** @param location of the store @param server where that is */
+  /**
+   * @param location the store, including its schema
+   * @param server the database server
+   */
   constructor(location: string, server: string, errors: DriverErrors) {
     this.#location = location;
     this.#server = server;
     this.#errors = errors;
   }
 
-  /** A call in which no other store is asked. @throws what became of it */
+  /** Runs a call that involves only this store, and classifies its error. */
   async told<Answer>(call: () => Promise<Answer>): Promise<Answer> {
     try {
       const answer = await call();
@@ -31,7 +34,7 @@ export class MoveFailures {
     }
   }
 
-  /** Work in a transaction, which may ask another store: what that throws is thrown as it is. */
+  /** Runs `work` in a transaction. Errors of `work` may come from the other store, so they are rethrown unchanged. */
   async across<Held, Answer>(
     transaction: (work: (held: Held) => Promise<Answer>) => Promise<Answer>,
     work: (held: Held) => Promise<Answer>,

@@ -1,7 +1,7 @@
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableReader, TableWriter } from './movable-rows.js';
 
-/** How far a store has counted: what it gives out next. Not as of the moment of a transaction, but as of now. */
+/** The next value of each of a store's sequences. These are current values, even inside a snapshot. */
 export interface StoreCounters {
   readonly store_id: string;
   readonly at_ms: number;
@@ -11,30 +11,33 @@ export interface StoreCounters {
   readonly next_process_id: number;
 }
 
-/** A process that told of its workers. */
+/** The latest worker heartbeat of a process. */
 export interface HeartbeatRow {
   readonly process_id: number;
   readonly told_at_ms: number;
   readonly ago_ms: number;
 }
 
-/** What is asked of a store to find out whether it can be moved. */
+/** The queries that decide whether a store can be moved. */
 export interface MoveChecks {
-  /** @throws StoreOpenError for a schema that somebody has emptied */
+  /**
+   * Reads the store id and the counters.
+   * @throws StoreOpenError if the `meta` row is missing
+   */
   reach(): Promise<StoreCounters>;
-  /** The id of a store that holds anything. */
+  /** The store id, or `undefined` if the store is empty. */
   heldId(): Promise<string | undefined>;
-  /** A process that keeps no session is seen by nothing else while it has an empty store open. */
+  /** Whether the store was ever opened: the only trace of a process without a session that has an empty store open. */
   wasOpened(): Promise<boolean>;
-  /** A process that has the store open. Those that have ended without closing hold no lock. */
+  /** A process that has the store open. Crashed processes hold no lock and are not returned. */
   openProcess(): Promise<{ readonly host: string; readonly pid: number } | undefined>;
   liveLease(): Promise<{ readonly worker: string; readonly leases: number } | undefined>;
-  /** Who told of workers within so long. Processes that are known to have ended are none of them. */
+  /** The heartbeats of the last `withinMs`, except those of processes that are known to have ended. */
   tellers(withinMs: number): Promise<readonly HeartbeatRow[]>;
   pauseAMoment(): Promise<unknown>;
 }
 
-/** A store in a transaction that nobody disturbs. */
+/** A store inside a transaction that has locked out other processes. */
 export interface LockedStore {
   readonly looks: MoveChecks;
   readonly rows: TableReader;
@@ -44,22 +47,31 @@ export interface LockedTarget extends LockedStore {
   tables(atMs: number): TableWriter;
 }
 
-/** One kind of database, with a store that is moved or moved to. Each call is told as `MoveFailures` tells it. */
+/** What a dialect implements to support moves. Errors are classified by `MoveFailures`. */
 export interface MovingDatabase {
-  /** For messages: without a password, with the schema. */
+  /** For messages. Includes the schema and omits the password. */
   readonly location: string;
   readonly looks: MoveChecks;
-  /** The same text for two names of one schema. */
+  /** Identifies the schema, whichever address was used to reach it. */
   place(): Promise<string>;
   /** Whether the schema holds a store of this version. */
   isThere(): Promise<boolean>;
-  /** @throws StoreOpenError where there is no store that could be read */
+  /** @throws StoreOpenError if the schema has no readable store */
   requireStore(): Promise<void>;
-  /** Makes the tables. @throws StoreOpenError where the server could not keep the promises of a store */
+  /**
+   * Creates the tables.
+   * @throws StoreOpenError if the server's version or settings are unsuitable
+   */
   make(): Promise<void>;
-  /** From the beginning to the end of the work nobody opens the store or changes it. @throws MoveRejectedError while it is used */
+  /**
+   * Runs `work` while no other process can open or change the store.
+   * @throws MoveRejectedError if the store is in use
+   */
   reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer>;
-  /** What the work writes is there when it has ended, or never; nobody opens the store meanwhile. @throws MoveRejectedError while it is used */
+  /**
+   * Runs `work` atomically while no other process can open the store.
+   * @throws MoveRejectedError if the store is in use
+   */
   writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer>;
   end(): Promise<void>;
 }
@@ -70,7 +82,7 @@ export function identityOf(reach: StoreCounters): StoreIdentity {
     nextNumber: reach.next_job_number,
     nextToken: reach.next_token,
     nextEnd: reach.next_end_number,
-    // Jobs rank by the clock of the database, and what comes later does so by another one.
+    // Jobs are ranked by this database's clock. The target has another clock, and must rank new jobs after them.
     rankFloorMs: reach.at_ms,
   };
 }

@@ -18,10 +18,10 @@ const BATCH_JOBS = 500;
 const BATCH_BYTES = 4 * 1024 * 1024;
 const BATCH_KEYS = 1000;
 const BATCH_REQUESTS = 100;
-/** Queues are numbered from 1. */
+/** Queue ids start at 1. */
 const BEFORE_ALL_KEYS = { queue_id: 0, key: '' };
 
-/** All that the tables of a store hold. */
+/** Reads the full contents of a store in batches. */
 export class WholeStore implements StoreContents {
   readonly identity: StoreIdentity;
   readonly requireUnchanged: () => Promise<void>;
@@ -97,7 +97,7 @@ export class WholeStore implements StoreContents {
   }
 }
 
-/** Of as many jobs as may be in memory at once, one at least. */
+/** The range of jobs that fits into one batch. It always includes the first job. */
 function rangeOf(sizes: readonly (NumberedRow & { readonly payload_size: number })[]) {
   let bytes = 0;
   let last = sizes[0]?.number;

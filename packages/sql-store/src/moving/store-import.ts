@@ -3,7 +3,7 @@ import type { ExportedJob, StoreContents } from '@holdfast/contract/moving';
 import { addJobRows, deathOf, type RowsOfTables } from './job-import.js';
 import type { TableName, TableRow, TableWriter } from './movable-rows.js';
 
-/** Fills the empty tables with all that a store holds. */
+/** Copies the contents of a store into empty tables. */
 export async function writeWhole(contents: StoreContents, tables: TableWriter): Promise<void> {
   const queues = new QueueIds(tables);
   for (const { name, pause } of await contents.queues()) {
@@ -55,13 +55,13 @@ async function insertAll(tables: TableWriter, rows: RowsOfTables): Promise<void>
   }
 }
 
-/** Numbers of queues, which are made as they are met. */
+/** Creates queues on first use, and remembers their ids. */
 class QueueIds {
   readonly #tables: TableWriter;
   readonly #ids = new Map<string, number>();
   readonly id = (queue: string): number => {
     const id = this.#ids.get(queue);
-    if (id === undefined) throw new Error(`The queue ${queue} has no number.`);
+    if (id === undefined) throw new Error(`Queue ${queue} was not created before its id was needed.`);
     return id;
   };
 
@@ -83,7 +83,7 @@ class QueueIds {
 
 type Counted = JobState | 'retrying';
 
-/** What is counted beside the jobs. */
+/** Accumulates the rows of `queue_count` and `death_count` for the imported jobs. */
 class Tally {
   readonly #queues = new Map<number, Record<Counted, number>>();
   readonly #deaths = new Map<

@@ -27,7 +27,10 @@ export interface DeadGroupParts {
   readonly names: JobNames;
 }
 
-/** What dead jobs died of, those of most jobs first. @throws CursorInvalidError */
+/**
+ * Groups dead jobs by error fingerprint, largest group first.
+ * @throws CursorInvalidError
+ */
 export async function deadGroupList(
   parts: DeadGroupParts,
   filter: DeadGroupFilter,
@@ -112,7 +115,7 @@ function sumOf(rows: readonly DeadGroupRow[]): number {
   return rows.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** Jobs by queue or name, the most first. */
+/** Counts jobs by queue or name, largest count first. */
 function tally(rows: readonly DeadGroupRow[], by: (row: DeadGroupRow) => string): [string, number][] {
   const counts = new Map<string, number>();
   for (const row of rows) counts.set(by(row), (counts.get(by(row)) ?? 0) + row.count);

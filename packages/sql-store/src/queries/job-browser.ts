@@ -8,9 +8,9 @@ import type { RowReader } from '../rows/job-rows.js';
 import type { JobScope, Queries, SearchRow } from '../statements.js';
 import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
 
-/** Matches are counted no further. */
+/** Counting stops at this many matches. */
 const COUNTED_MAX = 10_000;
-/** Of one page; then it is given as far as it has come. */
+/** After this long, a search returns the rows it has found so far. */
 const PAGE_MS_MAX = 250;
 
 export const BROWSING_CAPABILITIES = { fillsPages: true, searchesText: true, listsPayloads: true } as const;
@@ -22,7 +22,7 @@ export interface BrowsingParts {
   readonly rows: RowReader;
 }
 
-/** Finds jobs, newest first. */
+/** Lists and searches jobs, newest first. */
 export class Browsing {
   readonly #parts: BrowsingParts;
 
@@ -52,7 +52,7 @@ export class Browsing {
     };
   }
 
-  /** Jobs of a filter that have not changed since a snapshot, below a number. */
+  /** Visits the jobs that match the filter, have not changed since the snapshot, and are numbered below `below`. */
   async find(
     filter: JobFilter,
     snapshot: string,
@@ -65,7 +65,7 @@ export class Browsing {
     return searchJobs(this.#slice(filter, place), rowMatcher(filter, this.#parts.rows), found, below, bounds);
   }
 
-  /** All of them, in order of enqueue; the filter is no search. */
+  /** Returns all matching job numbers in enqueue order. The filter must not need a search. */
   async numbers(filter: JobFilter & { readonly state: JobState }, snapshot: string): Promise<number[]> {
     const place = await this.#placeOf(filter, snapshot);
     if (place === undefined) return [];
@@ -73,7 +73,7 @@ export class Browsing {
     return rows.map(({ number }) => number);
   }
 
-  /** How many jobs of a filter that is no search there are in each state of each queue, but for what changed since a snapshot. */
+  /** Counts unchanged jobs by state and queue. The filter must not need a search. */
   async count(
     filter: JobFilter,
     snapshot: string,
@@ -109,9 +109,7 @@ export class Browsing {
     };
   }
 
-  /**
-   * Reads the jobs of a place that have the filter's id, with the payload columns that the filter and the page need.
-   */
+  /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the payload columns in use. */
   #slice(filter: JobFilter, place: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
     const { database, names } = this.#parts;
     const isListed = page?.withPayload === true;
@@ -130,7 +128,7 @@ export class Browsing {
     return located.size === 0 ? 'prefix' : 'whole';
   }
 
-  /** From the ledger, which does not count job names: an upper bound where the place has one. */
+  /** Estimates how many jobs a search has to scan. The ledger ignores job names, so this is an upper bound. */
   async #candidates({ queueId, state, errorFingerprint }: JobScope): Promise<number> {
     const wanted = state ?? (errorFingerprint === undefined ? undefined : 'dead');
     const [row] = await this.#parts.database.run('plannedCounts', [queueId ?? null]);
@@ -154,7 +152,7 @@ export class Browsing {
     return detail && payloadOf(detail.payload_text, detail.payload_bytes);
   }
 
-  /** What there is an index for. `undefined` where nothing can match. */
+  /** The indexed part of the filter, or `undefined` if nothing can match. */
   async #placeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
     const place = await this.#parts.queues.placeOf(filter);
     return place && { ...place, since: snapshot };

@@ -3,31 +3,31 @@ import { type IdRange, isSearch, payloadHas, TextSearch } from '@holdfast/contra
 import type { RowReader } from '../rows/job-rows.js';
 import type { SearchRow } from '../statements.js';
 
-/** Rows that are asked for at once. */
+/** Rows per query. */
 const SLICE_ROWS = 500;
 
 /** Reads up to `rows` jobs below a number, newest first. Returns fewer only when no more exist. */
 export type Slice = (rows: number, below: number | null) => Promise<readonly SearchRow[]>;
 
 export interface SearchBounds {
-  /** Jobs that are found, at most. */
+  /** The maximum number of matches. */
   readonly limit: number;
-  /** Jobs that are looked at, at most. */
+  /** The maximum number of jobs to scan. */
   readonly scanMax: number;
-  /** The search ends when it has taken so long, but not before it has looked at one slice. */
+  /** The time limit. At least one slice is always scanned. */
   readonly longestMs: number;
 }
 
 export interface Searched {
   readonly scanned: number;
-  /** The job that was looked at last, where there may be more. */
+  /** The last job scanned, if there may be more. */
   readonly next?: number;
 }
 
 /**
- * What the tables have no index for is looked for in slices, the newest jobs first; claims go on between two of them.
- * @param slice jobs below a number that match what there is an index for
- * @param found told of each job that matches
+ * Scans jobs for conditions that no index covers, newest first. It reads in slices, so that claims are not held up.
+ * @param slice reads the jobs that match the indexed conditions
+ * @param found called with each match
  */
 export async function searchJobs(
   slice: Slice,
@@ -75,7 +75,7 @@ export function sliceOfRanges(ranges: readonly IdRange[], sliceOf: (range: IdRan
   };
 }
 
-/** Whether a job matches what no index answers. */
+/** Returns a predicate for the conditions that no index covers. */
 export function rowMatcher(filter: JobFilter, rows: RowReader): (row: SearchRow) => boolean {
   if (!isSearch(filter)) return () => true;
   const textsMatch = textMatcher(filter);

@@ -19,12 +19,12 @@ import type { Queries } from '../statements.js';
 import { Browsing, type BrowsingParts } from './job-browser.js';
 
 export interface Before {
-  /** The last lease that had run out before the store was opened. */
+  /** The id of the last lease expiry before the store was opened. */
   readonly lastExpiry: number;
   readonly totals: StoreMetrics['totals'];
 }
 
-/** Answers questions; changes nothing. */
+/** Runs the store's read-only queries. */
 export class Reading {
   readonly browsing: Browsing;
   readonly #database: Queries;
@@ -65,7 +65,7 @@ export class Reading {
     return rows.map((row) => this.#rows.expiry(row));
   }
 
-  /** Since the first jobs of all, by all processes. */
+  /** Lifetime totals of all processes. */
   async totals(): Promise<StoreMetrics['totals']> {
     const [row] = await this.#database.run('totals', []);
     return {
@@ -93,7 +93,7 @@ export function pauseOf({ paused_since_ms, paused_until_ms, paused_actor, paused
 function queueSummary(row: QueueRow): QueueSummary {
   const { scheduled, ready, leased, completed, dead, cancelled, retrying } = row;
   const first = Math.floor(row.at_ms / THROUGHPUT_STEP_MS) - THROUGHPUT_STEPS + 1;
-  // Most steps of most queues show nothing: of very many queues nothing is asked step by step.
+  // Most buckets of most queues are empty, so iterate over the points rather than the buckets.
   const series = (column: 1 | 2 | 3) => {
     const shown = new Array<number>(THROUGHPUT_STEPS).fill(0);
     for (const point of row.throughput ?? []) {

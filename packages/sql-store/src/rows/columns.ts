@@ -2,7 +2,7 @@ import type { AckItem } from '@holdfast/contract';
 import { payloadBytes } from '@holdfast/contract/rules';
 import { payloadColumns, payloadOf } from '../payload-columns.js';
 
-/** A result that was lost is neither text nor bytes, but has a size of one, as in the log. */
+/** A lost result has neither text nor bytes, and a size of 1, as in the log store. */
 export interface ResultColumns {
   readonly result_text: string | null;
   readonly result_bytes: Uint8Array | null;

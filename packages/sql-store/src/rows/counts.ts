@@ -1,14 +1,14 @@
-/** Rows of one step of what is done for all, so that no transaction is long. */
+/** Rows per maintenance statement, which keeps each transaction short. */
 export const BATCH_ROWS = 500;
-/** Rows of one piece of what is only deleted: events, requests and the like. */
+/** Rows per statement when deleting old events, requests and similar records. */
 export const DELETE_BATCH_ROWS = 5000;
 
-/** Milliseconds of a step of the throughput. */
+/** The width of one bucket of the throughput series. */
 export const THROUGHPUT_STEP_MS = 10_000;
-/** Steps that are shown. */
+/** The number of throughput buckets that are reported. */
 export const THROUGHPUT_STEPS = 60;
 
-/** What is counted of each queue: all that ever happened, and what is there now. */
+/** The counters of each queue: lifetime totals, then the current number of jobs per state. */
 export const COUNTS = [
   'total_enqueued',
   'total_claimed',

@@ -12,22 +12,25 @@ import {
 
 const STORE_ID = /^[0-9a-f]{32}$/;
 
-/** No job has this number, and no lease this token. */
+/** Matches no job number and no lease token. */
 export const NOBODY = -1;
 
-/** What is wrong with a schema whose only row of `meta` is gone, and what to do. */
+/** The problem to report when the only row of the `meta` table is missing. */
 export const MISSING_STORE_ID =
-  'its schema holds the tables of a store, but not its id. Restore the schema from a backup, or drop the schema.';
+  "the schema has the store's tables, but the store id is missing from the meta table. Restore the schema from a backup, or drop it.";
 
-/** How the numbers of jobs and leases are called outside of the store. */
+/** Converts between job numbers and public job ids. */
 export class JobNames {
   readonly #tag: string;
 
-  /** @param storeId 16 bytes in hexadecimal digits. @throws StoreOpenError for any other */
+  /**
+   * @param storeId 16 bytes in hexadecimal
+   * @throws StoreOpenError if `storeId` is malformed
+   */
   constructor(storeId: string, location: string) {
     if (!STORE_ID.test(storeId)) {
-      const problem = `its schema says ${JSON.stringify(storeId)} where the id of a store stands: no released version made it.`;
-      throw new StoreOpenError(location, `${problem} Drop the schema, or give the store another one.`);
+      const problem = `the schema has the invalid store id ${JSON.stringify(storeId)}, so no released version of Holdfast created it.`;
+      throw new StoreOpenError(location, `${problem} Drop the schema, or use a different one.`);
     }
     this.#tag = storeTag(Buffer.from(storeId, 'hex'));
   }
@@ -36,7 +39,7 @@ export class JobNames {
     return formatId(this.#tag, number);
   }
 
-  /** `NOBODY` for an id that this store did not give out. */
+  /** Returns `NO_MATCH` for an id that this store did not issue. */
   number(id: JobId): number {
     return parseId(this.#tag, id) ?? NOBODY;
   }
@@ -46,7 +49,10 @@ export class JobNames {
     return idRanges(this.#tag, id, match);
   }
 
-  /** A cursor is the id of the last row of the page before. @throws CursorInvalidError */
+  /**
+   * A cursor is the id of the last row on the previous page.
+   * @throws CursorInvalidError
+   */
   cursor(cursor: string): number {
     const number = this.number(cursor);
     if (number === NOBODY) throw new CursorInvalidError();

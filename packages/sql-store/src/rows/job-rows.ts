@@ -16,7 +16,6 @@ import type { AttemptNoteRow } from '../statements.js';
 import { resultIn } from './columns.js';
 import { type JobNames, NOBODY, tokenText } from './job-ids.js';
 
-/** A job as the database answers it. */
 export interface StoredJobRow {
   readonly number: number;
   readonly queue: string;
@@ -57,7 +56,7 @@ export interface ActionRow {
   readonly actor: string;
   readonly reason: string | null;
   readonly priority: number | null;
-  /** Of a job that went to another queue. */
+  /** Set for a transfer. */
   readonly from_queue?: string | null;
   readonly to_queue?: string | null;
 }
@@ -107,14 +106,14 @@ export interface ExpiryRow {
   readonly then_state: LeaseExpiry['then'];
 }
 
-/** What a column holds, without what it does not. */
+/** Returns `{ [key]: read(value) }`, or `{}` for a null column. */
 function given<Key extends string, Value, Given>(key: Key, value: Value | null, read: (value: Value) => Given) {
   return (value === null ? {} : { [key]: read(value) }) as { [Name in Key]?: Given };
 }
 
 const same = <Value>(value: Value): Value => value;
 
-/** Reads rows of the database as what the contract speaks of. */
+/** Converts database rows to the types of the `JobStore` contract. */
 export class RowReader {
   readonly #names: JobNames;
   readonly #retention: Retention;
@@ -212,7 +211,7 @@ function leaseFacts(row: Pick<StoredJobRow, 'worker' | 'token' | 'leased_at_ms' 
   };
 }
 
-/** The attempt that runs or that completed the job is not noted beside: all of it stands with the lease or the end. */
+/** A running or completing attempt has no `attempt` row. It is rebuilt from the `lease` or `ended` row. */
 function lastAttempt(row: JobDetailRow): Attempt[] {
   const attempt = row.attempts;
   if (row.state === 'leased') {

@@ -11,13 +11,13 @@ export interface CompletedLease extends LeaseKey {
 
 export interface FailedLease extends LeaseKey {
   readonly ending: 'backoff' | 'dead' | 'cancel' | 'delay';
-  /** Where it ends with a delay. */
+  /** Used when `ending` is `delay`. */
   readonly retry_ms: number;
   readonly late_ms: number;
   readonly error_class: string;
   readonly error_message: string;
   readonly error_stack: string | null;
-  /** What is alike in errors of one kind: see `errorKind`. */
+  /** The error's fingerprint, by which dead jobs are grouped. */
   readonly kind: string;
   readonly kind_message: string;
   readonly kind_frame: string | null;
@@ -29,17 +29,17 @@ export interface ReleasedLease extends LeaseKey {
 
 export interface ExtendedLease extends LeaseKey {
   readonly lease_ms: number;
-  /** So many extensions in one. */
+  /** The number of extensions that were merged into this one. */
   readonly times: number;
 }
 
 export interface SettledRow extends LeaseKey {
   readonly queue_id: number;
-  /** Of a job that waits again; null where it came to an end. */
+  /** Milliseconds until the job can start again, or null if it has ended. */
   readonly waits_ms: number | null;
 }
 
 export interface LeaseLockRow extends LeaseKey {
-  /** By another transaction, so nothing was done to it. */
+  /** Another transaction holds the row lock, so the lease was left unchanged. */
   readonly is_locked: boolean;
 }

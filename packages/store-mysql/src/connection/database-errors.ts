@@ -1,17 +1,17 @@
 import { connectionFailure, type DriverErrors } from '@holdfast/sql-store';
 
-/** The disk is full, as the server says it, or InnoDB for a table that cannot grow. */
+/** Disk full, and InnoDB's "table is full". */
 const DISK_FULL: readonly unknown[] = [1021, 1114];
 /**
- * Deadlock; a lock that was not given in time; a row that changed since a transaction began, which MariaDB refuses from 11.6 on. The first undoes the transaction, and
- * the store undoes it after the others: then the call can be made again.
+ * Deadlock, lock wait timeout, and a row that changed since the snapshot (MariaDB 11.6 and later). The server rolls
+ * back after the first and the store after the others, so the call can be retried.
  */
 const REPEATABLE: readonly unknown[] = [1213, 1205, 1020];
-/** The user lacks a right: on the database, on a table, or another one. */
+/** Access denied: to a database, to a table, or for a specific privilege. */
 const DENIED: readonly unknown[] = [1044, 1142, 1227];
-/** The server ends the connection with these: it shuts down, somebody has killed it (1927 on MariaDB), or it was idle for too long (4031 on MySQL). */
+/** Errors that end the connection: a shutdown, a network error, KILL (1927 on MariaDB) or an idle timeout (4031). */
 const ENDING: readonly unknown[] = [1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927, 4031];
-/** The server, the transaction or InnoDB takes no changes. */
+/** The server, the transaction or InnoDB is read-only. */
 const READ_ONLY: readonly unknown[] = [1036, 1290, 1792, 1836, 1874];
 const UNKNOWN_DATABASE = 1049;
 
@@ -25,7 +25,7 @@ function isServerError(error: unknown): error is Error & ServerError {
   return error instanceof Error && 'sqlState' in error && 'errno' in error && typeof error.errno === 'number';
 }
 
-/** Whether the user lacks a right. */
+/** Whether the user lacks a privilege. */
 export function isDenied(error: unknown): boolean {
   return isServerError(error) && DENIED.includes(error.errno);
 }
@@ -48,7 +48,7 @@ export const mysqlErrors: DriverErrors = {
     isServerError(error) && !ENDING.includes(error.errno) && !('fatal' in error && error.fatal === true),
   isDiskFull: (error) => isServerError(error) && DISK_FULL.includes(error.errno),
   detailOf(error, location) {
-    if (isServerError(error)) return `The database ${location} answered ${error.errno}: ${error.message}.`;
+    if (isServerError(error)) return `The database ${location} returned error ${error.errno}: ${error.message}.`;
     return connectionFailure(error, location);
   },
 };

@@ -21,21 +21,23 @@ import type { MysqlPool, MysqlPoolConnection } from './pool.js';
 
 export interface DatabaseOptions {
   readonly pool: MysqlPool;
-  /** Connections of the store's own pool were set up for it. */
+  /** The connections of the store's own pool already have its session settings. */
   readonly isOwnPool: boolean;
   readonly location: string;
-  /** Absent until the schema is found: statements then name their tables in full. */
+  /** Absent until the schema has been found. Until then, statements must use fully qualified table names. */
   readonly schema?: Schema;
   readonly callTimeoutMs: number;
   readonly surroundings: Surroundings;
-  /** Told after each call whether the database could be reached. */
+  /** Called after each call, with the error if the database was unreachable. */
   readonly reached: (error: unknown) => void;
 }
 
-/** A connection that is lost tells it twice: the call under way fails too. Without a listener it would end the process. */
+/**
+ * A lost connection both fails the pending call and emits `error`, which would crash the process without a listener.
+ */
 const ignore = () => {};
 
-/** READ COMMITTED: under the usual REPEATABLE READ a locking read locks the gaps beside its rows too, and calls that meet end in deadlocks. */
+/** Writes use READ COMMITTED. Under the default REPEATABLE READ, gap locks would make concurrent calls deadlock. */
 const BEGIN: Readonly<Record<Scope, readonly string[]>> = {
   separately: [],
   together: ['set transaction isolation level read committed', 'start transaction'],
@@ -46,7 +48,7 @@ const BEGIN: Readonly<Record<Scope, readonly string[]>> = {
   seeingUncommitted: ['set transaction isolation level read uncommitted', 'start transaction'],
 };
 
-/** The pool with the store's manners: errors that say what became of the call, and what can be repeated is. */
+/** Runs the store's operations on a pool, with timeouts, deadlock retries and error classification. */
 export class Database implements SqlDatabase {
   readonly location: string;
   readonly #options: DatabaseOptions;
@@ -63,7 +65,7 @@ export class Database implements SqlDatabase {
     });
   }
 
-  /** The same pool, for the tables of a schema. */
+  /** Returns a database on the same pool whose statements use this schema. */
   withSchema(schema: Schema): Database {
     return new Database({ ...this.#options, schema });
   }
@@ -86,7 +88,7 @@ export class Database implements SqlDatabase {
     ) as Promise<Answer>;
   }
 
-  /** The same work on one connection, in a transaction that begins with these statements. */
+  /** Runs `work` in a transaction that is started by the statements in `begin`. */
   begun<Answer>(begin: readonly string[], work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#withRetries(() =>
       this.#connected('open', (connection, enter) => {
@@ -96,18 +98,18 @@ export class Database implements SqlDatabase {
     );
   }
 
-  /** What is committed by now, for a transaction that may see what was there before. */
+  /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
   get latest(): Work {
     const { now, random } = this.#options.surroundings;
     return { now, random, rows: (query) => this.ask(query) };
   }
 
-  /** One statement that is not one of the store's. */
+  /** Runs one ad hoc statement. */
   ask<Row>(query: SqlText): Promise<readonly Row[]> {
     return this.#in('separately', (work) => work.rows<Row>(query));
   }
 
-  /** Does the work on one connection, and gives it back. */
+  /** Runs `work` on a single connection, in autocommit mode. */
   connected<Answer>(work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#in('separately', ({ rows }) => work(rows));
   }
@@ -120,9 +122,10 @@ export class Database implements SqlDatabase {
     return this.#withRetries(() =>
       this.#connected(scope === 'separately' ? 'sent' : 'open', async (connection, enter) => {
         const work = this.#workOn(connection);
-        if (isWorth !== undefined && !(await isWorth(work))) return [] as unknown as Answer; // an empty answer of any step
+        // Only steps have `hasWork`, and they return arrays.
+        if (isWorth !== undefined && !(await isWorth(work))) return [] as unknown as Answer;
         if (scope === 'separately') return run(work);
-        // Sessions of the own pool are READ COMMITTED as they are.
+        // The store's own connections already use READ COMMITTED.
         const begin = scope === 'together' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
         return this.#inTransaction(connection, begin, () => run(work), enter);
       }),
@@ -142,7 +145,7 @@ export class Database implements SqlDatabase {
       await this.#send(connection, 'commit');
       return answer;
     } catch (error) {
-      // A connection that is lost is closed, and the server undoes what was done on it.
+      // A lost connection is closed instead, which makes the server roll back.
       if (!isLost(error)) await this.#send(connection, 'rollback').catch(ignore);
       throw error;
     }
@@ -200,7 +203,7 @@ export class Database implements SqlDatabase {
   }
 }
 
-/** Whether the connection that a call failed on cannot be used again: the server did not answer that it refuses something. */
+/** Whether the connection is unusable after this error. A statement that the server rejected leaves it usable. */
 function isLost(error: unknown): boolean {
   // After a failover only a new connection finds the new primary.
   if (isReadOnly(error)) return true;
@@ -218,5 +221,5 @@ function giveBack(connection: MysqlPoolConnection): void {
   connection.release();
 }
 
-/** The clock of the server, whatever its time zone is. */
+/** The server's clock in epoch milliseconds, independent of its time zone. */
 export const SERVER_NOW = sql`(timestampdiff(microsecond, '1970-01-01', utc_timestamp(3)) div 1000)`;

@@ -5,7 +5,7 @@ import { isDenied } from './database-errors.js';
 
 const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE'];
 
-/** What to do where the server refused something for lack of a right, which it names itself. `undefined` where it was something else. */
+/** Returns the GRANT statement that fixes a permission error, or `undefined` for any other error. */
 export async function lackedRight(database: Database, schema: Schema, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
@@ -16,18 +16,18 @@ export async function lackedRight(database: Database, schema: Schema, cause: unk
     const lacked = NEEDED.filter((right) => !given.some(({ name }) => name === right));
     return row && adviceOn(grantee(row.user), schema, lacked.length === 0 ? NEEDED : lacked);
   } catch {
-    // What the server refused is told in any case.
+    // The caller still reports the original error.
     return undefined;
   }
 }
 
 function adviceOn(user: string, schema: Schema, rights: readonly string[]): string {
-  const advice = `Let an administrator run: GRANT ${rights.join(', ')} ON ${schema.quotedDatabase}.* TO ${user}.`;
+  const advice = `As an administrator, run: GRANT ${rights.join(', ')} ON ${schema.quotedDatabase}.* TO ${user}.`;
   if (!rights.includes('CREATE')) return advice;
-  return `${advice} CREATE is needed only to migrate: it can be left out where somebody who has it runs migrateMysqlStore first.`;
+  return `${advice} CREATE is only needed for migrations, so you can omit it if another user runs migrateMysqlStore first.`;
 }
 
-/** `user@host`, where there may be an `@` in the user. */
+/** Quotes `user@host`. The user name can itself contain `@`. */
 function grantee(user: string): string {
   const at = user.lastIndexOf('@');
   const quoted = (text: string) => `'${text.replaceAll("'", "''")}'`;

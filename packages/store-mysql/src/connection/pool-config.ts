@@ -6,7 +6,7 @@ import mysql from 'mysql2/promise';
 
 export interface PoolConfig {
   readonly options: mysql.PoolOptions;
-  /** `ssl-mode=PREFERRED`: a server without TLS is used in plain text. */
+  /** `ssl-mode=PREFERRED`: falls back to plain text if the server has no TLS. */
   readonly isTlsOptional: boolean;
   /** Host, port and database, for messages. */
   readonly location: string;
@@ -14,11 +14,14 @@ export interface PoolConfig {
 
 const LOOPBACK = ['127.0.0.1', '::1'];
 
-/** The options of `mysql2`, with TLS in the one form that it understands. @throws InvalidArgumentError */
+/**
+ * Builds the `mysql2` options, with TLS in the only form that the driver understands.
+ * @throws InvalidArgumentError
+ */
 export function poolConfig(given: SqlConnectionOptions<unknown>): PoolConfig {
   const { uri = given.connectionString, ...connection }: mysql.PoolOptions = given.connection ?? {};
   if (uri !== undefined && !URL.canParse(uri)) {
-    throw new InvalidArgumentError('connectionString', 'a text', 'a URL: mysql://user@host/database', URL_HINT);
+    throw new InvalidArgumentError('connectionString', 'a text', 'a URL such as mysql://user@host/database', URL_HINT);
   }
   const tls = new TlsRequest({ url: uri, connection, ssl: given.ssl }, { profile });
   const plain: mysql.PoolOptions = { ...tls.connection, ...(tls.url === undefined ? {} : { uri: tls.url }) };
@@ -37,7 +40,7 @@ function sslOf(tls: TlsRequest, { uri, host }: mysql.PoolOptions): mysql.SslOpti
   // For any IP address, mysql2 checks the certificate against the name `localhost`.
   if (isIP(address) !== 0 && !LOOPBACK.includes(address)) {
     const allowed = 'a host name, because mysql2 cannot verify a certificate against an IP address';
-    throw new InvalidArgumentError('The host', address, allowed, 'Or use ssl-mode=VERIFY_CA with ssl-ca.');
+    throw new InvalidArgumentError('The host', address, allowed, 'Alternatively, use ssl-mode=VERIFY_CA with ssl-ca.');
   }
   return { ...(ssl as mysql.SslOptions), verifyIdentity: true };
 }

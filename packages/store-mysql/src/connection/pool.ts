@@ -1,23 +1,23 @@
-/** What the store needs of a pool; that of `mysql2/promise` has it. */
+/** The part of a `mysql2/promise` pool that the store uses. */
 export interface MysqlPool {
   readonly pool?: { readonly config?: { readonly connectionLimit?: number } };
   getConnection(): Promise<MysqlPoolConnection>;
 }
 
 export interface MysqlPoolConnection {
-  /** What stays the same each time the pool gives it: `mysql2/promise` wraps it anew. */
+  /** The underlying connection, which stays the same although `mysql2/promise` wraps it again on each checkout. */
   readonly connection?: object;
-  /** Answers rows for a question, and what was done for a change. */
+  /** The first element holds the rows of a query, or the result header of a write. */
   query(query: MysqlQuery): Promise<readonly [unknown, ...unknown[]]>;
   release(): void;
-  /** Closes the connection instead of keeping it. */
+  /** Closes the connection instead of returning it to the pool. */
   destroy(): void;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'end', listener: () => void): unknown;
   off(event: 'error', listener: (error: Error) => void): unknown;
 }
 
-/** A value of an answer, before the driver reads it. */
+/** A result field before the driver converts it. */
 export interface MysqlField {
   readonly type: string;
   string(encoding?: string): string | null;

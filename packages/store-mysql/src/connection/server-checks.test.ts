@@ -18,18 +18,18 @@ function problem(settings: Partial<Settings>, acceptDataLoss = false): string | 
   return problemOf(serverOf(all.version ?? ''), all, acceptDataLoss);
 }
 
-describe('a server', () => {
+describe('server checks', () => {
   it.for(['8.0.17', '8.4.0', '9.1.0-commercial', '10.6.0-MariaDB', '11.8.2-MariaDB-ubu2404', '5.5.5-10.11.6-MariaDB'])(
-    'is taken as %s',
+    'accepts version %s',
     (version) => {
       expect(problem({ version })).toBeUndefined();
     },
   );
 
   it.for(['5.7.44-log', '8.0.16', '10.5.29-MariaDB', '10.4.1-MariaDB-1:10.4.1+maria~focal'])(
-    'is refused as %s',
+    'rejects version %s',
     (version) => {
-      expect(problem({ version })).toContain('needs MySQL 8.0.17 or MariaDB 10.6');
+      expect(problem({ version })).toContain('requires MySQL 8.0.17 or MariaDB 10.6');
     },
   );
 
@@ -37,12 +37,12 @@ describe('a server', () => {
     [{ innodb_flush_log_at_trx_commit: '2' }, /innodb_flush_log_at_trx_commit is 2/],
     [{ innodb_flush_log_at_trx_commit: '0' }, /innodb_flush_log_at_trx_commit is 0/],
     [{ sync_binlog: '0' }, /sync_binlog is 0/],
-  ] as const)('is refused where it could lose answered jobs, unless that is accepted: %j', ([settings, message]) => {
+  ] as const)('rejects %j unless data loss is accepted', ([settings, message]) => {
     expect(problem(settings)).toMatch(message);
     expect(problem(settings, true)).toBeUndefined();
   });
 
-  it('needs no synced binary log where it writes none', () => {
+  it('ignores the binary log settings if the binary log is off', () => {
     expect(problem({ log_bin: 'OFF', sync_binlog: '0', binlog_format: 'STATEMENT' })).toBeUndefined();
   });
 
@@ -52,12 +52,12 @@ describe('a server', () => {
     [{ binlog_format: 'STATEMENT' }, /binlog_format/],
     [{ max_allowed_packet: '1048576' }, /max_allowed_packet is 1048576/],
     [{ sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES' }, /NO_BACKSLASH_ESCAPES/],
-  ] as const)('is refused with %j', ([settings, message]) => {
+  ] as const)('always rejects %j', ([settings, message]) => {
     expect(problem(settings)).toMatch(message);
     expect(problem(settings, true)).toMatch(message);
   });
 
-  it('has a collation that compares bytes, under the name that it gives it', () => {
+  it('picks the binary collation of each kind of server', () => {
     expect(serverOf('8.0.36').collation).toBe('utf8mb4_0900_bin');
     expect(serverOf('10.11.6-MariaDB').collation).toBe('utf8mb4_nopad_bin');
   });

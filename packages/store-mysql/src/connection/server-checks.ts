@@ -4,15 +4,15 @@ import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { sql } from '../sql/sql-text.js';
 import type { Database } from './database.js';
 
-/** MySQL and MariaDB have parted: what the store needs to know of the one it found. */
+/** What the store needs to know about the server, since MySQL and MariaDB have diverged. */
 export interface Server {
   readonly kind: 'MySQL' | 'MariaDB';
   readonly version: string;
-  /** Texts compare byte by byte, and blanks at their end count. Both kinds have such a collation, each under a name of its own. */
+  /** A collation that compares bytes and does not ignore trailing spaces. Its name differs between the two. */
   readonly collation: string;
 }
 
-/** What it says of itself. What a version does not know any more is missing. */
+/** Server variables. Those that a version does not have are absent. */
 export type Settings = Readonly<Partial<Record<(typeof NAMES)[number], string>>>;
 
 const NAMES = [
@@ -33,10 +33,10 @@ const NAMES = [
 /** MySQL: SKIP LOCKED came with 8.0.1, the collation with 8.0.17. MariaDB: SKIP LOCKED came with 10.6. */
 const OLDEST = { MySQL: [8, 0, 17], MariaDB: [10, 6, 0] } as const;
 const COLLATIONS = { MySQL: 'utf8mb4_0900_bin', MariaDB: 'utf8mb4_nopad_bin' } as const;
-/** Of one statement: the largest payload, with every byte escaped, and the rows beside it. */
+/** Enough for the largest payload with every byte escaped, plus the other rows of its statement. */
 const PACKET_BYTES_MIN = 4 * STORE_LIMITS.payloadBytesMax;
 
-/** @throws StoreOpenError for a server on which the promises of the store would not hold */
+/** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
 export async function checkServer(database: Database, acceptDataLoss: boolean): Promise<Server> {
   const { location } = database;
   const rows = await database.ask<{ Variable_name: string; Value: string }>(
@@ -47,7 +47,7 @@ export async function checkServer(database: Database, acceptDataLoss: boolean): 
   const problem = problemOf(server, settings, acceptDataLoss);
   if (problem !== undefined) throw new StoreOpenError(location, problem);
   if (settings.innodb_doublewrite === 'OFF') {
-    const warning = `The database ${location} runs with innodb_doublewrite = OFF: a crash of its machine can lose jobs that were answered, or all of it.`;
+    const warning = `The database ${location} has innodb_doublewrite = OFF. An operating system crash can lose committed jobs or corrupt the database.`;
     process.emitWarning(warning, 'HoldfastWarning');
   }
   return server;
@@ -58,54 +58,54 @@ export function serverOf(version: string): Server {
   return { kind, version, collation: COLLATIONS[kind] };
 }
 
-/** Why the promises of the store would not hold on it. */
+/** Explains why the server is unsuitable, or returns `undefined`. */
 export function problemOf({ kind, version }: Server, settings: Settings, acceptDataLoss: boolean): string | undefined {
   if (isOlder(version, OLDEST[kind])) {
-    return `it is ${kind} ${version}, but the store needs MySQL 8.0.17 or MariaDB 10.6, or newer.`;
+    return `the server runs ${kind} ${version}, but the store requires MySQL 8.0.17 or MariaDB 10.6, or newer.`;
   }
-  // An Aurora reader sets only the second.
+  // An Aurora reader sets only `innodb_read_only`.
   const readOnly = (['read_only', 'innodb_read_only'] as const).find((name) => (settings[name] ?? 'OFF') !== 'OFF');
   if (readOnly !== undefined) {
-    return `it is read-only (${readOnly}), as a replica is. Connect to the primary, or to the cluster's writer endpoint.`;
+    return `the server is read-only (${readOnly}), so it may be a replica. Connect to the primary, or to the cluster's writer endpoint.`;
   }
   if (settings.log_bin === 'ON' && settings.binlog_format === 'STATEMENT') {
-    return 'binlog_format is STATEMENT, with which the server refuses changes under READ COMMITTED. Set it to ROW.';
+    return 'binlog_format is STATEMENT, which does not allow writes under READ COMMITTED. Set it to ROW.';
   }
   if (Number(settings.max_allowed_packet) < PACKET_BYTES_MIN) {
     return `max_allowed_packet is ${settings.max_allowed_packet}, too small for the largest payload. Set it to ${PACKET_BYTES_MIN} or more.`;
   }
   if (settings.sql_mode?.split(',').includes('NO_BACKSLASH_ESCAPES')) {
-    return 'the connections of the given pool have sql_mode NO_BACKSLASH_ESCAPES, under which mysql2 cannot write texts. Leave it out.';
+    return 'the provided pool uses the sql_mode NO_BACKSLASH_ESCAPES, which breaks string escaping in mysql2. Remove that mode.';
   }
   if (settings.autocommit === 'OFF') {
-    return 'the connections of the given pool have autocommit off, so what the store writes in one statement would not be committed. Turn it on, or give the store a connectionString.';
+    return 'the provided pool has autocommit off, so single-statement writes would not be committed. Turn it on, or pass a connectionString instead.';
   }
   if ((settings.character_set_connection ?? 'utf8mb4') !== 'utf8mb4') {
-    return `the connections of the given pool have the character set ${settings.character_set_connection}, which would garble payloads. Set their charset to utf8mb4, or give the store a connectionString.`;
+    return `the provided pool uses the character set ${settings.character_set_connection}, which would corrupt payloads. Set its charset to utf8mb4, or pass a connectionString instead.`;
   }
   return acceptDataLoss ? undefined : lossOf(settings);
 }
 
-/** What could lose jobs that were answered as stored. */
+/** Describes a setting under which a crash could lose committed jobs. */
 function lossOf(settings: Settings): string | undefined {
   if (settings.innodb_flush_log_at_trx_commit !== '1') {
     return (
-      `innodb_flush_log_at_trx_commit is ${settings.innodb_flush_log_at_trx_commit}, so a crash could lose jobs that were answered as stored. ` +
-      'Set it to 1. Or say acceptDataLoss: true.'
+      `innodb_flush_log_at_trx_commit is ${settings.innodb_flush_log_at_trx_commit}, so a crash could lose committed jobs. ` +
+      'Set it to 1. To accept the risk, set acceptDataLoss: true.'
     );
   }
-  // With a binary log the server finds its way back after a crash by that log, and undoes what is not in it.
+  // With a binary log, crash recovery rolls back the transactions that are missing from it.
   if (settings.log_bin === 'ON' && settings.sync_binlog !== '1') {
     return (
-      `sync_binlog is ${settings.sync_binlog}, so a crash could lose jobs that were answered as stored. ` +
-      'Set it to 1. Or say acceptDataLoss: true.'
+      `sync_binlog is ${settings.sync_binlog}, so a crash could lose committed jobs. ` +
+      'Set it to 1. To accept the risk, set acceptDataLoss: true.'
     );
   }
   return undefined;
 }
 
 function isOlder(version: string, oldest: readonly number[]): boolean {
-  // Older clients were told that MariaDB is a version 5.5.5, with the true one behind it.
+  // MariaDB prefixes its version with 5.5.5 for the sake of old clients.
   const numbers =
     /(\d+)\.(\d+)\.(\d+)/
       .exec(version.replace(/^5\.5\.5-/, ''))

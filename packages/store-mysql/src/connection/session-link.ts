@@ -25,26 +25,22 @@ export interface MysqlLinkOptions {
   readonly surroundings: Surroundings;
 }
 
-/** A connection, and who is told when it is lost. */
 interface Kept {
   readonly connection: MysqlPoolConnection;
   readonly lost: (error?: unknown) => void;
 }
 
-/** For the lock of a process, which nobody else wants: a connection that was lost may hold it until the server knows of that. */
+/** Seconds to wait for the process lock, which a lost connection holds until the server notices. */
 const LOCK_S = 5;
-/** A lock on a former primary means nothing to those on the new one. The setting is read as a number or as a word. */
+/** Detects a demoted primary, whose locks are invisible on the new one. `read_only` can be a number or a word. */
 const PING = sql`select concat(@@read_only) not in ('0', 'OFF') or @@innodb_read_only as is_read_only`;
 
-/** Without the lock others would take this process for ended, and give its jobs to somebody else. */
+/** Without its lock, other processes would consider this one crashed. */
 function lockHeld(): StoreFailedError {
-  return new StoreFailedError(
-    'rejected',
-    'The lock of this process is not free yet: a connection that was lost holds it.',
-  );
+  return new StoreFailedError('rejected', 'Cannot take the process lock yet: a lost connection still holds it.');
 }
 
-/** The connection that holds the locks of a process. There is no way here to tell other processes anything: they poll. */
+/** Opens the session connection, which holds the locks of a process. MySQL has no notifications, so processes poll. */
 export class MysqlLink implements SessionLink {
   readonly silenceMs: number;
   readonly #options: MysqlLinkOptions;
@@ -55,7 +51,7 @@ export class MysqlLink implements SessionLink {
     this.#options = options;
   }
 
-  /** For what must not wait for a connection of the pool. Absent while there is none. */
+  /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
   get work(): Work | undefined {
     return this.#kept && this.#workOn(this.#kept);
   }
@@ -82,9 +78,9 @@ export class MysqlLink implements SessionLink {
   async #begin(kept: Kept, processId: number): Promise<SessionConnection> {
     const ask = <Row>(query: SqlText) => this.#ask<Row>(kept, query);
     const { schema, surroundings } = this.#options;
-    // The server ends the connection, and with it its locks, when it has heard nothing on it for so long.
+    // Makes the server close the connection and release its locks after this long without traffic.
     await ask(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
-    // One of a given pool is as its last user has left it.
+    // A connection from a provided pool keeps the settings of its last user.
     await ask(sql`set session autocommit = 1`);
     await ask(sql`set session transaction isolation level read committed`);
     const own = sql`select get_lock(${this.#lock(processId)}, ${LOCK_S}) as got`;
@@ -92,7 +88,7 @@ export class MysqlLink implements SessionLink {
     const { affectedRows } = await ask<{ affectedRows: number }>(
       sql`delete from hf.process where is_free_lock(concat(${this.#lock('')}, id)) = 1`,
     );
-    // After a lost connection the process is there already.
+    // After a reconnect, the process already has a row.
     await ask(
       sql`replace into hf.process (id, opened_at_ms, host, pid) values (${processId}, ${surroundings.now}, ${hostname()}, ${process.pid})`,
     );
@@ -105,7 +101,7 @@ export class MysqlLink implements SessionLink {
       leads: async () => Number((await ask<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
       ping: async () => {
         const [server] = await ask<{ is_read_only: number }[]>(PING);
-        if (server?.is_read_only) throw new Error('it has become read-only');
+        if (server?.is_read_only) throw new Error('the server has become read-only');
       },
       leave: () => ask(sql`delete from hf.process where id = ${processId}`),
       end: () => {
@@ -128,7 +124,7 @@ export class MysqlLink implements SessionLink {
     return { ...surroundings, rows };
   }
 
-  /** What the server does not answer in time it may never answer, nor what is asked behind it. */
+  /** A timeout counts as a lost connection, because later queries would be stuck behind this one. */
   async #ask<Answer>(kept: Kept, query: SqlText): Promise<Answer> {
     const { schema, callTimeoutMs } = this.#options;
     const text = schema.qualify(query.text);
@@ -143,7 +139,6 @@ export class MysqlLink implements SessionLink {
     }
   }
 
-  /** At most 64 characters. */
   #lock(processId: number | ''): string {
     return this.#options.schema.lock(`of:${processId}`);
   }

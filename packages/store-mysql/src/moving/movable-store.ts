@@ -4,10 +4,10 @@ import { mysqlErrors } from '../connection/database-errors.js';
 import { checkedConnection, type MysqlConnection } from '../options.js';
 import { MysqlMoving } from './mysql-moving.js';
 
-/** Counting all jobs is one statement. */
+/** Counting all jobs is a single statement, which can take long. */
 const CALL_TIMEOUT_MS = 3_600_000;
 
-/** The store in a schema of MySQL or MariaDB as one that is moved, or moved to. */
+/** Returns a MySQL or MariaDB store as the source or target of a move. */
 export function movableMysqlStore(options: Omit<MysqlConnection, 'callTimeoutMs'>): MovableStore {
   const all = { callTimeoutMs: CALL_TIMEOUT_MS, ...options };
   const connection = checkedConnection(all);

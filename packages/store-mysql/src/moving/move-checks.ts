@@ -5,7 +5,7 @@ import type { Schema } from '../schema/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
 
-/** Which server it is, by whatever name it was reached. Each kind has another one of the first two. */
+/** Identifies the server, whichever address was used. MySQL has `server_uuid`, and MariaDB has `server_uid`. */
 const SERVER = ['server_uuid', 'server_uid', 'hostname', 'port', 'datadir'];
 
 export async function serverName(ask: Work['rows']): Promise<string> {
@@ -15,7 +15,7 @@ export async function serverName(ask: Work['rows']): Promise<string> {
   return rows.map(({ Value }) => Value).join(' ');
 }
 
-/** What the server numbers the next row with. It tells that as of now, and not as of the moment of a transaction; behind the rows it is in any case. */
+/** A table's next auto-increment value. It ignores the transaction's snapshot, and always exceeds the existing rows. */
 function nextOf(schema: Schema, table: string, column: string): SqlText {
   const told = sql`(select auto_increment from information_schema.tables where table_schema = ${schema.database} and table_name = ${schema.prefix + table})`;
   const [rows, name] = [new SqlText(`(select max(${column}) + 1 from hf.${table})`), new SqlText(`next_${column}`)];

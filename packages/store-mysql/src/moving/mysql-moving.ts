@@ -23,8 +23,8 @@ import { wholeTables } from './table-writer.js';
 type Ask = Work['rows'];
 
 /**
- * A store that is moved in or out of a schema of MySQL or MariaDB. All that is written is in one transaction, and the tables are made before it: here a change of
- * tables commits by itself.
+ * Reads or writes a whole MySQL or MariaDB store. All rows are written in one transaction. The tables are created
+ * beforehand, because DDL commits implicitly.
  */
 export class MysqlMoving implements MovingDatabase {
   readonly location: string;
@@ -33,7 +33,7 @@ export class MysqlMoving implements MovingDatabase {
   readonly #options: MysqlConnection;
   readonly #connection: CheckedConnection;
   readonly #failures: MoveFailures;
-  /** Knows no schema. */
+  /** Not bound to a schema. */
   readonly #pool: Database;
   readonly #ask: Ask;
   #found: MigrationPlan | undefined;
@@ -42,7 +42,7 @@ export class MysqlMoving implements MovingDatabase {
     this.#options = options;
     this.#connection = connection;
     this.#failures = failures;
-    // One reads or writes, and one holds the tables.
+    // One connection reads or writes, and the other holds the table locks.
     const { pool, end } = connection.pool(2);
     this.location = location;
     this.end = end;
@@ -51,7 +51,7 @@ export class MysqlMoving implements MovingDatabase {
     this.looks = this.#looks(this.#ask);
   }
 
-  /** A server of which little is known is told apart by the store that is there, too. */
+  /** Includes the store id, because a server may disclose too little to identify it. */
   async place(): Promise<string> {
     const { schema } = await this.#find();
     const server = await serverName(this.#ask);
@@ -68,7 +68,7 @@ export class MysqlMoving implements MovingDatabase {
     const { schema } = await this.#find();
     throw new StoreOpenError(
       this.#connection.location,
-      `its schema ${schema.name} holds no store of this version. Name the schema that it is in, or open it with this version first.`,
+      `schema ${schema.name} contains no store of this version. Check the schema name, or open the store once with this version to upgrade it.`,
     );
   }
 
@@ -79,14 +79,17 @@ export class MysqlMoving implements MovingDatabase {
     this.#found = undefined;
   }
 
-  /** What the transaction sees begins when one connection holds the tables. A second one reads: the first may not ask for them as it likes. */
+  /**
+   * One connection locks the tables, and a second then reads from a snapshot. LOCK TABLES restricts the queries that
+   * its own connection can run.
+   */
   async reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
       this.#transaction(found, READ, async (ask) => {
         const looks = this.#looks(ask);
         const reach = async () => {
-          // Where it is gone, others may have worked with the store.
+          // If the locking connection was lost, other processes may have changed the store.
           await holder(sql`select 1`);
           return looks.reach();
         };
@@ -95,7 +98,7 @@ export class MysqlMoving implements MovingDatabase {
     );
   }
 
-  /** Whoever opens a store locks its own row first. */
+  /** Locks the `meta` row, which blocks any process that opens the store. */
   async writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
     return this.#transaction(found, WRITE, async (ask) => {
@@ -111,7 +114,7 @@ export class MysqlMoving implements MovingDatabase {
       await ask(new SqlText(settingsOf(server)));
       const name = schema.lock('move');
       try {
-        // By its name an administrator finds the connection that holds the tables.
+        // The named lock lets an administrator find the connection that holds the tables.
         const [named] = await ask<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
         if (Number(named?.got) !== 1) throw storeInUseError(this.location);
         const tables = HELD.map((table) => `hf.${table} read`).join(', ');
@@ -142,8 +145,8 @@ export class MysqlMoving implements MovingDatabase {
       const { schema } = await this.#find();
       throw new MoveRejectedError(
         this.location,
-        'cannot be kept from being changed, because the user of the URL may not lock its tables',
-        `Let it: GRANT LOCK TABLES ON ${schema.quotedDatabase}.* TO …`,
+        'cannot be locked for the move, because the database user lacks the LOCK TABLES privilege',
+        `As an administrator, run: GRANT LOCK TABLES ON ${schema.quotedDatabase}.* TO …`,
       );
     }
   }
@@ -173,7 +176,7 @@ const READ = [
 ];
 const WRITE = ['start transaction'];
 
-/** Whoever opens the store writes to the first two, and every call that changes a job, a queue or a key to one of the others. */
+/** Opening a store writes to the first two tables. Every change to a job, queue or key writes to one of the others. */
 const HELD = [
   'meta',
   'process',
@@ -190,7 +193,7 @@ const HELD = [
   'request',
 ];
 
-/** Another store may have to be read in between, so nothing ends because it takes long: only a lock that somebody holds. */
+/** The transaction waits for the other store, so only lock waits have a short timeout. */
 const PATIENT = 'wait_timeout = 2147483, net_write_timeout = 3600, net_read_timeout = 3600, lock_wait_timeout = 3';
 const OF_KIND = {
   MySQL: 'max_execution_time = 0, information_schema_stats_expiry = 0',

@@ -14,8 +14,7 @@ import type { Work } from '../sql/step-context.js';
 import { NOTE_COLUMNS } from '../steps/notes.js';
 
 /**
- * Every table is read along an index that is named: of tables that were filled a moment ago the server knows too little, and would read all of
- * them for each batch.
+ * Indexes are forced because freshly filled tables have no statistics, and the server would scan them for every batch.
  */
 const WHOLE_JOBS = sql`
 select straight_join j.number, q.name as queue, j.name,
@@ -48,7 +47,7 @@ select q.name as queue, x.state, x.count from (
   union all select queue_id, state, count(*) from hf.ended group by queue_id, state) x
 join hf.queue q on q.id = x.queue_id`;
 
-/** A word of the language, but also the name of the field. */
+/** `key` is a reserved word. */
 const KEY = new SqlText('`key`');
 
 function atMost(limit: number): SqlText {

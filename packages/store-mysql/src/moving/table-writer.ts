@@ -6,7 +6,7 @@ import type { Work } from '../sql/step-context.js';
 
 type Rows = readonly TableRow[];
 
-/** Tables that are not as in the other databases. To plans, moved jobs have been where they are since before the first change. */
+/** The tables whose layout differs from the shared one. Imported jobs get change 0, so every snapshot includes them. */
 const INSERTS: Partial<Record<TableName, (work: Work, rows: Rows) => Promise<void>>> = {
   ready: (work, rows) => insertRows(work, 'hf.ready', rows.map(placed)),
   scheduled: (work, rows) => insertRows(work, 'hf.scheduled', rows.map(placed)),
@@ -43,7 +43,7 @@ function death({ number, error_kind, queue_id, name, end_number, ended_at_ms }: 
   return died as NewRow;
 }
 
-/** They are counted when somebody asks, so a kind is one row. */
+/** MySQL counts dead jobs at query time, so it needs only one row per fingerprint. */
 function deathKinds(rows: Rows): NewRow[] {
   const kinds = new Map(
     rows.map(({ fingerprint = null, error_class = null, message = null, frame = null }) => [
@@ -54,7 +54,7 @@ function deathKinds(rows: Rows): NewRow[] {
   return [...kinds.values()];
 }
 
-/** Rows by which the server is made to count on from a number; they are gone again at once. */
+/** Placeholder rows that advance an auto-increment counter, and are deleted at once. */
 const NO_JOB = {
   queue_id: 0,
   name: '',
@@ -110,8 +110,8 @@ export function wholeTables(work: Work, atMs: number): TableWriter {
 }
 
 /**
- * To set `auto_increment` is a change of the table, which would commit what was written so far. But the server never gives a number below one that a row has
- * had, be it for a moment, and it keeps that through a restart.
+ * Advances an auto-increment counter by inserting and deleting a row, because ALTER TABLE would commit the import. The
+ * server never reuses a lower value, even after a restart.
  */
 async function countOn(work: Work, table: string, column: string, next: number, row: NewRow): Promise<void> {
   const last = next - 1;

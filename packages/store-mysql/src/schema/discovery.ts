@@ -13,15 +13,15 @@ type Ask = Work['rows'];
 
 const DEDICATED = Schema.dedicated(DEFAULT_SCHEMA);
 /**
- * An empty table in the application's database, which says that its jobs are in the dedicated one. A user without
- * rights on that cannot see whether it exists, and would otherwise start a second store.
+ * An empty table in the application's database, which records that its jobs are in the dedicated database. A user
+ * without privileges on that database cannot see whether it exists, and would otherwise create a second store.
  */
 const MARKER = 'uses_own_database';
 
 /**
- * Finds the store's tables, or chooses where they go. An existing store always wins. A new one gets the database
- * `holdfast` if the user has rights on it, and otherwise shares the connection's database.
- * @throws StoreOpenError if there are two stores, or one that this user cannot reach
+ * Finds the store's tables, or chooses where to create them. An existing store always wins. A new one gets the database
+ * `holdfast` if the user has privileges on it, and otherwise shares the connection's database.
+ * @throws StoreOpenError if there are two stores, or one that this user cannot access
  */
 export function findSchema(database: Database, requested: string | undefined): Promise<Schema> {
   return database.connected(async (ask) => {
@@ -74,8 +74,8 @@ async function choose(ask: Ask, shared: Schema, location: string): Promise<Schem
   if (!isMarked) return shared;
   throw new StoreOpenError(
     location,
-    `another user keeps this application's jobs in the database ${DEDICATED.name}, on which this user has no rights. ` +
-      `Have an administrator run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON ${DEDICATED.quotedDatabase}.* TO …. ` +
+    `this application's jobs are in the database ${DEDICATED.name}, on which this user has no privileges. ` +
+      `As an administrator, run: GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON ${DEDICATED.quotedDatabase}.* TO …. ` +
       `If that store is no longer used, drop the table ${shared.database}.${TABLE_PREFIX}${MARKER}.`,
   );
 }
@@ -85,7 +85,7 @@ async function createMarker(ask: Ask, shared: Schema): Promise<void> {
   const comment = `Holdfast keeps the jobs of this application in the database ${DEDICATED.name}.`;
   const text = `create table if not exists hf.${MARKER} (one tinyint primary key) comment '${comment}'`;
   await ask(new SqlText(shared.qualify(text))).catch((error: unknown) => {
-    // A store in the dedicated database must open without any right on the application's.
+    // A store in the dedicated database must open without any privilege on the application's database.
     if (!isDenied(error)) throw error;
   });
 }
@@ -96,7 +96,7 @@ async function hasMarker(ask: Ask, { database }: Schema): Promise<boolean> {
   return rows.length > 0;
 }
 
-/** For this statement, unlike SHOW TABLES on MySQL, both servers check rights first, including those of roles. */
+/** For this statement, unlike SHOW TABLES on MySQL, both servers check privileges first, including those of roles. */
 async function hasRightsOn(ask: Ask, { quotedDatabase }: Schema): Promise<boolean> {
   try {
     await ask(new SqlText(`show create database ${quotedDatabase}`));

@@ -14,7 +14,7 @@ export interface MigrationPlan {
   readonly schema: Schema;
 }
 
-/** What would have to run, as one text. */
+/** Returns the SQL of these migrations as one script. */
 export function migrationText(migrations: readonly Migration[], plan: MigrationPlan): string {
   const steps = migrations.map(({ version, what, statements }) => {
     const texts = [...statements, noted({ version, what })].map((text) => `${filledIn(text, plan).trim()};`);
@@ -28,9 +28,9 @@ export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
 }
 
 /**
- * Brings the schema up to date. Of several who start together one does it, and the others wait for it. Here a change of tables commits by itself, so each is
- * one that does no harm a second time: what was cut off is done again.
- * @returns what ran
+ * Upgrades the schema. A named lock makes concurrent processes wait for the first. DDL commits implicitly, so every
+ * statement is idempotent, and an interrupted migration runs again from its start.
+ * @returns the migrations that ran
  */
 export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
   const { database, schema } = plan;
@@ -77,7 +77,7 @@ function filledIn(text: string, { schema, server }: MigrationPlan): string {
   return schema.qualify(text.replaceAll('%collation', server.collation).replaceAll('%now', SERVER_NOW.text));
 }
 
-/** @throws StoreOpenError where a newer version made the schema, or what is in it is of somebody else */
+/** @throws StoreOpenError if the schema is from a newer version, or has foreign tables with the store's names */
 async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
   const tables = MADE_NAMES.map((name) => schema.prefix + name);
   const found = await ask<{ name: string }>(sql`
@@ -90,13 +90,13 @@ async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): 
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;
   if (newest > known) {
-    const problem = `its schema ${schema.name} has version ${newest}, but this package knows ${known} and no later ones. Update it`;
-    throw new StoreOpenError(database.location, `${problem}, or give the store another schema. Nothing was changed.`);
+    const problem = `schema ${schema.name} is at version ${newest}, but this package only supports up to ${known}. Upgrade the package`;
+    throw new StoreOpenError(database.location, `${problem}, or use a different schema. Nothing was changed.`);
   }
   return MIGRATIONS.filter(({ version }) => !rows.some((row) => row.version === version));
 }
 
-/** With both names the server looks at one table; without, it opens all of them. */
+/** The query names both the database and the table, because otherwise the server opens every table. */
 export async function hasMigrationTable(ask: Work['rows'], { database, prefix }: Schema): Promise<boolean> {
   const columns = await ask(sql`
     select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}

@@ -2,12 +2,12 @@ import { StoreOpenError } from '@holdfast/contract';
 import { sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
 
-/** How long a process waits for another one: less than a call may take. */
+/** Seconds to wait for the lock. This is less than the default call timeout. */
 const LOCK_S = 20;
 
 /**
  * Lets processes that start together change the schema one at a time.
- * @param ask runs every statement on the same connection
+ * @param runSql must run every statement on the same connection
  */
 export async function withNamedLock<Result>(
   ask: Work['rows'],
@@ -16,7 +16,7 @@ export async function withNamedLock<Result>(
   work: () => Promise<Result>,
 ): Promise<Result> {
   const [row] = await ask<{ got: number | null }>(sql`select get_lock(${name}, ${LOCK_S}) as got`);
-  if (row?.got !== 1) throw new StoreOpenError(location, 'another process is migrating its schema. Try again.');
+  if (row?.got !== 1) throw new StoreOpenError(location, 'another process is migrating the schema. Try again.');
   try {
     return await work();
   } finally {

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import mysql from 'mysql2/promise';
 
-/** Begins the name of each of the store's tables in a database that also has the application's. */
+/** The prefix of the store's tables in a database that it shares with the application. */
 export const TABLE_PREFIX = 'holdfast_';
-/** Stands in a statement for the condition that selects the store's rows of `information_schema.tables`. */
+/** A placeholder for the condition that selects the store's rows of `information_schema.tables`. */
 export const OWN_TABLES = '%own_tables';
 
 const PLACEHOLDER = new RegExp(`\\bhf\\.|${OWN_TABLES}`, 'g');
 
-/** Where the store's tables are: in a database of their own, or with a prefix in the application's. */
+/** Where the store's tables are: in a dedicated database, or with a prefix in the application's. */
 export class Schema {
   readonly database: string;
   readonly prefix: '' | typeof TABLE_PREFIX;
@@ -30,12 +30,12 @@ export class Schema {
     this.prefix = prefix;
     this.name = prefix === '' ? database : `${database}.${prefix}*`;
     this.quotedDatabase = mysql.escapeId(database, true);
-    // A lock's name has at most 64 characters, and the name of an application's database may have that many itself.
+    // A lock name has at most 64 characters, and the name of an application's database can be that long itself.
     const key = prefix === '' ? database : `#${createHash('sha256').update(database).digest('hex').slice(0, 32)}`;
     this.#lockPrefix = `hf:${key}:`;
   }
 
-  /** Statements name their tables as `hf.job`. Nothing else is put into their text: all values are bound. */
+  /** Replaces the `hf.` in table names such as `hf.job`. User values are always bound, never inlined. */
   qualify(text: string): string {
     return text.replace(PLACEHOLDER, (found) =>
       found === OWN_TABLES ? this.#ownTables() : `${this.quotedDatabase}.${this.prefix}`,

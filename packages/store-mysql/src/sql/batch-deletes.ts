@@ -3,7 +3,7 @@ import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
 import type { Work } from './step-context.js';
 
-/** Early versions of MySQL 8.0 refuse to compare the tables' collation with the default one. MariaDB, which lacks it, skips a comment for MySQL 8. */
+/** Early MySQL 8.0 cannot compare the tables' collation with the default one. MariaDB skips the versioned comment. */
 const TEXT = 'varchar(255) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */';
 
 /** The columns of each primary key, with their types. */
@@ -17,7 +17,9 @@ const KEYS = {
 } as const;
 type Table = keyof typeof KEYS;
 
-/** Deletes a piece of the rows that fit and that nobody holds. A plain `delete` waits for every held row that it reads, even for one that does not fit. */
+/**
+ * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
+ */
 export async function forgetPiece(work: Work, table: Table, condition: SqlText) {
   const keys = await work.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
@@ -26,7 +28,7 @@ export async function forgetPiece(work: Work, table: Table, condition: SqlText) 
   return [{ more: keys.length === DELETE_BATCH_ROWS }];
 }
 
-/** The step for rows that are old by a condition. It begins no transaction where there are none. */
+/** Builds a step that deletes old rows. It starts no transaction if there are none. */
 export function forgetWhere<Values>(table: Table, isOld: (work: Work, values: Values) => SqlText) {
   return {
     scope: 'together',

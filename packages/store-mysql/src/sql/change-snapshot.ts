@@ -1,26 +1,26 @@
 import { SqlText, sql } from './sql-text.js';
 
-/** A change that is seen; or the one row that tells which of them have ended. */
+/** A visible `job_change` row, or the bound row from `settled_changes`. */
 export interface ShownRow {
   readonly id: number;
   readonly still_open: string | null;
   readonly is_bound: number;
-  /** Numbers that one server of a cluster gives are so far apart. */
+  /** The server's `auto_increment_increment`. */
   readonly step: number;
 }
 
-/** A name holds about a hundred numbers: those behind so many are not looked at. */
+/** An `asOf` token holds only about a hundred numbers, so more open changes than this are not listed. */
 const OPEN_MAX = 500;
 
 /**
- * What PostgreSQL tells of its transactions (their numbers, which of them are open, whether a row is seen in a snapshot) these servers tell nobody, or only
- * their administrators. So a transaction that moves jobs stores a row in `job_change`, and its number beside the jobs. Who sees the row sees the jobs: a number
- * that is not seen below one that is belongs to a transaction that is open, or was rolled back and is borne by no job.
- * @returns the snapshot as PostgreSQL writes it: `first open:end:open,open,…`
+ * Emulates PostgreSQL snapshots, because MySQL does not expose transaction visibility to ordinary users. Every
+ * transaction that moves jobs inserts a `job_change` row and stamps the jobs with its id. A gap below a visible id is a
+ * transaction that is still open, or one that rolled back and so stamped no job.
+ * @returns the snapshot in PostgreSQL's format: `xmin:xmax:open,open,…`
  */
 export function snapshotText(rows: readonly ShownRow[]): string {
   const bound = rows.find(({ is_bound }) => is_bound === 1);
-  if (bound === undefined) throw new Error('The schema does not tell which changes of jobs have ended.');
+  if (bound === undefined) throw new Error('The settled_changes table is empty, so no snapshot can be taken.');
   const shown = rows.flatMap(({ id, is_bound }) => (is_bound === 1 ? [] : [id])).sort((one, other) => one - other);
   const isShown = new Set(shown);
   const open = numbersIn(bound.still_open).filter((number) => !isShown.has(number));
@@ -31,7 +31,7 @@ export function snapshotText(rows: readonly ShownRow[]): string {
   return written(open, Math.max(bound.id, (shown.at(-1) ?? 0) + 1));
 }
 
-/** Numbers that nobody sees below one that is seen, where not all are known to have ended. */
+/** Yields the gaps between the visible ids at or above the bound. */
 function* missing(shown: readonly number[], { id: below, step: apart }: ShownRow): Generator<number> {
   const recent = shown.filter((number) => number >= below);
   const isOfOneServer = recent.every((number) => (number - (recent[0] ?? 0)) % apart === 0);
@@ -52,7 +52,7 @@ function numbersIn(text: string | null | undefined): number[] {
   return text ? text.split(',').map(Number) : [];
 }
 
-/** Whether a row has been where it is since before a snapshot; every one has where there is none. */
+/** A condition that a row has not changed since a snapshot. Always true for a null snapshot. */
 export function unchangedSince(changedIn: string, snapshot: string | null): SqlText {
   if (snapshot === null) return sql`true`;
   const [, end, open] = snapshot.split(':');

@@ -17,7 +17,7 @@ export interface Happening {
 
 const COLUMNS = ['number', 'name', 'attempt', 'worker', 'error_class', 'error_message', 'actor', 'count'] as const;
 
-/** Writes events down, if anybody listens. */
+/** Writes events, if any process is listening. */
 export async function tell(work: Work, moment: Moment, happenings: readonly Happening[]): Promise<void> {
   if (!moment.isHeard) return;
   const rows = happenings.map((happening) => ({
@@ -29,7 +29,6 @@ export async function tell(work: Work, moment: Moment, happenings: readonly Happ
   await insertRows(work, 'hf.event', rows);
 }
 
-/** What an event says of a job. */
 export function ofJob(
   kind: string,
   { queue_id, number, name }: Pick<Required<Happening>, 'queue_id' | 'number' | 'name'>,

@@ -2,23 +2,27 @@ import { StoreFailedError } from '@holdfast/contract';
 import { joined, type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
 import { insert, LAST_INSERTED, unlessUndone, type Work } from './step-context.js';
 
-/** Rows of one statement, and about how many bytes: far below what a server takes at once, even where every byte has to be escaped. */
+/** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
 const ROWS_MAX = 500;
 const BYTES_MAX = 1024 * 1024;
 const OVERTAKEN =
-  'Another insert in the transaction came between the statements of this call. Roll it back, and await one before you begin the other.';
+  'Another insert ran in the transaction between the statements of this call. Roll back, and await each operation before starting the next.';
 
 export type NewRow = Readonly<Record<string, SqlValue>>;
 
-/** Inserts rows, in order. All have the columns of the first one. @param orElse what stands behind the values */
+/**
+ * Inserts rows in order. All rows must have the columns of the first.
+ * @param suffix a clause to append, such as `on duplicate key update`
+ */
 export async function insertRows(work: Work, table: string, rows: readonly NewRow[], orElse = ''): Promise<void> {
   for (const slice of slicesOf(rows)) await work.rows(insertion(work, table, slice, orElse));
 }
 
 /**
- * The same for a table that numbers its rows.
- * @param isOwn whether `LAST_INSERTED` is one of these rows: asked in a transaction of a caller whose library tells no numbers
- * @returns their numbers
+ * Like `insertRows`, for a table with an auto-increment key.
+ * @param isOwn a condition that `LAST_INSERTED` is one of these rows, checked if the application's library reports no
+ *   `insertId`
+ * @returns the generated numbers
  */
 export async function insertNumbered(
   work: Work,
@@ -30,8 +34,8 @@ export async function insertNumbered(
   for (const slice of slicesOf(rows)) {
     const { inserted } = await insert(work, insertion(work, table, slice, ''));
     const check = inserted === undefined && work.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
-    // The numbers of one statement whose rows are known beforehand follow each other, in all modes of innodb_autoinc_lock_mode. In a cluster they are further apart.
-    // The manual says so only of values without a subquery, but the server just counts the rows: test/early-rollback.test.ts holds it to that.
+    // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
+    // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.
     const [first] = await work.rows<{ number: number; step: number }>(
       sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
     );
@@ -41,7 +45,7 @@ export async function insertNumbered(
   return numbers;
 }
 
-/** For `orElse`: what a row that is there already is set to. Without an alias for the new row, which MariaDB does not know. */
+/** An upsert clause for `insertRows`. It uses `values()` because MariaDB does not support row aliases. */
 export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }

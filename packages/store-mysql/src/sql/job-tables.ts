@@ -2,7 +2,7 @@ import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
 import { type Change, notUndone, type Work } from './step-context.js';
 
-/** A job where it waits or is leased. */
+/** The columns that `ready`, `scheduled` and `lease` share. */
 export interface PlaceRow {
   readonly number: number;
   readonly queue_id: number;
@@ -12,11 +12,11 @@ export interface PlaceRow {
   readonly attempts: number;
   readonly run_at_ms: number;
   readonly keyed: number;
-  /** The change that put it there. */
+  /** The `job_change` id of the transaction that moved the job to this table. */
   readonly changed_in: number;
 }
 
-/** One that waits, ready or not. */
+/** A row of `ready` or `scheduled`. */
 export interface WaitingRow extends PlaceRow {
   readonly updated_at_ms: number;
   readonly expires_at_ms: number | null;
@@ -30,7 +30,7 @@ export interface LeaseRow extends PlaceRow {
   readonly deadline_ms: number;
 }
 
-/** Of an ended job, what it needs to be ready again. */
+/** The columns of `ended` that actions need. */
 export interface EndedRow {
   readonly end_number: number;
   readonly number: number;
@@ -43,8 +43,8 @@ export interface EndedRow {
 }
 
 /**
- * The index by which rows are found when their jobs are known. Where a table is small the server would rather read all of it, and lock every row on its
- * way, also those that others hold.
+ * Each table's index on the job number. It is forced because the server would scan a small table, and lock or wait for
+ * every row on the way.
  */
 const BY_NUMBER = {
   ready: 'ready_number',
@@ -56,7 +56,7 @@ type Table = keyof typeof BY_NUMBER;
 
 const NUMBERS_MAX = 1000;
 
-/** Rows of jobs, in order of the jobs and locked until the end of the transaction. */
+/** Locks and returns the rows of these jobs, in job order. */
 export async function lockJobs<Row>(
   work: Work,
   table: Table,
@@ -77,8 +77,8 @@ export async function lockJobs<Row>(
 }
 
 /**
- * By job, or by another key. A `delete` with a list of keys does not heed the index that it names (MariaDB 10.11): where they are much of the table it reads all of it,
- * and waits for rows of open transactions. So the keys are joined, and looked up one by one. An alias would need a database that is selected.
+ * Deletes rows by job number or another key. `delete … where in` ignores index hints (MariaDB 10.11) and may scan the
+ * table, waiting for unrelated locks, so the keys are joined instead. A table alias would need a default database.
  */
 export async function deleteRows(
   work: Work,
@@ -110,13 +110,12 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
-/** What every place of a live job knows. */
 export function placeOf(row: PlaceRow) {
   const { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in } = row;
   return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in };
 }
 
-/** What a job knows of its place that has come to an end. */
+/** The columns of a job's `ended` row that do not depend on its outcome. */
 export function endOf(
   { number, queue_id, name, priority, attempts, run_at_ms }: PlaceRow,
   { atMs, changedIn }: Change,
@@ -124,12 +123,12 @@ export function endOf(
   return { number, queue_id, name, priority, attempts, run_at_ms, ended_at_ms: atMs, changed_in: changedIn };
 }
 
-/** What a job gets that comes where it waits. */
+/** The columns that are set when a job enters `ready` or `scheduled`. */
 export function cameIn({ atMs, changedIn }: Change) {
   return { updated_at_ms: atMs, changed_in: changedIn };
 }
 
-/** Jobs that wait again, or for the first time: those whose time has come are ready. */
+/** Inserts each job into `ready` or `scheduled`, as `isReady` decides. */
 export async function insertWaiting(
   work: Work,
   rows: readonly WaitingRow[],
@@ -149,12 +148,15 @@ interface FreedRow {
   readonly until_ms: number;
 }
 
-/** Jobs that are not live any more take no key. @returns the keys that they took, by number */
+/**
+ * Releases the dedupe keys of jobs that are no longer live.
+ * @returns the released keys, in job order
+ */
 export async function freeKeys(
   work: Work,
   rows: readonly Pick<PlaceRow, 'number' | 'keyed'>[],
 ): Promise<readonly FreedRow[]> {
-  // A library may read the column as a truth value.
+  // A library may return the column as a boolean.
   const numbers = rows.filter(({ keyed }) => Number(keyed) === 1).map(({ number }) => number);
   if (numbers.length === 0) return [];
   const freed: FreedRow[] = [];
@@ -173,7 +175,7 @@ export async function freeKeys(
   return freed;
 }
 
-/** Attempts that ended without completing their job. */
+/** Records attempts that ended without completing their job. */
 export async function noteAttempts(
   work: Work,
   rows: readonly LeaseRow[],
@@ -196,16 +198,16 @@ export function* slices<Item>(items: readonly Item[], most = NUMBERS_MAX): Gener
   for (let from = 0; from < items.length; from += most) yield items.slice(from, from + most);
 }
 
-/** A key of jobs in its time after the job. */
+/** The primary key of a dedupe window. */
 export interface WindowKey {
   readonly queue_id: number;
   readonly dedupe_key: string;
 }
 
 /**
- * Windows of keys. Those that are there are looked for without a lock, and each is removed by itself: under REPEATABLE READ, which a transaction of a caller's has as
- * a rule, whoever locks a key that is not there locks the gap, and holds up all that have to keep a window.
- * @param still what has to hold when one is removed: a later job of its key may have taken it since the look
+ * Deletes dedupe windows. They are found without locks and deleted one by one: under REPEATABLE READ, the default for
+ * an application's transaction, locking a missing key would lock its gap and block other inserts.
+ * @param still rechecked on delete, because a later job may have taken over the window
  */
 export async function deleteWindows(work: Work, matches: readonly SqlText[], still = sql`true`): Promise<void> {
   for (const slice of slices(matches, WINDOWS_MAX)) {
@@ -223,7 +225,7 @@ export async function deleteWindows(work: Work, matches: readonly SqlText[], sti
 
 const WINDOWS_MAX = 200;
 
-/** Rows that match any of several pairs. */
+/** Joins conditions with `or`. */
 export function anyOf(pairs: readonly SqlText[]): SqlText {
   return sql`(${joined(pairs, ' or ')})`;
 }

@@ -2,7 +2,7 @@ import { COUNTS, type Count, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
 import type { Moment, Work } from './step-context.js';
 
-/** By how much a call changes the counts of each queue. */
+/** Accumulates the changes that one call makes to the counters of each queue. */
 export class Tally {
   readonly #queues = new Map<number, Map<Count, number>>();
 
@@ -12,7 +12,7 @@ export class Tally {
     counts.set(count, (counts.get(count) ?? 0) + by);
   }
 
-  /** One line in the ledger for each queue. */
+  /** Appends one ledger row per queue. */
   async note(work: Work, { atMs }: Moment): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({

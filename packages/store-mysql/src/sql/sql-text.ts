@@ -1,7 +1,7 @@
-/** What can be bound: a text, bytes, or a whole number that JavaScript can hold. */
+/** A value that can be bound. Numbers must be safe integers. */
 export type SqlValue = string | number | boolean | null | Uint8Array;
 
-/** A piece of SQL with the values at its question marks. Tables are written as `hf.job`; the schema of the store stands for `hf`. */
+/** An SQL fragment with the values of its `?` placeholders. In table names, `hf.` stands for the store's schema. */
 export class SqlText {
   readonly text: string;
   readonly values: readonly SqlValue[];
@@ -12,7 +12,7 @@ export class SqlText {
   }
 }
 
-/** What is put in is bound, never written into the text: a value, a list of them for `in (…)`, or another piece. */
+/** Builds an `SqlText`. Interpolated values and lists are bound as parameters, and fragments are inlined. */
 export function sql(
   parts: TemplateStringsArray,
   ...holes: readonly (SqlValue | SqlText | readonly SqlValue[])[]

@@ -1,40 +1,44 @@
 import type { Random } from '@holdfast/contract';
 import { type SqlText, type SqlValue, sql } from './sql-text.js';
 
-/** What a store takes from the world, so that tests can give it another one. */
+/** The clock and the random source, which tests replace. */
 export interface Surroundings {
-  /** Whole milliseconds of the epoch, as the database tells them. */
+  /** An SQL expression for the current time in epoch milliseconds. */
   readonly now: SqlText;
   readonly random: Random;
 }
 
-/** One connection, on which one call of the store does its steps. */
+/** The connection on which the steps of one store call run. */
 export interface Work extends Surroundings {
   rows<Row>(query: SqlText): Promise<readonly Row[]>;
   /**
-   * Present in a transaction of the caller's: what is committed by now. Such a transaction may be REPEATABLE READ, as is usual with this database, and then its
-   * plain reads see what was committed when it began.
+   * Set in an application's transaction: reads the latest committed data. Under REPEATABLE READ, the MySQL default, the
+   * transaction's own plain reads see an older snapshot.
    */
   readonly latest?: Work;
   /**
-   * In a transaction of the caller's: the row of `job_change` with which the call began. The caller may roll back between any two statements, and the rest would
-   * then be committed without the transaction. The row goes with the rollback, so all that an enqueue or an ack writes depends on it.
+   * Set in an application's transaction: the `job_change` row that the call inserted first. The application can roll
+   * back between any two statements, and the remaining ones would then autocommit. A rollback removes this row, so
+   * every write of an enqueue or an ack is conditional on it.
    */
   readonly mark?: number | undefined;
 }
 
-/** A condition for updates and deletes: the mark of the call is still there. */
+/** A condition for updates and deletes: the call's mark still exists. */
 export function notUndone({ mark }: Work): SqlText {
   return mark === undefined ? sql`true` : sql`exists (select 1 from hf.job_change mark where mark.id = ${mark})`;
 }
 
-/** A value that fails its insert where the mark has gone, in every `sql_mode`. An `insert … select … where` would not get numbers that follow each other. */
+/**
+ * Wraps a value so that its insert fails, in every `sql_mode`, if the mark is gone. `insert … select … where` is not an
+ * option, because it may not get consecutive numbers.
+ */
 export function unlessUndone(work: Work, value: SqlValue): SqlText {
   if (work.mark === undefined) return sql`${value}`;
   return sql`if((select 1 union all select 1 from dual where not ${notUndone(work)}), ${value}, null)`;
 }
 
-/** The one time of a call, and whether anybody listens to what happens. */
+/** The single clock reading of a call, and whether any process listens for events. */
 export interface Moment {
   readonly atMs: number;
   readonly isHeard: boolean;
@@ -45,31 +49,31 @@ export interface RowOfMoment {
   readonly heard_until_ms: number;
 }
 
-/** The moment of a call that moves jobs, and the number of its change: plans know by it what came later. */
+/** The moment of a call that moves jobs, with the `job_change` id by which plans recognize later changes. */
 export interface Change extends Moment {
   readonly changedIn: number;
 }
 
-/** Columns of it, for a statement that asks for something else too. */
+/** The columns of a `Moment`, to be selected along with other data. */
 export function momentColumns({ now }: Surroundings): SqlText {
   return sql`${now} as at_ms, (select h.until_ms from hf.listening h) as heard_until_ms`;
 }
 
 export async function momentOf(work: Work): Promise<Moment> {
   const [row] = await work.rows<RowOfMoment>(sql`select ${momentColumns(work)}`);
-  if (row === undefined) throw new Error('The database did not tell the time.');
+  if (row === undefined) throw new Error('The database returned no row for the current time.');
   return momentIn(row);
 }
 
-/** To be asked for in the transaction that moves the jobs, before it does. */
+/** Must be called in the transaction that moves the jobs, before it moves them. */
 export async function changeOf(work: Work): Promise<Change> {
   const { inserted = LAST_INSERTED } = await beginChange(work);
   const [row] = await work.rows<RowOfChange>(sql`select ${momentColumns(work)}, ${inserted} as changed_in`);
-  if (row === undefined) throw new Error('The database did not tell the time.');
+  if (row === undefined) throw new Error('The database returned no row for the current time.');
   return changeIn(row);
 }
 
-/** For a call that then asks for the number together with something else. */
+/** Inserts the `job_change` row, for a call that reads its id along with other data. */
 export async function beginChange(work: Work): Promise<Insertion> {
   return work.mark === undefined ? insert(work, NEW_CHANGE) : { inserted: work.mark };
 }
@@ -77,7 +81,7 @@ export async function beginChange(work: Work): Promise<Insertion> {
 export const NEW_CHANGE = sql`insert into hf.job_change () values ()`;
 
 interface Insertion {
-  /** The number of the first row, where the library of a caller tells it. */
+  /** The id of the first inserted row, if the application's library reports it. */
   readonly inserted?: number;
 }
 
@@ -85,7 +89,7 @@ export async function insert(work: Work, statement: SqlText): Promise<Insertion>
   return (await work.rows<Insertion>(statement))[0] ?? {};
 }
 
-/** On the connection of a caller it may be of a row that the application has inserted meanwhile. */
+/** On an application's connection, this may belong to a row that the application inserted in between. */
 export const LAST_INSERTED = sql`last_insert_id()`;
 export const CHANGED_IN = sql`${LAST_INSERTED} as changed_in`;
 

@@ -1,7 +1,7 @@
 import type { MysqlField } from '../connection/pool.js';
 import type { SqlText, SqlValue } from './sql-text.js';
 
-/** What the driver takes. A truth value is a number, as the columns have it. */
+/** Converts values for the driver. Booleans become 0 or 1. */
 export function boundValues({ values }: SqlText): (string | number | Buffer | null)[] {
   return values.map(boundValue);
 }
@@ -21,14 +21,14 @@ const NUMBER_TYPES: ReadonlySet<string> = new Set([
   'NEWDECIMAL',
 ]);
 
-/** For a pool that is set up by somebody else, where whole numbers may come as texts, because there are larger ones, or as truth values. */
+/** A `typeCast` for a provided pool, which may be configured to return integers as strings or booleans. */
 export function castNumbers(field: MysqlField, next: () => unknown): unknown {
   if (!NUMBER_TYPES.has(field.type)) return next();
   const text = field.string();
   return text === null ? null : Number(text);
 }
 
-/** Columns of whole numbers, beside those whose name ends in a unit, of what is read in transactions of callers. */
+/** The integer columns that are read in an application's transaction, besides those ending in `_ms`. */
 const NUMBERS: ReadonlySet<string> = new Set([
   'attempts',
   'changed_in',
@@ -42,7 +42,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   'token',
 ]);
 
-/** The same for a library that reads the answer itself. */
+/** Like `castNumbers`, for rows that the application's library has already converted. */
 export function plainRow(row: object): object {
   return Object.fromEntries(
     Object.entries(row).map(([column, value]) => {

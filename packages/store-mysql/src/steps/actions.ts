@@ -30,7 +30,7 @@ interface Operator {
   readonly actor: string;
   readonly reason: string | null;
   readonly priority?: number;
-  /** Where the jobs go that are taken to another queue. */
+  /** The target queue of a transfer. */
   readonly toQueueId?: number;
 }
 
@@ -48,7 +48,7 @@ async function noteActs(
   await insertRows(work, 'hf.act', acts);
 }
 
-/** Jobs that have been where they are since before the snapshot of a plan. */
+/** Matches the jobs that have not changed since a plan's snapshot. */
 function planned(snapshot: string | null): SqlText {
   return unchangedSince('x.changed_in', snapshot);
 }
@@ -61,14 +61,14 @@ function acted(rows: readonly (AffectedRow & { readonly token?: number })[]): Af
   return rows.map(({ number, queue_id, token }) => ({ number, queue_id, token: token ?? null }));
 }
 
-/** A job that is gone from where it waited or was leased. */
+/** A live job that is being cancelled, with its previous state. */
 type Gone = PlaceRow & Partial<LeaseRow> & { readonly was: 'ready' | 'scheduled' | 'leased' };
 
 function isLease(row: Gone): row is Gone & LeaseRow {
   return row.was === 'leased';
 }
 
-/** Cancels jobs, in this order. */
+/** Cancels the jobs in the given order. */
 async function cancelJobs(work: Work, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
   const { atMs } = change;
   const leases = gone.filter(isLease);
@@ -122,7 +122,7 @@ export const cancel: Step<'cancel'> = {
   },
 };
 
-/** Jobs that nobody started in time; so many at most of each place. Those that should have been started first are first. */
+/** Cancels up to `limit` each of expired ready and scheduled jobs, earliest expiry first. */
 export const expireJobs: Step<'expireJobs'> = {
   scope: 'together',
   async run(work, [limit]) {
@@ -141,7 +141,7 @@ export const expireJobs: Step<'expireJobs'> = {
   },
 };
 
-/** Jobs that are not dead any more. */
+/** Removes jobs from their dead groups. */
 async function endDeaths(work: Work, rows: readonly EndedRow[]): Promise<void> {
   await deleteRows(work, 'death', numbersOf(rows.filter(({ state }) => state === 'dead')));
 }
@@ -186,7 +186,7 @@ export const redrive: Step<'redrive'> = {
   },
 };
 
-/** A job that would have ranked later by its time ranks as if it were enqueued now. */
+/** A job whose rank is in the future is ranked as if it were enqueued now. */
 export const runNow: Step<'runNow'> = {
   scope: 'together',
   async run(work, [numbers, snapshot, actor, reason]) {
@@ -211,7 +211,7 @@ export const runNow: Step<'runNow'> = {
   },
 };
 
-/** The priority is part of the key of a ready job, so its row is a new one. To plans the job has not changed. */
+/** Ready jobs are reinserted, because priority is part of their primary key. For plans, the job is unchanged. */
 export const reprioritise: Step<'reprioritise'> = {
   scope: 'together',
   async run(work, [numbers, snapshot, actor, reason, priority]) {
@@ -232,7 +232,7 @@ export const reprioritise: Step<'reprioritise'> = {
   },
 };
 
-/** The queue is part of the key of a ready job too. Those that are there already are left alone. */
+/** Jobs are reinserted, because the queue is part of a ready job's primary key. Those already in it are skipped. */
 export const transfer: Step<'transfer'> = {
   scope: 'together',
   async run(work, [numbers, snapshot, actor, reason, queueId]) {
@@ -266,12 +266,12 @@ export const transfer: Step<'transfer'> = {
   },
 };
 
-/** Everything that is known of jobs, but for the keys. The window of a key ends with the job that it names. */
+/** Deletes jobs and their history, but not their dedupe keys. */
 async function forgetJobs(work: Work, numbers: readonly number[]): Promise<void> {
   for (const table of ['job', 'attempt', 'act', 'note'] as const) await deleteRows(work, table, numbers);
 }
 
-/** All but leased ones. */
+/** Removes jobs in any state but `leased`. */
 export const remove: Step<'remove'> = {
   scope: 'together',
   async run(work, [numbers, snapshot]) {
@@ -312,7 +312,7 @@ export const remove: Step<'remove'> = {
   },
 };
 
-/** Windows of keys that these jobs hold. */
+/** Deletes the dedupe windows that belong to these jobs. */
 async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<void> {
   for (const slice of slices(numbers, 200)) {
     const keyed = await work.rows<{ number: number; queue_id: number; dedupe_key: string }>(sql`
@@ -326,7 +326,7 @@ async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<voi
   }
 }
 
-/** By retention: jobs that came to this end and were not redriven meanwhile. */
+/** Retention: deletes the jobs that are still in this state and are not awaited. */
 export const forget: Step<'forget'> = {
   scope: 'together',
   async run(work, [numbers, state, minAgeMs]) {

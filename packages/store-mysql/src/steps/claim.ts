@@ -21,8 +21,8 @@ interface OpenQueueRow extends RowOfChange {
 }
 
 /**
- * Queues that have something to claim. An idle claim asks no more than this. Not with `exists`: for that MariaDB would first collect all jobs of the queues, a
- * second for a million.
+ * Returns the queues with claimable jobs; an idle claim runs only this query. It avoids `exists`, for which MariaDB
+ * would materialize all jobs of the queues, at about a second per million.
  */
 function openQueues(work: Work, [queueIds, names]: Values): Promise<readonly OpenQueueRow[]> {
   return work.rows<OpenQueueRow>(sql`
@@ -37,8 +37,8 @@ function wanted(names: Values[1], now: SqlText): SqlText {
 }
 
 /**
- * Leases ready jobs. The order of a claim is that of the primary key, so that no more rows are read, and so locked, than are taken: where the server has to
- * sort, it locks every job of the queue first.
+ * Leases ready jobs. The claim order is the primary key order, so only the claimed rows are read and locked. A sort
+ * would lock every job in the queue.
  */
 export const claim: Step<'claim'> = {
   scope: 'together',
@@ -56,9 +56,9 @@ export const claim: Step<'claim'> = {
   },
 };
 
-/** What another claim is taking at this moment is skipped. */
+/** Locks the next jobs of a queue, skipping those that a concurrent claim has locked. */
 function pick(work: Work, queueId: number, [, names, limit]: Values): Promise<readonly WaitingRow[]> {
-  // A limit cannot be bound everywhere; it was checked to be a whole number.
+  // Not every server accepts a bound limit. The value was validated as an integer.
   const most = new SqlText(String(limit));
   return work.rows<WaitingRow>(sql`
     select r.* from hf.ready r force index (primary) where r.queue_id = ${queueId} and ${wanted(names, work.now)}

@@ -2,7 +2,7 @@ import type { DeadGroupRow } from '@holdfast/sql-store';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
-/** Counted where they are looked at: dead jobs have rows of their own, and are kept in some number only. */
+/** Counts dead jobs at query time, which is affordable because retention limits their number. */
 export const deaths: Step<'deaths'> = {
   scope: 'separately',
   run(work, [queueId, name, errorClass]) {
@@ -37,12 +37,12 @@ export const deathSamples: Step<'deathSamples'> = {
   },
 };
 
-/** Kinds that are looked at in one step. */
+/** Fingerprints per batch. */
 const KINDS_MAX = 500;
 
 /**
- * Whoever notes a death touches its kind first. So once the kinds are held, a look at the deaths shows all that were noted, and who comes later waits and makes the
- * kind anew.
+ * Deletes unused fingerprints. Recording a dead job locks its fingerprint first, so once they are locked here the
+ * second query sees every use, and a later writer waits and recreates the row.
  */
 export const forgetDeaths: Step<'forgetDeaths'> = {
   scope: 'together',

@@ -16,7 +16,7 @@ import {
 import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
 
-/** A job with its number and its times. */
+/** A new job with its number and computed times. */
 interface NumberedRow extends WaitingRow {
   readonly waits_ms: number;
   readonly job: NewJobRow;
@@ -40,13 +40,13 @@ async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<Enqu
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
 }
 
-/** What of a job stands in `job`; the rest is where it waits. */
+/** The columns of the `job` table. The others belong to the state tables. */
 function jobColumns(job: NewJobRow) {
   const { priority, delay_ms, starts_at_ms, expires_in_ms, key_for_ms, ...columns } = job;
   return columns;
 }
 
-/** A time that has passed means now: a job cannot have waited before it was enqueued. */
+/** A start time in the past means now. */
 function numbered(job: NewJobRow, number: number, change: Change): NumberedRow {
   const { atMs } = change;
   const runAtMs = job.starts_at_ms === null ? atMs + job.delay_ms : Math.max(job.starts_at_ms, atMs);
@@ -80,7 +80,7 @@ async function holdKeys(work: Work, rows: readonly NumberedRow[], { atMs }: Mome
   await endWindows(work, holders);
 }
 
-/** A live job takes the key now. */
+/** Deletes the dedupe windows of keys that a live job now holds. */
 function endWindows(work: Work, keys: readonly WindowKey[]): Promise<void> {
   return deleteWindows(
     work,
@@ -123,7 +123,7 @@ export const replace: Step<'replace'> = {
   async run(work, [[job], number]) {
     const change = await changeOf(work);
     const was = await lockWaiting(work, number);
-    // A transfer or a redrive may have brought it back without its key.
+    // A transfer or a redrive leaves a job waiting without its dedupe key.
     if (was === undefined || Number(was.row.keyed) === 0 || was.row.queue_id !== job.queue_id) return [];
     const row = numbered(job, number, change);
     await deleteWaiting(work, was);
@@ -138,7 +138,7 @@ export const replace: Step<'replace'> = {
   },
 };
 
-/** Nothing is left of what it was. */
+/** Overwrites the job and deletes its history. */
 async function rewriteJob(work: Work, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
   const j = { ...jobColumns(job), enqueued_at_ms: atMs };
   await work.rows(sql`
@@ -158,7 +158,7 @@ interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expir
   readonly number: number;
 }
 
-/** A new job like another one, with another payload if one is given. */
+/** Copies a job, optionally with a new payload. */
 export const clone: Step<'clone'> = {
   scope: 'together',
   async run(work, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {

@@ -12,7 +12,6 @@ export const listenOn: Step<'listenOn'> = {
   },
 };
 
-/** The place behind the last event. */
 export const lastEvent: Step<'lastEvent'> = {
   scope: 'separately',
   run: (work) => work.rows<{ id: number }>(sql`select coalesce(max(id), 0) as id from hf.event`),

@@ -17,7 +17,7 @@ import type { Step } from './step.js';
 
 type Alias = 'r' | 's' | 'l' | 'e';
 
-/** Where the jobs of a state are. */
+/** The table of each state, and its alias. */
 const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias: Alias }>> = {
   scheduled: { table: 'scheduled', alias: 's' },
   ready: { table: 'ready', alias: 'r' },
@@ -27,7 +27,7 @@ const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias
   cancelled: { table: 'ended', alias: 'e' },
 };
 
-/** Columns of a job by the place where they are. */
+/** The columns whose source depends on the state table. */
 const OF_PLACE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Readonly<Partial<Record<Alias, string>>>>> = {
   updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
   expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
@@ -35,12 +35,12 @@ const OF_PLACE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Readonly<Part
 const IN_ALL = ['priority', 'attempts', 'run_at_ms'] as const;
 const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
 const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
-/** The change that put a job where it is. */
+/** The change that moved the job to its current state. */
 const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(', ')})`;
 
 /**
- * The tables that are looked at: those of one state, or all. Of all, each index is named: where a table is empty, or was when the server counted its rows, it would
- * read that as a whole, and then all jobs before it sorts them.
+ * Joins the table of one state, or all of them. Indexes are forced because the server would start with a scan of any
+ * table that it believes to be empty, and then sort all jobs.
  */
 function joins({ state, queueId }: JobScope): SqlText {
   if (state !== undefined) {
@@ -79,7 +79,10 @@ function stateText(state: JobState | undefined): SqlText {
     when l.number is not null then 'leased' else e.state end`;
 }
 
-/** Of the last attempt that failed, where it tells why the job is where it is. A subquery for each: MariaDB knows no lateral join. */
+/**
+ * A column of the last failed attempt, for dead and retrying jobs. It is a subquery because MariaDB has no lateral
+ * join.
+ */
 function errorText(column: string, places: readonly Alias[]): string {
   const reasons = [
     ...(places.includes('e') ? ["e.state = 'dead'"] : []),
@@ -91,7 +94,7 @@ function errorText(column: string, places: readonly Alias[]): string {
     order by a.token desc limit 1) as ${column}`;
 }
 
-/** Queues of Holdfast's own are listed only by name. */
+/** Builds the `where` condition. Internal queues are listed only by name. */
 function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobScope): SqlText {
   const at = state === undefined ? 'j' : PLACES[state].alias;
   const column = (of: string) => new SqlText(`${at}.${of}`);
@@ -112,7 +115,7 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
   );
 }
 
-/** A state is looked for where its jobs are, so that a page of few among many is quick: the first table is read first. */
+/** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
   scope: 'separately',
   run(work, [place, below, limit, withPayload, withBytes]) {
@@ -158,7 +161,7 @@ export const numbers: Step<'numbers'> = {
 
 type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 
-/** One job with everything. */
+/** One job with its payload, result and history. */
 export const detail: Step<'detail'> = {
   scope: 'asOfOneMoment',
   async run(work, [number]) {
@@ -197,7 +200,6 @@ export const leases: Step<'leases'> = {
   },
 };
 
-/** Not those of before, and the last so many. */
 export const leaseExpiries: Step<'leaseExpiries'> = {
   scope: 'separately',
   run(work, [after, limit]) {

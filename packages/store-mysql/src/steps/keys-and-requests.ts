@@ -7,15 +7,15 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
-/** Rows of `name_lock`. Two names of one row only wait for each other. */
+/** The number of rows in `name_lock`. A hash collision only causes a wait. */
 const SLOTS = 4096;
 const PAIRS_MAX = 200;
-/** A word of the language, but also the name of the field. */
+/** `key` is a reserved word. */
 const KEY = new SqlText('`key`');
 
 /**
- * Rows that are always there, locked in their order: the server has no lock of a name that ends with the transaction, and a row that is not there yet cannot be
- * locked without its neighbours.
+ * Locks pre-created rows in slot order. MySQL has no transaction-scoped named locks, and locking a missing row would
+ * lock its gap.
  */
 export const lockNames: Step<'lockNames'> = {
   scope: 'together',
@@ -35,8 +35,8 @@ function slotOf(name: string): number {
 }
 
 /**
- * The keys are locked, so nobody else takes one meanwhile, but a job that took one may end. In a transaction of the caller's, whose reads may be of long
- * ago, what it sees and what is committed are held side by side; where they differ, the rows themselves are asked.
+ * The keys are locked, so no job can take one, but a holder can still end. An application's transaction may read an old
+ * snapshot, so its view is compared with the committed data, and a locking read resolves differences.
  */
 export const keyHolders: Step<'keyHolders'> = {
   scope: 'separately',
@@ -56,7 +56,9 @@ export const keyHolders: Step<'keyHolders'> = {
   },
 };
 
-/** A caller who commits in the middle of an enqueue can leave a holder whose job is not live, and nothing would ever free its key. */
+/**
+ * A commit in the middle of an enqueue can leave a holder row without a live job, which would block its key forever.
+ */
 const IS_LIVE = sql`coalesce(r.number, s.number,
   (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
 
@@ -75,7 +77,7 @@ async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<KeyHolder
   return rows;
 }
 
-/** Which of them there are, in this moment and with what the transaction itself has done. */
+/** A locking read, which sees both the latest commits and the transaction's own changes. */
 async function liveOf(work: Work, numbers: readonly number[]): Promise<number[]> {
   if (numbers.length === 0) return [];
   const rows = await work.rows<{ number: number }>(sql`
@@ -83,10 +85,10 @@ async function liveOf(work: Work, numbers: readonly number[]): Promise<number[]>
   return rows.map(({ number }) => number);
 }
 
-/** Where a job is that both know: leased is what is committed; of two places to wait the transaction may have changed one. */
+/** For `leased`, the committed state wins. Between waiting states, the transaction's own view wins. */
 function newerOf(own: KeyHolderRow | undefined, latest: KeyHolderRow | undefined): KeyHolderRow {
   const one = own ?? latest;
-  if (one === undefined) throw new Error('A key is held by a job that nobody knows.');
+  if (one === undefined) throw new Error('A dedupe key is held by an unknown job.');
   return own !== undefined && latest !== undefined && (own.state === 'leased' || latest.state === 'leased')
     ? latest
     : one;
@@ -123,7 +125,7 @@ async function windowsOf(work: Work, keys: readonly KeyRow[], how: 'plain' | 'lo
   return rows;
 }
 
-/** A request is never taken back, so whoever sees it is right. */
+/** Requests are immutable, so a match in either view is valid. */
 export const findRequest: Step<'findRequest'> = {
   scope: 'separately',
   async run(work, [id, keptMs]) {
@@ -146,7 +148,7 @@ export const keepRequest: Step<'keepRequest'> = {
   },
 };
 
-/** Too old, or beyond so many or so many jobs. */
+/** Deletes requests that are too old, or beyond the limits on requests and jobs. */
 export const forgetRequests: Step<'forgetRequests'> = {
   scope: 'together',
   async isWorth(work, [keptMs, kept, jobsKept]) {

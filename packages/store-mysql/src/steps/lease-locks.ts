@@ -9,8 +9,8 @@ type Found<Item> = Item & { readonly worker: string };
 export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
 
 /**
- * An ack that was rolled back to a savepoint keeps its lock, and is waited for. It looks like a slow note or extension, and past those an extension would
- * answer `ok` for a lease that soon runs out.
+ * An ack that was rolled back to a savepoint keeps its lock and is waited for. It is indistinguishable from a slow note
+ * or extension, and skipping those would return `ok` for a lease that is about to expire.
  */
 export const leasesToAwait: Step<'leasesToAwait'> = {
   scope: 'seeingUncommitted',
@@ -26,7 +26,7 @@ export const leasesToAwait: Step<'leasesToAwait'> = {
   },
 };
 
-/** The live ones. Those that nobody else has locked are held until the end of the transaction. */
+/** Returns the live leases, and locks those that no other transaction has locked. */
 export async function tryLeases<Item extends LeaseKey>(
   work: Work,
   items: readonly Item[],

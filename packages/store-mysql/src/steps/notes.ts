@@ -4,7 +4,7 @@ import { slices } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
-/** `lines` is a word of the language, but also the name of the field. */
+/** `lines` is a reserved word, so the column is named `log_lines`. */
 export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `lines`, dropped_lines');
 
 export const notedLeases: Step<'notedLeases'> = {

@@ -11,7 +11,7 @@ export const snapshot: Step<'snapshot'> = {
   run: async (work) => [{ snapshot: await snapshotOf(work) }],
 };
 
-/** In one statement, and so of one moment. */
+/** A single statement, so that both tables are read consistently. */
 async function snapshotOf(work: Work): Promise<string> {
   const rows = await work.rows<ShownRow>(sql`
     select below as id, still_open, 1 as is_bound, @@auto_increment_increment as step from hf.settled_changes
@@ -19,7 +19,7 @@ async function snapshotOf(work: Work): Promise<string> {
   return snapshotText(rows);
 }
 
-/** One that was made up, or that is of a later state of a database that was restored, has not been. */
+/** False for a forged snapshot, or one from after a restored backup. */
 export const hasBeen: Step<'hasBeen'> = {
   scope: 'separately',
   async run(work, [end]) {
@@ -42,11 +42,11 @@ export const plannedCounts: Step<'plannedCounts'> = {
 };
 
 /**
- * A number is given a moment before its row is stored, and nobody sees that. So long after a number was seen, every one below it has its row, or never will:
- * a moment is a few microseconds.
+ * An auto-increment id is assigned microseconds before its row exists. This many seconds after an id was seen, every
+ * lower id either has its row or never will.
  */
 const SETTLED_AFTER_S = 5;
-/** Changes of one piece. */
+/** Changes per batch. */
 const CHANGES_MAX = 10_000;
 
 interface SettledRow {
@@ -54,8 +54,8 @@ interface SettledRow {
 }
 
 /**
- * Changes that have ended need no row any more. What has not is what is stored, though not by all: it is seen in a transaction to which also that is shown which
- * others have not committed, and its rows are locked.
+ * Deletes the `job_change` rows of finished transactions. An open transaction is recognized because READ UNCOMMITTED
+ * sees its row while `skip locked` skips it.
  */
 export const catchUp: Step<'catchUp'> = {
   scope: 'seeingUncommitted',
@@ -89,7 +89,7 @@ async function changesBelow(work: Work, below: number, rest: SqlText): Promise<n
   return rows.map(({ id }) => id);
 }
 
-/** For the next time. */
+/** Records the bound for the next run. */
 async function lookAhead(work: Work): Promise<void> {
   const [last] = await work.rows<{ id: number | null }>(sql`select max(id) as id from hf.job_change`);
   await work.rows(sql`

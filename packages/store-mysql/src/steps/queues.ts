@@ -7,19 +7,19 @@ import { joined, SqlText, sql } from '../sql/sql-text.js';
 import { momentOf, type Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
-/** Whole numbers: the server adds them up as decimals. */
+/** The cast is needed because `sum` returns a decimal. */
 export function sums(counts: readonly Count[]): SqlText {
   return new SqlText(counts.map((count) => `cast(coalesce(sum(${count}), 0) as signed) as ${count}`).join(', '));
 }
 
-/** What is folded and what is not, in one view of the database: exact at every moment. */
+/** Exact counts: the folded counters plus the ledger, read in one snapshot. */
 export const COUNTED = new SqlText(
   `(select queue_id, ${COUNTS.join(', ')} from hf.queue_count union all select queue_id, ${COUNTS.join(', ')} from hf.ledger) c`,
 );
 
-/** Ready jobs that are looked at for the one that waits longest: in a longer queue, those that are claimed next. */
+/** In a longer queue, the oldest ready job is sought only among this many at the front. */
 const OLDEST_OF = 10_000;
-/** Queues that one statement asks for it: what a server takes at once has bounds, and it becomes slow long before. */
+/** Queues per `union`. Large unions become slow long before they reach the server's limits. */
 const LOOKED_AT_MAX = 100;
 
 const ALL = new SqlText('true');
@@ -93,12 +93,12 @@ export const totals: Step<'totals'> = {
   },
 };
 
-/** Lines of one piece. */
+/** Ledger rows per fold. */
 const LINES_MAX = 5000;
 
 type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; readonly step: number };
 
-/** Adds up a piece of the ledger. Two who do it at once fold different lines. */
+/** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const fold: Step<'fold'> = {
   scope: 'together',
   async run(work) {
@@ -132,7 +132,7 @@ export const fold: Step<'fold'> = {
   },
 };
 
-/** One row for all lines of a key, in order of the keys. */
+/** Sums the ledger rows by key, and sorts by key. */
 function added<Column extends string>(
   lines: readonly LedgerRow[],
   keyOf: (line: LedgerRow) => Readonly<Record<string, number>>,
@@ -171,7 +171,7 @@ export const queueIds: Step<'queueIds'> = {
 };
 
 export const addQueues: Step<'addQueues'> = {
-  // Their numbers are remembered for good, so this does not rely on the autocommit of a connection that others use too.
+  // Queue ids are cached, so this commits explicitly instead of trusting a shared connection's autocommit setting.
   scope: 'together',
   async run(work, [names]) {
     const rows = [...new Set(names)].sort().map((name) => ({ name }));
@@ -180,7 +180,7 @@ export const addQueues: Step<'addQueues'> = {
   },
 };
 
-/** The time since when it is paused stays while it is. */
+/** Pausing a paused queue keeps its `paused_since_ms`. */
 export const pause: Step<'pause'> = {
   scope: 'together',
   async run(work, [queueId, forMs, actor, reason]) {
@@ -203,7 +203,7 @@ export const pause: Step<'pause'> = {
   },
 };
 
-/** Answers whether it was paused. */
+/** Returns a row if the queue was paused. */
 export const resume: Step<'resume'> = {
   scope: 'together',
   async run(work, [name, actor]) {

@@ -1,6 +1,7 @@
 /**
- * What a replace removes. A caller's transaction is REPEATABLE READ as a rule. There a search by anything but the whole primary key of an existing row locks a gap,
- * and until the transaction ends nobody could make a job ready or note an attempt. So rows are first looked up among what is committed, without a lock.
+ * The tables in which a replaced job can wait. An application's transaction usually runs in REPEATABLE READ, where any
+ * search but by the full primary key of an existing row locks a gap and would block other enqueues and attempts. The
+ * functions in this file therefore find rows without locks first.
  */
 
 import { deleteRows, lockJobs, type WaitingRow } from '../sql/job-tables.js';
@@ -8,7 +9,7 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import { notUndone, type Work } from '../sql/step-context.js';
 
 const PLACES = ['ready', 'scheduled'] as const;
-/** Tables, each with the column that completes its key. */
+/** The history tables, each with the column that completes its primary key. */
 const HISTORY = [
   ['attempt', 'token'],
   ['act', 'id'],
@@ -20,9 +21,9 @@ interface Waiting {
   readonly row: WaitingRow;
 }
 
-/** `undefined` where the job does not wait. */
+/** Locks a waiting job. Returns `undefined` if the job is not waiting. */
 export async function lockWaiting(work: Work, number: number): Promise<Waiting | undefined> {
-  // Only the transaction itself sees a job that it has stored.
+  // The second view finds a job that this transaction has inserted itself.
   for (const view of work.latest === undefined ? [] : [work.latest, work]) {
     const waiting = await lockAsSeen(work, view, number);
     if (waiting !== undefined) return waiting;
@@ -54,7 +55,7 @@ function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting)
   return sql`${from} and queue_id = ${queue_id} and priority = ${priority} and rank_ms = ${rank_ms}`;
 }
 
-/** The job is locked, so nothing is added meanwhile. */
+/** The job is locked, so no history is added concurrently. */
 export async function deleteHistory(work: Work, number: number): Promise<void> {
   for (const [table, column] of HISTORY) {
     const key = new SqlText(column);

@@ -37,8 +37,8 @@ export const time: Step<'time'> = {
 };
 
 /**
- * As the server estimates it. MySQL would tell what it estimated a day ago, unless it is asked in this way; for MariaDB that is a comment. How far the log of
- * the server has come is told only to its administrators.
+ * The size is the server's estimate. The hint bypasses MySQL's day-old statistics cache, and MariaDB ignores it. The
+ * log position is visible only to administrators.
  */
 export const storage: Step<'storage'> = {
   scope: 'separately',

@@ -21,10 +21,10 @@ import { type Change, changeOf, type Moment, momentOf, type Work } from '../sql/
 import { tryLeases } from './lease-locks.js';
 import type { Step } from './step.js';
 
-/** A lease with what it is settled with. */
+/** A lease row with the item that settles it. */
 type Settling<Item extends LeaseKey> = LeaseRow & { readonly item: Item };
 
-/** Those of the leases that are live, in order of the call and held until the end of the transaction. */
+/** Locks and returns the live leases, in input order. */
 async function liveLeases<Item extends LeaseKey>(work: Work, items: readonly Item[]): Promise<Settling<Item>[]> {
   const rows = new Map<number, LeaseRow>();
   const tokens = items.map(({ token }) => token).sort((one, other) => one - other);
@@ -83,12 +83,12 @@ export const ack: Step<'ack'> = {
   },
 };
 
-/** `number` comes first: an assignment sees what those before it have set. */
+/** `number` is assigned first, because each assignment sees the results of the earlier ones. */
 const LATER_WINDOW = ` on duplicate key update
   number = if((values(until_ms), values(number)) > (until_ms, number), values(number), number),
   until_ms = greatest(until_ms, values(until_ms))`;
 
-/** The keys of completed jobs are taken for a while. Of two jobs with one key the one whose window ends later stands for it. */
+/** Opens the dedupe windows of completed jobs. If two jobs share a key, the window that ends later wins. */
 async function keepWindows(work: Work, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
   const freed = (await freeKeys(work, rows)).filter(({ until_ms }) => until_ms > atMs);
   const windows = freed.map(({ queue_id, dedupe_key, number, until_ms }) => ({
@@ -114,7 +114,7 @@ type Judged = Settling<FailedLease> & {
   readonly retryAtMs: number;
 };
 
-/** Ends attempts that did not complete their jobs. */
+/** Ends unsuccessful attempts. */
 export const fail: Step<'fail'> = {
   scope: 'together',
   async run(work, [items, outcome]) {
@@ -145,7 +145,10 @@ export const fail: Step<'fail'> = {
   },
 };
 
-/** A caller who rolls back in the middle of an enqueue that has no mark leaves a place without a job. Its lease has to end too, or it stays ahead of all overdue ones. */
+/**
+ * A rollback in the middle of an enqueue without a mark can leave a state row without a job. Its lease must end too, or
+ * it would stay first among the overdue leases.
+ */
 async function tallyJobless(work: Work, rows: readonly LeaseRow[], judged: readonly Judged[], moment: Moment) {
   const withJob = new Set(tokensOf(judged));
   const tally = new Tally();
@@ -207,7 +210,7 @@ async function noteFailures(
   await insertRows(work, 'hf.lease_expiry', expiries);
 }
 
-/** Retries keep their place in the order. */
+/** A retry keeps its rank. */
 function waiting(row: Judged, change: Change): WaitingRow {
   return { ...row, ...cameIn(change), run_at_ms: row.retryAtMs, expires_at_ms: null };
 }
@@ -227,7 +230,7 @@ async function endJobs(work: Work, judged: readonly Judged[], change: Change): P
   await freeKeys(work, judged);
 }
 
-/** What dead jobs died of, so that those of one kind are found together. */
+/** Records the error fingerprints of dead jobs, for dead groups. */
 async function noteDeaths(
   work: Work,
   dead: readonly (Judged & { readonly endNumber: number })[],
@@ -274,7 +277,7 @@ function failure(row: Judged, kind: string): Happening {
   return { ...ofJob(kind, row), attempt: attempts, worker, error_class, error_message };
 }
 
-/** Hands jobs back; the attempt is not counted. */
+/** Returns jobs to their queue without counting the attempt. */
 export const release: Step<'release'> = {
   scope: 'together',
   async run(work, [items]) {
@@ -302,7 +305,7 @@ export const release: Step<'release'> = {
   },
 };
 
-/** Leases last from now. No index holds a deadline, so this changes none. */
+/** The new deadline counts from now. Deadlines are not indexed, so the update touches no index. */
 export const extend: Step<'extend'> = {
   scope: 'together',
   async run(work, [items]) {
@@ -327,13 +330,13 @@ export const extend: Step<'extend'> = {
   },
 };
 
-/** Where jobs are: for those whose lease was not found, and those that an act did not fit. */
+/** The queue and state of each job, which explain why a settlement or an action skipped it. */
 export const locate: Step<'locate'> = {
   scope: 'separately',
   async run(work, [numbers]) {
     const seen = await locateIn(work, numbers);
     if (work.latest === undefined) return seen;
-    // A transaction can complete jobs itself; everything else that is new was done by others.
+    // An application's transaction can complete jobs itself. For any other state, the committed data is newer.
     const own = new Map(seen.filter(({ state }) => state === 'completed').map((row) => [row.number, row]));
     const latest = (await locateIn(work.latest, numbers)).filter(({ number }) => !own.has(number));
     return [...own.values(), ...latest];

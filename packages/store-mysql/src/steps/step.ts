@@ -2,15 +2,15 @@ import type { StatementName, Statements } from '@holdfast/sql-store';
 import type { Work } from '../sql/step-context.js';
 
 /**
- * How a call is done where it is no part of a transaction. `separately`: its statements need not belong together. `together`: in one transaction.
- * `asOfOneMoment`: all of it reads what was there at one moment. `seeingUncommitted`: in one transaction, whose plain reads show also what others have not committed.
+ * How a step runs when it is not part of a larger transaction. `autocommit`: without a transaction. `transaction`: in
+ * READ COMMITTED. `snapshot`: read-only, from one snapshot. `readUncommitted`: in READ UNCOMMITTED.
  */
 export type Scope = 'separately' | 'together' | 'asOfOneMoment' | 'seeingUncommitted';
 
-/** What the store does when it is asked for something. */
+/** Implements one store operation as a sequence of SQL statements. */
 export interface Step<Name extends StatementName> {
   readonly scope: Scope;
   readonly run: (work: Work, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
-  /** A quick look without a transaction whether there is anything to do; if not, the answer is empty. */
+  /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
   readonly isWorth?: (work: Work, values: Statements[Name]['values']) => Promise<boolean>;
 }

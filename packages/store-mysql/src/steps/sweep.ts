@@ -22,7 +22,7 @@ interface FirstTimes {
   readonly to_catch_up: number;
 }
 
-/** Asked by the leader again and again, so one quick look at indexes and at small tables. */
+/** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const look: Step<'look'> = {
   scope: 'separately',
   async run(work) {
@@ -49,7 +49,7 @@ export const look: Step<'look'> = {
   },
 };
 
-/** A job that is too old to start is left to its expiry. */
+/** Makes a batch of due jobs ready. Expired jobs are left to `expireJobs`. */
 export const promote: Step<'promote'> = {
   scope: 'together',
   async run(work, [limit]) {
@@ -79,7 +79,7 @@ export const promote: Step<'promote'> = {
   },
 };
 
-/** Found without a lock, because no index holds a deadline: a locking read would hold up every lease on its way. */
+/** Finds the leases without locks first. Deadlines are not indexed, so a locking scan would block every lease. */
 export const overdueLeases: Step<'overdueLeases'> = {
   scope: 'together',
   async run(work, [limit]) {
@@ -118,7 +118,7 @@ async function endedCount(work: Work, queueId: number, state: JobState): Promise
   return counted?.count ?? 0;
 }
 
-/** Counted and found as of one moment: where the oldest go in between, younger ones would be taken in their place. */
+/** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
 export const beyondCount: Step<'beyondCount'> = {
   scope: 'asOfOneMoment',
   isWorth: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
@@ -131,7 +131,7 @@ export const beyondCount: Step<'beyondCount'> = {
   },
 };
 
-/** Those that ended before one that is forgotten are forgotten too. */
+/** Every job that ended before an expired one is included. */
 export const beyondAge: Step<'beyondAge'> = {
   scope: 'separately',
   async run(work, [queueId, state, ageMs, , limit]) {
@@ -143,7 +143,7 @@ export const beyondAge: Step<'beyondAge'> = {
   },
 };
 
-/** Bytes of payloads and results. */
+/** Counts the bytes of payloads and results. */
 export const beyondBytes: Step<'beyondBytes'> = {
   scope: 'separately',
   run: (work, [queueId, state, bytes, limit]) =>

@@ -9,23 +9,26 @@ import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-
 
 export type { MysqlTransaction, MysqlValue };
 
-/** `mysql2/promise`: a connection after `beginTransaction`. */
+/** A `mysql2/promise` connection on which `beginTransaction()` has run. */
 export interface Mysql2Connection {
   query(text: string, values: MysqlValue[]): Promise<readonly [unknown, ...unknown[]]>;
 }
 
-/** @throws InvalidArgumentError where it is given the pool. So does what is done with it while no transaction is open on the connection. */
+/**
+ * Adapts a `mysql2` connection. Store calls with it are rejected while no transaction is open.
+ * @throws InvalidArgumentError if `connection` is a pool
+ */
 export function mysqlTransaction(connection: Mysql2Connection): MysqlTransaction {
-  // A pool runs each statement wherever it likes: what is stored would stay, whatever becomes of the transaction.
+  // A pool would run each statement on any connection, so the jobs would survive a rollback.
   if ('getConnection' in connection) {
     throw new InvalidArgumentError('connection of mysqlTransaction', 'the pool', CONNECTION);
   }
   return { source: connection, run: async (text, values) => (await connection.query(text, [...values]))[0] };
 }
 
-const CONNECTION = 'a connection of the pool (pool.getConnection()) after its beginTransaction';
+const CONNECTION = 'a connection from pool.getConnection() on which beginTransaction() has completed';
 
-/** Knex: what `knex.transaction` gives. */
+/** The transaction object of `knex.transaction()`. */
 export interface KnexTransaction {
   raw(sql: string, bindings: readonly MysqlValue[]): PromiseLike<readonly [unknown, ...unknown[]]>;
 }
@@ -34,12 +37,12 @@ export function knexTransaction(transaction: KnexTransaction): MysqlTransaction 
   return { source: transaction, run: async (text, values) => (await transaction.raw(text, values))[0] };
 }
 
-/** Kysely: what `db.transaction().execute` gives. */
+/** The transaction object of Kysely's `db.transaction().execute()`. */
 export interface KyselyTransaction<Query> {
   executeQuery(query: Query): Promise<{ readonly rows: readonly unknown[]; readonly insertId?: bigint | undefined }>;
 }
 
-/** @param compiled `CompiledQuery` of kysely */
+/** @param compiled the `CompiledQuery` export of `kysely` */
 export function kyselyTransaction<Query>(
   transaction: KyselyTransaction<Query>,
   compiled: { raw(text: string, values: unknown[]): Query },
@@ -53,7 +56,7 @@ export function kyselyTransaction<Query>(
   };
 }
 
-/** Drizzle on `mysql2`: what `db.transaction` gives. */
+/** The transaction object of Drizzle's `db.transaction()`, with the `mysql2` driver. */
 export interface DrizzleTransaction<Query> {
   execute(query: Query): PromiseLike<unknown>;
 }
@@ -64,7 +67,7 @@ export interface DrizzleSql<Query, Part> {
   join(parts: Part[]): Query;
 }
 
-/** @param sql That of drizzle-orm. */
+/** @param sql the `sql` export of `drizzle-orm` */
 export function drizzleTransaction<Query, Part>(
   transaction: DrizzleTransaction<Query>,
   sql: DrizzleSql<Query, Part>,
@@ -82,7 +85,7 @@ export function drizzleTransaction<Query, Part>(
   };
 }
 
-/** TypeORM: the manager that `dataSource.transaction` gives, or a query runner. */
+/** The entity manager of TypeORM's `dataSource.transaction()`, or a query runner. */
 export interface TypeormManager {
   query(text: string, values: unknown[]): Promise<unknown>;
 }
@@ -91,7 +94,7 @@ export function typeormTransaction(manager: TypeormManager): MysqlTransaction {
   return { source: manager, run: (text, values) => manager.query(text, [...values]) };
 }
 
-/** Prisma: the client that `prisma.$transaction` gives to its function. */
+/** The client that `prisma.$transaction()` passes to its callback. */
 export interface PrismaTransaction {
   $queryRawUnsafe(text: string, ...values: unknown[]): PromiseLike<unknown>;
 }
@@ -102,7 +105,7 @@ export function prismaTransaction(transaction: PrismaTransaction): MysqlTransact
 
 const ABOUT_CONNECTION = "select connection_id() as id, @@character_set_connection <> 'utf8mb4' as garbles";
 
-/** How the store works in transactions of callers. */
+/** Runs store calls inside an application's transaction. */
 export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   readonly #database: Database;
   readonly #schema: Schema;
@@ -116,7 +119,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     this.#link = link;
   }
 
-  /** Every call is several statements, each of which relies on what the one before has left. */
+  /** All calls are serialized, because each consists of several statements that depend on one another. */
   async inTurn<Answer>(
     transaction: MysqlTransaction,
     _queries: CallerQueries,
@@ -124,7 +127,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   ): Promise<Answer> {
     const [connection] = (await transaction.run(ABOUT_CONNECTION, [])) as { id: unknown; garbles: unknown }[];
     if (Number(connection?.garbles) === 1) {
-      const allowed = 'one on a connection whose charset is utf8mb4: any other would garble payloads';
+      const allowed = 'on a connection with the charset utf8mb4, because others corrupt payloads';
       throw new InvalidArgumentError('transaction', 'in another character set', allowed);
     }
     return serializeInTransaction(transaction, String(connection?.id), call);
@@ -135,7 +138,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
       throw new InvalidArgumentError(
         `${call}.transaction`,
         transaction,
-        'one that mysqlTransaction or another of these functions made',
+        'the result of mysqlTransaction() or another transaction adapter',
       );
     }
     return new CallerQueries(
@@ -147,17 +150,20 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /**
-   * What is committed by now, read without a connection of the pool: all of those may be in such transactions. Only where the store keeps no connection, or has
-   * lost it, one of the pool is asked for.
+   * Reads the latest committed data. It prefers the session connection, because every pool connection may be in an
+   * application's transaction.
    */
   get #latest(): Work {
     return this.#link?.work ?? this.#database.latest;
   }
 
-  /** The server tells nobody else of a transaction, but what it stored is seen when it is committed. That it was rolled back is not seen. */
+  /**
+   * MySQL does not expose the status of a transaction, so this polls for a row that it inserted. A rollback cannot be
+   * detected.
+   */
   async look(queries: CallerQueries, { number }: { readonly number: number }): Promise<CommitCheck> {
     const mark = await queries.mark;
-    // A job that was only held or replaced is seen before the commit too.
+    // The mark is preferred, because a job that was only locked or replaced is already visible before the commit.
     const stored = mark === undefined ? sql`hf.job where number = ${number}` : sql`hf.job_change where id = ${mark}`;
     return async () => {
       const rows = await this.#database.ask(sql`select 1 from ${stored}`);

@@ -6,47 +6,53 @@ import { NEW_CHANGE, type Work } from '../sql/step-context.js';
 import { boundValues, plainRow } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 
-/** What stands at a question mark. */
+/** A value for a `?` placeholder. */
 export type MysqlValue = string | number | Buffer | null;
 
 /**
- * A transaction of the caller's, in which the store runs statements of its own. It must be on the server of the store, whose tables are named
- * with their schema. One of the functions below makes it from what your library gives you.
+ * An application's transaction in which the store can run statements. It must be on the store's server; table names are
+ * qualified with their database. Create one with `mysqlTransaction` or the adapter for your library.
  */
 export interface MysqlTransaction {
-  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
+  /** Your library's transaction object, which identifies calls in the same transaction. Default: this object. */
   readonly source?: object;
-  /** Runs SQL with a question mark for each value. @returns its rows; for an insert an object with its `insertId`, if the library tells it */
+  /**
+   * Runs SQL with `?` placeholders.
+   * @returns the rows, or for an insert an object with `insertId` if the library provides it
+   */
   run(text: string, values: readonly MysqlValue[]): Promise<unknown>;
 }
 
-/** What a library passes on of the answer to an insert. */
+/** The result of an insert, as far as the library passes it on. */
 type Inserted = { readonly insertId?: unknown; readonly serverStatus?: number } | null | undefined;
 
-/** A bit of `serverStatus`. */
+/** A flag in `serverStatus`. */
 const IN_TRANSACTION = 1;
-/** The error of the server by which `unlessUndone` fails a statement. */
+/** The server error that `unlessRolledBack` provokes. */
 const SUBQUERY_OF_TWO_ROWS = 1242;
-const UNDONE = 'The transaction was rolled back while this call was under way. Nothing of the call is stored.';
+const UNDONE = 'The transaction was rolled back while this call was running. Nothing was stored.';
 
-/** Sources that tell no `insertId`. A mark is of no use there, and would come between an insert of another call and its question for the number. */
+/**
+ * Sources that report no `insertId`. A mark is useless there, and inserting one could change `last_insert_id()` under
+ * another call.
+ */
 const unnumbered = new WeakSet<object>();
 
-/** For one call of the store. */
+/** Runs one store call in the application's transaction. */
 export class CallerQueries implements Queries {
-  /** See `Work.mark`. It is sent before the call waits for anything, so that it is ahead of a rollback. */
+  /** See `StepContext.mark`. It is inserted before the call awaits anything, so that it is ahead of any rollback. */
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
   readonly #work: Work;
 
-  /** @param kept the connection that the store keeps, if it has one */
+  /** @param session the store's session connection, if it has one */
   constructor(transaction: MysqlTransaction, schema: Schema, work: Omit<Work, 'rows'>, kept: Work | undefined) {
     this.#transaction = transaction;
     this.#schema = schema;
     this.#work = { ...work, rows: (query) => this.#rows(query) };
     this.mark = this.#setMark(kept);
-    // The first step tells of it, which may be much later.
+    // Avoids an unhandled rejection. The first step reports the error.
     this.mark.catch(() => {});
   }
 
@@ -64,7 +70,7 @@ export class CallerQueries implements Queries {
     const mark = numberOf(answer);
     if (mark === undefined) unnumbered.add(source);
     else if (await isCommitted(mark, answer?.serverStatus, kept)) {
-      throw new InvalidArgumentError('transaction', 'not open', 'one that has begun and has not ended');
+      throw new InvalidArgumentError('transaction', 'not open', 'a transaction that has begun and not yet ended');
     }
     return mark;
   }
@@ -89,7 +95,7 @@ function numberOf(answer: Inserted): number | undefined {
   return Number(answer?.insertId) || undefined;
 }
 
-/** Where the library does not pass on the status, another connection is asked whether it sees the mark. */
+/** If the library hides the server status, the session connection checks whether the mark is already visible. */
 async function isCommitted(mark: number, status: number | undefined, kept: Work | undefined): Promise<boolean> {
   if (status !== undefined) return (status & IN_TRANSACTION) === 0;
   return kept !== undefined && (await kept.rows(sql`select id from hf.job_change where id = ${mark}`)).length > 0;

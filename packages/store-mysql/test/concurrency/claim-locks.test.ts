@@ -13,7 +13,7 @@ const MANY = { timeout: 60_000 };
 
 const database = await findTestDatabase();
 
-/** A claim in a transaction that stays open. */
+/** Runs a claim and leaves its transaction open. */
 async function openClaim(
   connection: mysql.Connection,
   schema: string,
@@ -33,13 +33,13 @@ async function openClaim(
   return claim.run({ now: SERVER_NOW, random, rows }, [[queueId], names, LIMIT, 60_000, 'worker']);
 }
 
-it.concurrent('claims that meet take the next jobs each, and nobody waits for another', MANY, async (context) => {
+it.concurrent('concurrent claims take consecutive jobs without blocking each other', MANY, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url, { sweepMs: 60_000 });
   const connections = await Promise.all([0, 1, 2].map(() => mysql.createConnection({ uri: rig.url })));
   try {
     const store = await rig.open();
-    // The statistics of the server know of hardly any job.
+    // Collect statistics while the tables are almost empty.
     await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
     await rig.query(`analyze table ${rig.schema}.ready, ${rig.schema}.job, ${rig.schema}.lease`);
     await store.enqueue(
@@ -53,7 +53,7 @@ it.concurrent('claims that meet take the next jobs each, and nobody waits for an
       expect(jobs).toHaveLength(LIMIT);
       claimed.push(...jobs.map(({ number }) => number));
     }
-    // What nobody holds can be had by the next one, at once.
+    // Every unclaimed job is unlocked.
     const free = await rig.query<{ number: number }>(`select number from ${rig.schema}.ready for update skip locked`);
     expect(free).toHaveLength(JOBS + 1 - 3 * LIMIT);
     expect(new Set(claimed).size).toBe(3 * LIMIT);

@@ -4,7 +4,7 @@ import { rigTests } from '../harness/test-database.js';
 
 const it = rigTests({ session: false, retention: { completed: { count: 2 } } });
 
-it('two processes that sweep at once keep as many jobs as one would', async (rig) => {
+it('concurrent sweeps retain as many jobs as a single one', async (rig) => {
   let overtaken = 0;
   const pool = overheardPool(rig.url, async (text) => {
     if (/select number from \S+ended /.test(text) && overtaken++ === 0) await (await rig.open()).sweepNow();
@@ -18,7 +18,7 @@ it('two processes that sweep at once keep as many jobs as one would', async (rig
   expect((await store.browse({}, { limit: 4 })).rows.map(({ name }) => name)).toEqual(['d', 'c']);
 });
 
-it('a job that is removed leaves the window that a later job of its key has just got', async (rig) => {
+it('removing a job keeps the dedupe window that a later job has just taken over', async (rig) => {
   const dedupe = { key: 'report', forMs: 60_000, onConflict: 'runOnceMore' } as const;
   const job = { queue: 'mail', name: 'send', payload: '{}', dedupe };
   const other = await rig.open();

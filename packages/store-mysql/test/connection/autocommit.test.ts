@@ -12,14 +12,14 @@ function poolOfOne(uri: string) {
   return pool;
 }
 
-it('a pool without autocommit is refused', async (rig) => {
+it('rejects a pool without autocommit', async (rig) => {
   await rig.open();
   const pool = poolOfOne(rig.url);
   await pool.query('set autocommit = 0');
-  await expect(rig.open({ pool })).rejects.toThrow(/given pool have autocommit off/);
+  await expect(rig.open({ pool })).rejects.toThrow(/provided pool has autocommit off/);
 });
 
-it('a connection that was given back without autocommit puts no job into a queue that is never committed', async (rig) => {
+it('does not enqueue into an uncommitted queue on a connection that was returned with autocommit off', async (rig) => {
   const pool = poolOfOne(rig.url);
   const store = await rig.open({ pool });
   await store.sweepNow();

@@ -8,24 +8,24 @@ import { type MysqlRig, rigTests } from '../harness/test-database.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
-describe('a database that cannot be used', () => {
-  it('is not asked for until the store is opened, which says that no URL is there', async () => {
+describe('an unusable database', () => {
+  it('reports a missing URL only when the store is opened', async () => {
     const source = mysqlStore({ connectionString: process.env.HOLDFAST_TEST_NOT_SET });
     expect(source.location).toBe('a MySQL database');
     await expect(source.open()).rejects.toThrow(/connectionString is undefined.*Is the environment variable set\?/);
   });
 
-  it('is refused in time, and named, where nobody answers', async () => {
+  it('names an unreachable server in the error, without the password', async () => {
     const opened = openMysqlStore({ connectionString: 'mysql://nobody:secret@127.0.0.1:1/none' });
     await expect(opened).rejects.toThrow(StoreOpenError);
     await expect(opened).rejects.toThrow(/127\.0\.0\.1:1\/none.*ECONNREFUSED/);
     await expect(opened).rejects.not.toThrow(/secret/);
   });
 
-  it('is refused where the address is none', async () => {
+  it('rejects invalid connection options without revealing the password', async () => {
     await expect(openMysqlStore({ connectionString: 'nowhere' })).rejects.toThrow(/mysql:\/\//);
     const opened = openMysqlStore({ connectionString: 'mysql://app:se#cret/s@db/app' });
-    await expect(opened).rejects.toThrow(/In a password # is written as %23/);
+    await expect(opened).rejects.toThrow(/In the password, write # as %23/);
     await expect(opened).rejects.not.toThrow(/cret/);
     await expect(openMysqlStore({})).rejects.toThrow(/exactly one/);
     const schema = 'a`b';
@@ -57,7 +57,7 @@ exerciseConnection<MysqlTransaction, MysqlRig>(overRig, {
   },
 });
 
-overRig('a pool of the caller is used as it is set up, and left open', async (rig) => {
+overRig("works with a provided pool's settings, and leaves the pool open", async (rig) => {
   const pool = mysql.createPool({
     uri: rig.url,
     connectionLimit: 3,
@@ -85,7 +85,7 @@ overRig('a pool of the caller is used as it is set up, and left open', async (ri
   }
 });
 
-overRig('a pool of the caller whose only connection would be kept is refused', async (rig) => {
+overRig('rejects a provided pool of one connection unless session is false', async (rig) => {
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
   try {
     await expect(rig.open({ pool })).rejects.toThrow(/connectionLimit of the given pool is 1, .*session: false/);
@@ -97,7 +97,7 @@ overRig('a pool of the caller whose only connection would be kept is refused', a
   }
 });
 
-overRig('a connection that has become read-only is replaced', async (rig) => {
+overRig('replaces a connection that has become read-only', async (rig) => {
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
   try {
     const store = await rig.open({ pool, session: false });
@@ -111,7 +111,7 @@ overRig('a connection that has become read-only is replaced', async (rig) => {
   }
 });
 
-rigTests()('a call gives up on a given pool that is used up, and gives back what comes too late', async (rig) => {
+rigTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
   await (await rig.open()).close();
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
   const store = await rig.open({ pool, session: false, callTimeoutMs: 1000 });

@@ -9,7 +9,7 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const overRig = rigTests();
 
 for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetNumber=8']) {
-  overRig(`a URL that is shared with the application changes nothing of a job: ${options}`, async (rig) => {
+  overRig(`is not affected by ${options} in a URL shared with the application`, async (rig) => {
     const url = new URL(rig.url);
     url.search += `&${options}`;
     const store = await rig.open({ connectionString: url.href });
@@ -20,7 +20,7 @@ for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetN
 }
 
 for (const charset of ['utf8', 'latin1']) {
-  overRig(`a pool and a transaction in ${charset}, which would garble texts, are refused`, async (rig) => {
+  overRig(`rejects a pool and a transaction that use the charset ${charset}`, async (rig) => {
     const pool = mysql.createPool({ uri: rig.url, charset });
     try {
       const store = await rig.open();

@@ -18,7 +18,7 @@ function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
   });
 }
 
-/** Does something as a user who may do nothing but connect. */
+/** Runs a test as a user without any privileges. */
 async function asUser(rig: MysqlRig, test: (user: string, connectionString: string) => Promise<void>): Promise<void> {
   const name = `hf_${Math.random().toString(36).slice(2, 12)}`;
   const user = `'${name}'@'%'`;
@@ -44,7 +44,7 @@ async function expectWorking(rig: MysqlRig, connectionString: string): Promise<v
   await store.close();
 }
 
-overRig('a user who may make nothing opens a store that somebody else has made', async (rig) => {
+overRig('a user without CREATE opens an existing store', async (rig) => {
   await asUser(rig, async (user, url) => {
     await (await rig.open()).close();
     await rig.query(`grant select, insert, update, delete on ${rig.schema}.* to ${user}`);
@@ -52,7 +52,7 @@ overRig('a user who may make nothing opens a store that somebody else has made',
   });
 });
 
-overRig('a user is told which rights are needed, and how they are given', async (rig) => {
+overRig('names the missing privileges and the GRANT that adds them', async (rig) => {
   await asUser(rig, async (user, url) => {
     const { schema } = rig;
     const grant = (rights: string) => `GRANT ${rights} ON \`${schema}\`.* TO ${user}`;
@@ -70,7 +70,7 @@ overRig('a user is told which rights are needed, and how they are given', async 
   });
 });
 
-overRig("a user with rights only on the URL's database needs no option", async (rig) => {
+overRig("a user with privileges only on the URL's database needs no schema option", async (rig) => {
   await asUser(rig, async (user, url) => {
     await rig.query(`create database ${rig.schema}`);
     await rig.query(`grant all on ${rig.schema}.* to ${user}`);

@@ -21,7 +21,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('a call that the server does not answer fails in its time, also where there is something to undo', async () => {
+it('a transaction on an unresponsive server times out without sending a rollback', async () => {
   const server = new SilentServer();
   const problems: unknown[] = [];
   const reached = (problem: unknown) => problems.push(problem);
@@ -35,10 +35,10 @@ it('a call that the server does not answer fails in its time, also where there i
   await failed;
   expect(server.asked).not.toContain('rollback');
   expect(server.closed).toBe(1);
-  expect(String(problems)).toContain('no answer came within 500 ms');
+  expect(String(problems)).toContain('timed out after 500 ms');
 });
 
-it('a call is made on another connection than one that died while nobody used it', async () => {
+it('replaces a connection that died while idle', async () => {
   const server = new SilentServer();
   const database = new Database({ ...COMMON, pool: server, isOwnPool: true, reached: () => {} });
   await database.run('time', []);
@@ -53,7 +53,7 @@ it('a call is made on another connection than one that died while nobody used it
   expect(server.asked.filter((sql) => sql === 'select 1')).toHaveLength(1);
 });
 
-it('a connection that is kept is given up when it answers nothing, and nobody who has asked is left waiting', async () => {
+it('an unresponsive session connection is reported lost, and all its queries are rejected', async () => {
   const server = new SilentServer();
   const lost = vi.fn();
   const connection = await new MysqlLink({ ...COMMON, pool: server }).connect(1, { lost, heard: () => {} });
@@ -65,20 +65,17 @@ it('a connection that is kept is given up when it answers nothing, and nobody wh
   expect(lost).toHaveBeenCalled();
 });
 
-it.each([0, null] as const)(
-  'a connection that does not get the lock of its process (%s) is none: others would take the process for ended',
-  async (lock) => {
-    const server = new SilentServer();
-    server.lock = lock;
-    const listener = { lost: vi.fn(), heard: () => {} };
-    const link = new MysqlLink({ ...COMMON, pool: server });
-    await expect(link.connect(1, listener)).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
-    expect(server.asked.filter((sql) => sql.includes('process'))).toEqual([]);
-    expect([server.closed, link.work]).toEqual([1, undefined]);
-  },
-);
+it.each([0, null] as const)('a session connection fails if get_lock returns %s for the process lock', async (lock) => {
+  const server = new SilentServer();
+  server.lock = lock;
+  const listener = { lost: vi.fn(), heard: () => {} };
+  const link = new MysqlLink({ ...COMMON, pool: server });
+  await expect(link.connect(1, listener)).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+  expect(server.asked.filter((sql) => sql.includes('process'))).toEqual([]);
+  expect([server.closed, link.work]).toEqual([1, undefined]);
+});
 
-it('a connection that is kept fails its ping once the server is read-only', async () => {
+it('a session connection fails its ping once the server is read-only', async () => {
   const server = new SilentServer();
   const connection = await new MysqlLink({ ...COMMON, pool: server }).connect(1, { lost: () => {}, heard: () => {} });
   await connection.ping();

@@ -2,7 +2,7 @@ import mysql from 'mysql2/promise';
 import { onTestFinished } from 'vitest';
 import type { MysqlPool } from '../../src/connection/pool.js';
 
-/** A pool for one test, which does something before each statement is sent. */
+/** A pool for one test that calls `before` ahead of each statement. */
 export function overheardPool(uri: string, before: (text: string) => unknown): MysqlPool {
   const shared = mysql.createPool({ uri });
   onTestFinished(() => shared.end());

@@ -10,7 +10,6 @@ import { promisify } from 'node:util';
 import { freePort } from '@holdfast/store-tests';
 import mysql from 'mysql2/promise';
 
-/** The reason of a skip. */
 export const NO_SERVER = 'no mariadbd and mariadb-install-db in PATH or /usr/sbin';
 
 /** A MariaDB server that belongs to one test file, which can restart it with other settings. */
@@ -52,7 +51,7 @@ export class OwnServer {
     }
   }
 
-  /** As root, through the socket. */
+  /** Runs SQL as root, through the socket. */
   async query<Row>(text: string): Promise<Row[]> {
     const connection = await mysql.createConnection({
       socketPath: this.#socket,

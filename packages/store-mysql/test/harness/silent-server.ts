@@ -1,17 +1,20 @@
 import type { MysqlPool, MysqlPoolConnection } from '../../src/connection/pool.js';
 
-/** Answers questions for locks with `lock` and every other one with nothing, until it falls silent: then what was asked is never answered, as on a network that swallows everything. */
+/**
+ * A fake server that returns `lock` for lock queries and no rows for others. While `isSilent` is set it never responds,
+ * like a network that drops packets.
+ */
 export class SilentServer implements MysqlPool {
   isSilent = false;
   readOnly: 0 | 1 = 0;
-  /** What `get_lock` answers: 1 where it was taken, 0 where somebody else holds it. */
+  /** The result of `get_lock`: 1 if granted, 0 if another connection holds it. */
   lock: 0 | 1 | null = 1;
   readonly asked: string[] = [];
-  /** Connections that were closed. */
+  /** The number of closed connections. */
   closed = 0;
   #kept = {};
 
-  /** A wrapper of the connection that is kept, as `mysql2/promise` gives them. */
+  /** Returns a new wrapper of the same connection, as `mysql2/promise` does. */
   async getConnection(): Promise<MysqlPoolConnection> {
     return {
       connection: this.#kept,

@@ -20,21 +20,20 @@ const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_MYSQL_URL';
 const LOCAL = 'mysql://root@127.0.0.1:3306/';
 
-/** The server that is tested against: the one that the environment names, else a local one that answers. */
+/** The server under test: the one named in the environment, or else a local one. */
 export interface TestDatabase extends Server {
   readonly url: string;
 }
 
-/** What is missing, where there is none: the reason of a skip. */
-export const NO_DATABASE = `no MySQL or MariaDB answers at ${LOCAL}, and ${URL_NAME} names no other one`;
+export const NO_DATABASE = `no MySQL or MariaDB server at ${LOCAL}, and ${URL_NAME} is not set`;
 
-/** The other kind, on which nothing was tried in this run. */
+/** The skip reason for the kind of server that this run does not cover. */
 export function untried({ kind, version }: TestDatabase): string {
   const other = kind === 'MySQL' ? 'MariaDB' : 'MySQL';
-  return `${other}: this run is on ${kind} ${version}; ${URL_NAME} can name a server of ${other}`;
+  return `this run uses ${kind} ${version}; set ${URL_NAME} to test ${other}`;
 }
 
-/** @throws Error where the environment names a server that does not answer */
+/** @throws Error if the environment names an unreachable server */
 export async function findTestDatabase(): Promise<TestDatabase | undefined> {
   const url = process.env[URL_NAME] ?? LOCAL;
   try {
@@ -47,7 +46,7 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
     }
   } catch (error) {
     if (process.env[URL_NAME] !== undefined)
-      throw new Error(`${URL_NAME} names a server that does not answer.`, { cause: error });
+      throw new Error(`The server in ${URL_NAME} is unreachable.`, { cause: error });
     return undefined;
   }
 }
@@ -55,14 +54,14 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
 /** Whether the tables have a database of their own, or a prefix. */
 type Layout = 'dedicated' | 'shared';
 
-/** Databases that tests have left empty for those behind them: to make one takes the server longer than most tests. */
+/** Reuses emptied databases, because creating one takes longer than most tests. */
 export class RigPool {
   readonly #url: string | undefined;
   readonly #options: Partial<MysqlStoreOptions>;
   readonly #layout: Layout;
   readonly #free: MysqlRig[] = [];
 
-  /** @param database none where nothing will be asked for */
+  /** @param database `undefined` if the tests are skipped */
   constructor(
     database: TestDatabase | undefined,
     options: Partial<MysqlStoreOptions> = {},
@@ -96,7 +95,7 @@ export class RigPool {
   }
 }
 
-/** Registers tests that run one after the other, each in a database that was left empty. */
+/** Returns a function that registers sequential tests, each with an empty database. */
 export function rigTests(options: Partial<MysqlStoreOptions> = {}) {
   let rigs: RigPool | undefined;
   afterAll(() => rigs?.close());
@@ -111,14 +110,14 @@ export function rigTests(options: Partial<MysqlStoreOptions> = {}) {
 
 let schemas = 0;
 
-/** A database of its own on the server, opened again and again. */
+/** A test database in which stores can be opened and reopened. */
 export class MysqlRig implements TrialRig<MysqlTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<MysqlStoreOptions>;
   readonly #tables: Schema;
   #stores: MysqlStore[] = [];
-  /** Connections of transactions; a test that failed may have left one open. */
+  /** The connections of transactions, which a failed test may have left open. */
   #begun: mysql.Connection[] = [];
 
   constructor(url: string, options: Partial<MysqlStoreOptions> = {}, layout: Layout = 'dedicated') {
@@ -127,7 +126,7 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
     this.#options = options;
   }
 
-  /** One more process, as it were, that opens the store. */
+  /** Opens another store, as a separate process would. */
   async open(options: Partial<MysqlStoreOptions> = {}, surroundings?: Surroundings): Promise<MysqlStore> {
     if (this.#tables.prefix !== '') await this.#beginSharedStore();
     const own = this.#options.pool === undefined && options.pool === undefined ? { connectionString: this.url } : {};
@@ -146,7 +145,7 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
       .length;
   }
 
-  /** In the level of isolation that is usual with this server. */
+  /** Begins a transaction at the server's default isolation level. */
   async begin(): Promise<OpenTransaction<MysqlTransaction>> {
     const connection = await mysql.createConnection({ uri: this.url });
     this.#begun.push(connection);
@@ -158,7 +157,9 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
     return { transaction: mysqlTransaction(connection), commit: () => end('commit'), rollback: () => end('rollback') };
   }
 
-  /** Ends all that are open. Killed: the server notices by itself that nobody is there any more. */
+  /**
+   * Closes or kills all open stores, and opens a new one. After a kill, it waits for the server to release the locks.
+   */
   async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
     for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
     this.#stores = [];
@@ -166,7 +167,7 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
     return this.open();
   }
 
-  /** Closes what is open, and makes the schema as new: quicker than to drop it and make another. */
+  /** Closes all stores and empties the tables, which is faster than recreating them. */
   async empty(): Promise<void> {
     await this.#endAll();
     await this.connected(async (ask) => {
@@ -191,7 +192,7 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
     return this.connected((ask) => ask<Row>(text, values));
   }
 
-  /** Asks on one connection of its own. */
+  /** Runs `work` on a new connection. */
   async connected<Answer>(
     work: (ask: <Row>(text: string, values?: readonly (string | number)[]) => Promise<Row[]>) => Promise<Answer>,
   ): Promise<Answer> {
@@ -206,7 +207,7 @@ export class MysqlRig implements TrialRig<MysqlTransaction> {
     }
   }
 
-  /** A store that is opened with the name of this database then finds the prefix. */
+  /** Creates the prefixed migration table, so that the store chooses the shared layout. */
   #beginSharedStore(): Promise<void> {
     return this.connected(async (ask) => {
       await ask(`create database if not exists ${this.schema}`);

@@ -1,7 +1,7 @@
 import type { ProofRig } from '@holdfast/store-tests';
 import type { MysqlRig } from '../harness/test-database.js';
 
-/** The workers run what is built, and their connections are in the database of the schema. */
+/** The workers run the built package. Their connections are identified by their default database. */
 export function proofRig(rig: MysqlRig): ProofRig {
   const { schema } = rig;
   const url = new URL(rig.url);
@@ -19,7 +19,7 @@ export function proofRig(rig: MysqlRig): ProofRig {
       const connections = await rig.query<{ id: number }>(
         `select id from information_schema.processlist where db = '${schema}' order by rand() limit 2`,
       );
-      // One may have ended by itself meanwhile.
+      // The connection may have ended in the meantime.
       for (const { id } of connections) await rig.query(`kill ${id}`).catch(() => {});
     },
   };

@@ -4,7 +4,7 @@ import { movableMysqlStore } from '../../src/moving.js';
 import { NO_SERVER, OwnServer } from '../harness/private-server.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
-/** Needs quoting, and is no valid value of the option `schema`. */
+/** Needs quoting, and is not a valid value of the `schema` option. */
 const ODD = "My-app's.db";
 
 /** The default schema is the database `holdfast`, which tests must not touch on a shared server. */
@@ -14,7 +14,7 @@ let stores: MysqlStore[] = [];
 
 beforeAll(async () => {
   await server?.start();
-  // The rights that the official Docker images give to MYSQL_USER.
+  // The privileges that the official Docker images give to MYSQL_USER.
   await query(`create user app@localhost; grant all on shop.* to app@localhost;
     grant all on \`${ODD}\`.* to app@localhost`);
 });
@@ -64,7 +64,7 @@ it("keeps the jobs of a user with one database beside the application's tables",
   expect(await movable.storeId().finally(() => movable.close())).toBe(report.storeId);
 });
 
-it('keeps the stores of two applications apart, whatever their databases are called', async () => {
+it('keeps the stores of two applications apart, whatever their databases are named', async () => {
   await query(`create database \`${ODD}\``);
   const [shop, other] = [await open(url('app')), await open(url('app', ODD))];
   await other.enqueue([JOB]);
@@ -88,7 +88,7 @@ it('opens the holdfast database for a user who cannot create tables', async () =
   expect((await (await open(url('worker'))).storage()).location).toMatch(/schema holdfast$/);
 });
 
-it('creates one store when users with different rights start together', async () => {
+it('creates one store when users with different privileges start together', async () => {
   const results = await Promise.allSettled(['app', 'root', 'app', 'root'].map((user) => open(url(user))));
   for (const result of results) if (result.status === 'rejected') expect(String(result.reason)).toContain('GRANT');
   expect(new Set(await Promise.all(stores.map(idOf))).size).toBe(1);

@@ -6,7 +6,7 @@ import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-databas
 
 const database = await findTestDatabase();
 
-/** Does something with a rig of its own, and drops what it made. */
+/** Registers a test with its own database, which is dropped afterwards. */
 function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
   it.concurrent(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
@@ -19,14 +19,14 @@ function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
   });
 }
 
-overRig('a dry run tells what would run and changes nothing; a second run finds nothing to do', async (rig) => {
+overRig('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (rig) => {
   const where = { connectionString: rig.url, schema: rig.schema };
   const planned = await migrateMysqlStore({ ...where, dryRun: true });
   expect(planned).toContain(`create table if not exists \`${rig.schema}\`.job`);
   expect(planned).not.toMatch(/hf\.|%/);
   expect(await rig.query(`show databases like '${rig.schema}'`)).toEqual([]);
   await expect(rig.open({ migrate: false })).rejects.toThrow(
-    /lacks migrations \(1, 2\).*migrateMysqlStore.*or name the schema/,
+    /lacks migrations \(1, 2\).*migrateMysqlStore.*or check the schema/,
   );
   expect(await migrateMysqlStore(where)).toBe(planned);
   expect(await migrateMysqlStore(where)).toBe('');
@@ -35,7 +35,7 @@ overRig('a dry run tells what would run and changes nothing; a second run finds 
   expect((await store.storage()).recovery.kind).toBe('new');
 });
 
-overRig('what the dry run tells does the same when it is run by hand', async (rig) => {
+overRig('the SQL of a dry run works when it is run manually', async (rig) => {
   const where = { connectionString: rig.url, schema: rig.schema };
   const planned = await migrateMysqlStore({ ...where, dryRun: true });
   await rig.connected(async (ask) => {
@@ -44,7 +44,7 @@ overRig('what the dry run tells does the same when it is run by hand', async (ri
   expect(await migrateMysqlStore(where)).toBe('');
 });
 
-overRig('a migration that was cut off is done again, whatever it had done', async (rig) => {
+overRig('repeats an interrupted migration', async (rig) => {
   const where = { connectionString: rig.url, schema: rig.schema };
   const whole = await migrateMysqlStore(where);
   const { storeId } = await (await rig.open()).storage();
@@ -56,20 +56,20 @@ overRig('a migration that was cut off is done again, whatever it had done', asyn
   expect(await rig.query(`select count(*) as slots from ${rig.schema}.name_lock`)).toEqual([{ slots: 4096 }]);
 });
 
-overRig('who opens at the same moment makes the schema once', async (rig) => {
+overRig('creates the schema once when several stores open concurrently', async (rig) => {
   const stores = await Promise.all([rig.open(), rig.open(), rig.open()]);
   expect(new Set(await Promise.all(stores.map(async (store) => (await store.storage()).storeId))).size).toBe(1);
   expect(await rig.query(`select version from ${rig.schema}.migration`)).toHaveLength(MIGRATIONS.length);
 });
 
-overRig('a schema of a later version is refused and left alone', async (rig) => {
+overRig('rejects a schema from a newer version', async (rig) => {
   await (await rig.open()).close();
   await rig.query(`insert into ${rig.schema}.migration (version, what, ran_at_ms) values (99, 'to come', 0)`);
   await expect(rig.open()).rejects.toThrow(StoreOpenError);
   await expect(rig.open()).rejects.toThrow(/version 99/);
 });
 
-overRig('tables of somebody else are refused, and left as they are', async (rig) => {
+overRig("rejects foreign tables with the store's names, and leaves them unchanged", async (rig) => {
   const { schema } = rig;
   const where = { connectionString: rig.url, schema };
   const tables = async () =>
@@ -89,13 +89,13 @@ overRig('tables of somebody else are refused, and left as they are', async (rig)
     ]) {
       await expect(open()).rejects.toThrow(StoreOpenError);
       await expect(open()).rejects.toThrow(
-        `its schema ${schema} has something of somebody else's by the names that the store uses: ${names}.`,
+        `schema ${schema} already contains objects with names that the store needs: ${names}.`,
       );
     }
     expect(await tables()).toEqual(before);
     await rig.query(`drop database ${schema}`);
   }
-  // What is called otherwise does no harm.
+  // Tables with other names are not a conflict.
   await rig.query(`create database ${schema}`);
   await rig.query(`create table ${schema}.orders (id int)`);
   await rig.open();

@@ -3,7 +3,7 @@ import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-databas
 
 const database = await findTestDatabase();
 
-/** The name is not ours alone, so only what was made here is used and dropped. @returns false where it is there already */
+/** Creates the database, or returns false if it exists: it may belong to someone else, and must not be dropped. */
 async function make(rig: MysqlRig, schema: string): Promise<boolean> {
   try {
     await rig.query(`create database \`${schema}\``);
@@ -17,7 +17,7 @@ async function make(rig: MysqlRig, schema: string): Promise<boolean> {
 it.for(['order', 'key'])('keeps jobs in a schema named %s', async (schema, context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url, { schema });
-  context.skip(!(await make(rig, schema)), `somebody else has a schema named ${schema}`);
+  context.skip(!(await make(rig, schema)), `a schema named ${schema} already exists`);
   context.onTestFinished(async () => {
     await rig.close();
     await rig.query(`drop database \`${schema}\``);

@@ -11,10 +11,10 @@ const it = rigTests();
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
 for (const [behind, ending] of [
-  ['no transaction', 'rollback'],
-  ['the next transaction', 'rollback and chain'],
+  ['in autocommit mode', 'rollback'],
+  ['in the next transaction', 'rollback and chain'],
 ] as const) {
-  it(`wherever a rollback cuts a call, the rest of it changes nothing in ${behind}`, async (rig) => {
+  it(`after a rollback at any point of a call, the remaining statements change nothing ${behind}`, async (rig) => {
     const store = await rig.open();
     await store.sweepNow();
     await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
@@ -49,7 +49,7 @@ for (const [behind, ending] of [
   });
 }
 
-it('the server reserves all numbers of a guarded insert at once, so that no other insert gets between them', async (rig) => {
+it('the server reserves consecutive numbers for a guarded insert', async (rig) => {
   const store = await rig.open();
   const { transaction, commit } = await rig.begin();
   // A server that did not know the count would reserve 1, 2 and 4 numbers, and leave two unused.
@@ -60,7 +60,7 @@ it('the server reserves all numbers of a guarded insert at once, so that no othe
   expect(await rig.query(span)).toEqual([{ steps: 5 }]);
 });
 
-it('a commit that cuts an enqueue does not leave its key taken for ever', async (rig) => {
+it('a commit in the middle of an enqueue does not block its dedupe key forever', async (rig) => {
   const store = await rig.open();
   const { run } = (await rig.begin()).transaction;
   const transaction: MysqlTransaction = {

@@ -7,7 +7,7 @@ const overRig = rigTests();
 
 exerciseHeldRows(overRig);
 
-overRig('retention passes over a job that somebody holds', async (rig) => {
+overRig('retention skips a locked job', async (rig) => {
   const store = await rig.open();
   await store.sweepNow();
   await store.enqueue(['held', 'free'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
@@ -18,21 +18,29 @@ overRig('retention passes over a job that somebody holds', async (rig) => {
   expect(await rig.query(`select name from ${rig.schema}.job`)).toEqual([{ name: 'held' }]);
 });
 
-rigTests({ pollMs: 60_000, pollMsMin: 60_000 })('a commit wakes who waits for a job that it has held', async (rig) => {
-  let looks = 0;
-  const pool = overheardPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
-  const store = await rig.open({ pool });
-  const job = { queue: 'mail', name: 'send', payload: '{}', dedupe: { key: 'k', onConflict: 'runOnceMore' } } as const;
-  await store.enqueue([job]);
-  const { transaction, commit } = await rig.begin();
-  await store.enqueue([job], { transaction });
-  const waiting = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 25_000 });
-  await vi.waitUntil(() => looks > 1, 5000);
-  await commit();
-  expect(await waiting).toHaveLength(1);
-});
+rigTests({ pollMs: 60_000, pollMsMin: 60_000 })(
+  'a commit wakes a claim that waits for a job which the transaction locked',
+  async (rig) => {
+    let looks = 0;
+    const pool = overheardPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
+    const store = await rig.open({ pool });
+    const job = {
+      queue: 'mail',
+      name: 'send',
+      payload: '{}',
+      dedupe: { key: 'k', onConflict: 'runOnceMore' },
+    } as const;
+    await store.enqueue([job]);
+    const { transaction, commit } = await rig.begin();
+    await store.enqueue([job], { transaction });
+    const waiting = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 25_000 });
+    await vi.waitUntil(() => looks > 1, 5000);
+    await commit();
+    expect(await waiting).toHaveLength(1);
+  },
+);
 
-overRig('an extension does not take a slow sweep for an ack', async (rig) => {
+overRig('an extension does not mistake a slow sweep for an ack', async (rig) => {
   const seen = { looks: 0, isOverdue: false, isEnding: false, isAnswered: false };
   const pool = overheardPool(rig.url, async (text) => {
     if (seen.isEnding && text.includes('read uncommitted')) seen.looks++;
@@ -54,7 +62,7 @@ overRig('an extension does not take a slow sweep for an ack', async (rig) => {
   expect(answers).toEqual(['stale']);
 });
 
-overRig('an extension does not take a slow note for an ack that was undone', async (rig) => {
+overRig('an extension does not mistake a slow note for a rolled-back ack', async (rig) => {
   const seen = { looks: 0, isNoting: false, isAnswered: false };
   const pool = overheardPool(rig.url, async (text) => {
     if (seen.isNoting && text.includes('read uncommitted')) seen.looks++;
@@ -74,13 +82,13 @@ overRig('an extension does not take a slow note for an ack that was undone', asy
   expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
 });
 
-overRig('an ack that a savepoint has undone holds up an extension for less long than its leases last', async (rig) => {
+overRig('an ack rolled back to a savepoint blocks an extension for less than the lease duration', async (rig) => {
   const store = await rig.open();
   await store.sweepNow();
   await store.enqueue(['undone', 'other'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
   const leases = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
   const { transaction } = await rig.begin();
-  // A rollback of all that a transaction has done frees its locks.
+  // Write something first, because rolling back all of a transaction's work would release its locks.
   await store.enqueue([{ queue: 'mail', name: 'before', payload: '{}' }], { transaction });
   await transaction.run('savepoint nested', []);
   await store.ack(leases.slice(0, 1), { transaction });

@@ -33,7 +33,7 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
 const database = await findTestDatabase();
 
-// So seldom that only the commit can have woken anybody.
+// Polling is so slow that only a commit can wake a claim.
 const overRig = rigTests({ pollMs: 60_000, pollMsMin: 60_000 });
 
 function plain(level: string): Library<MysqlTransaction> {
@@ -90,14 +90,14 @@ const libraries: Record<string, Library<MysqlTransaction>> = {
   },
   async mikroorm(clientUrl) {
     const nothing = new EntitySchema({ name: 'Nothing', properties: { id: { type: 'number', primary: true } } });
-    // It asks for the name of a database, and the server has this one.
+    // MikroORM requires a database name, and this one always exists.
     const orm = await MikroORM.init({ clientUrl, dbName: 'mysql', entities: [nothing] });
     return {
-      // Its own transaction is one of Kysely.
+      // MikroORM's transaction context is a Kysely transaction.
       run: (work) =>
         orm.em.fork().transactional(async (manager) => {
           const transaction = manager.getTransactionContext<Transaction<unknown>>();
-          if (transaction === undefined) throw new Error('A transaction is open.');
+          if (transaction === undefined) throw new Error('Expected an open transaction.');
           await work(kyselyTransaction(transaction, CompiledQuery));
         }),
       end: () => orm.close(),
@@ -105,7 +105,6 @@ const libraries: Record<string, Library<MysqlTransaction>> = {
   },
 };
 
-/** As an application writes it. */
 const PRISMA_APPLICATION = `
 import { type MysqlTransaction, prismaTransaction } from '@holdfast/store-mysql';
 import { PrismaMariaDb } from '@prisma/adapter-mariadb';
@@ -127,12 +126,12 @@ if (NO_PRISMA === undefined) {
     store: { name: '@holdfast/store-mysql', folder: fileURLToPath(new URL('..', import.meta.url)) },
     source: PRISMA_APPLICATION,
   });
-} else it('prisma: what is rolled back was never there, and a commit wakes who waits', ({ skip }) => skip(NO_PRISMA));
+} else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
 exerciseTransactions(overRig, { libraries, adapter: 'mysqlTransaction', hears: 'producer' });
 
 for (const [name, library] of Object.entries(libraries)) {
-  overRig(`${name}: a job never takes the number of a row that the application inserts meanwhile`, async (rig) => {
+  overRig(`${name}: a job never gets the id of a row that the application inserts concurrently`, async (rig) => {
     const store = await rig.open();
     const { run, end } = await library(rig.url);
     const orders = `${rig.schema}.orders`;
@@ -154,7 +153,7 @@ for (const [name, library] of Object.entries(libraries)) {
 }
 
 for (const [name, library] of Object.entries(libraries)) {
-  overRig(`${name}: a rollback that does not wait for its enqueues leaves no job`, async (rig) => {
+  overRig(`${name}: a rollback during pending enqueues leaves no job`, async (rig) => {
     const store = await rig.open();
     const { run, end } = await library(rig.url);
     const calls: Promise<unknown>[] = [];
@@ -177,8 +176,7 @@ for (const [name, library] of Object.entries(libraries)) {
   });
 }
 
-/** A transaction that sees what was there when it began, whatever is committed meanwhile. */
-overRig('in a transaction that sees the past, keys and requests are those of now', async (rig) => {
+overRig('a REPEATABLE READ transaction sees the latest dedupe keys and requests', async (rig) => {
   const connection = await mysql.createConnection({ uri: rig.url });
   const transaction = mysqlTransaction(connection);
   const keyed = (key: string, more = {}) => ({ ...JOB, dedupe: { key, ...more } });
@@ -187,7 +185,7 @@ overRig('in a transaction that sees the past, keys and requests are those of now
     await store.enqueue([keyed('done'), keyed('windowed', { forMs: 60_000 }), keyed('waiting'), keyed('acked')]);
     await connection.query('set session transaction isolation level repeatable read');
     await connection.query('start transaction with consistent snapshot');
-    // Now others go on: two jobs are done, one has begun, a key and a request are new.
+    // After the snapshot, two jobs complete, two stay leased, and a key and a request are added.
     const jobs = await store.claim({ ...CLAIM, limit: 4 });
     const refs = jobs.map(({ id, token }) => ({ id, token }));
     await store.ack(refs.slice(0, 2));
@@ -203,7 +201,7 @@ overRig('in a transaction that sees the past, keys and requests are those of now
     expect(await of(keyed('waiting', { onConflict: 'runOnceMore' }))).toEqual(['created ready']);
     expect(await of(keyed('new'))).toEqual(['duplicate ready']);
     expect(await store.enqueue([JOB], { transaction, requestId: 'request' })).toEqual(request);
-    // What the transaction itself has done counts, though nobody else sees it yet.
+    // The transaction's own uncommitted changes count too.
     expect(await of({ ...keyed('own'), delayMs: 60_000 } as ReturnType<typeof keyed>)).toEqual(['created scheduled']);
     expect(await of(keyed('own', { onConflict: 'replace' }))).toEqual(['replaced ready']);
     expect(await of(keyed('own'))).toEqual(['duplicate ready']);
@@ -219,8 +217,8 @@ overRig('in a transaction that sees the past, keys and requests are those of now
   }
 });
 
-/** The tables are so small that the server would rather read all of them. */
-overRig('a transaction that is open holds up nobody who does not need its jobs', async (rig) => {
+/** The tables are small enough that the server would prefer a full scan. */
+overRig('an open transaction does not block calls on other jobs', async (rig) => {
   const store = await rig.open();
   const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000 } });
   await store.enqueue([keyed('own'), keyed('other'), JOB, JOB]);
@@ -242,9 +240,9 @@ overRig('a transaction that is open holds up nobody who does not need its jobs',
   ]);
 });
 
-overRig('two transactions that take one key wait for each other, and for no other', async (rig) => {
+overRig('transactions block each other only on the same dedupe key', async (rig) => {
   const [one, other] = await Promise.all([0, 1].map(() => mysql.createConnection({ uri: rig.url })));
-  if (one === undefined || other === undefined) throw new Error('There are two connections.');
+  if (one === undefined || other === undefined) throw new Error('Expected two connections.');
   try {
     const store = await rig.open();
     await store.enqueue([JOB]);
@@ -261,13 +259,13 @@ overRig('two transactions that take one key wait for each other, and for no othe
   }
 });
 
-it('a pool that is used up by transactions does not stand still', async (context) => {
+it('does not deadlock when transactions exhaust the pool', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url);
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 2 });
   try {
     const store = await rig.open({ pool });
-    // The other one of the two is the one that the store keeps.
+    // The store's session holds the pool's other connection.
     const connection = await pool.getConnection();
     await connection.beginTransaction();
     const transaction = mysqlTransaction(connection);
@@ -283,7 +281,7 @@ it('a pool that is used up by transactions does not stand still', async (context
   }
 });
 
-it('refuses the pool, which would store jobs outside of every transaction', async () => {
+it('rejects a pool in place of a connection', async () => {
   const pool = mysql.createPool({ uri: 'mysql://nobody@127.0.0.1:1/none' });
   expect(() => mysqlTransaction(pool)).toThrow(
     /^connection of mysqlTransaction is "the pool", but must be a connection/,
@@ -291,7 +289,7 @@ it('refuses the pool, which would store jobs outside of every transaction', asyn
   await pool.end();
 });
 
-it('without a kept connection a new queue is made in the transaction', async (context) => {
+it('without a session, creates a new queue inside the transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url, { session: false });
   const connection = await mysql.createConnection({ uri: rig.url });
@@ -299,7 +297,7 @@ it('without a kept connection a new queue is made in the transaction', async (co
     const store = await rig.open();
     const transaction = mysqlTransaction(connection);
     await connection.beginTransaction();
-    // The second call finds the queue that the first one has made.
+    // The second call finds the queue that the first one created.
     for (let call = 0; call < 2; call++) await store.enqueue([JOB], { transaction });
     await connection.rollback();
     expect(await store.queues()).toEqual([]);
@@ -315,7 +313,7 @@ it('without a kept connection a new queue is made in the transaction', async (co
   }
 });
 
-it('without a kept connection a transaction that sees the past stores nothing in a queue that is newer', async (context) => {
+it("without a session, rejects a queue that is newer than the transaction's snapshot", async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new MysqlRig(database.url, { session: false });
   const connection = await mysql.createConnection({ uri: rig.url });
@@ -337,7 +335,7 @@ it('without a kept connection a transaction that sees the past stores nothing in
   }
 });
 
-rigTests()('refuses a connection on which no transaction is open: each statement would stay by itself', async (rig) => {
+rigTests()('rejects a connection without an open transaction', async (rig) => {
   const store = await rig.open();
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const [other] = await store.claim({ ...CLAIM, queues: ['other'] });
@@ -367,14 +365,14 @@ rigTests()('refuses a connection on which no transaction is open: each statement
   }
 });
 
-overRig('a rollback in the middle of an enqueue leaves no lease that never ends', async (rig) => {
+overRig('a rollback in the middle of an enqueue leaves no permanent lease', async (rig) => {
   const store = await rig.open();
   await store.sweepNow();
   const { transaction } = await rig.begin();
   const undone: MysqlTransaction = {
     async run(text, values) {
       if (/insert into \S+ready /.test(text)) await transaction.run('rollback', []);
-      // Without an insertId the store cannot tell that the transaction has ended.
+      // Without an insertId the store cannot detect that the transaction has ended.
       const answer = await transaction.run(text, values);
       return Array.isArray(answer) ? answer : [];
     },

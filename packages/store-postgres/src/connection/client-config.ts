@@ -11,8 +11,8 @@ const PARAMETERS: TlsParameters = {
 };
 
 /**
- * @returns a function that gives the options of `pg`. It reads the certificate files on each call, so that a new
- * connection uses renewed ones.
+ * Returns a function that builds the `pg` options. It reads the certificate files on each call, so that new connections
+ * use renewed certificates.
  * @throws InvalidArgumentError
  */
 export function clientConfig(options: SqlConnectionOptions<unknown>): () => pg.ClientConfig {

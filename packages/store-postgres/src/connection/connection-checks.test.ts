@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openPostgresStore } from '../open-postgres-store.js';
 import type { PostgresPoolClient } from './pool.js';
 
-it.each([true, false])('refuses a pool of pg.native, and asks it for nothing (session: %s)', async (session) => {
+it.each([true, false])('rejects a pg.native pool without querying it (session: %s)', async (session) => {
   const asked: string[] = [];
   const client: PostgresPoolClient = {
     query: async ({ text }) => {
@@ -17,6 +17,6 @@ it.each([true, false])('refuses a pool of pg.native, and asks it for nothing (se
   const pool = { connect: async () => ({ ...client, native: {} }), on: () => {} };
   const opened = openPostgresStore({ pool, session });
   await expect(opened).rejects.toBeInstanceOf(InvalidArgumentError);
-  await expect(opened).rejects.toThrow(/pool is "a pool of pg\.native", but must be a pool of pg itself/);
+  await expect(opened).rejects.toThrow(/a pg\.native pool/);
   expect(asked).toEqual([]);
 });

@@ -2,12 +2,13 @@ import { InvalidArgumentError, StoreOpenError } from '@holdfast/contract';
 import type { CheckedOptions } from '../options.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 
-/** So often it is looked whether a connection is shared. */
+/** How many times to test for a shared connection. */
 const LOOKS = 10;
 
 /**
- * Looks whether the connections are what the store needs, on two of them that are not set up for it yet.
- * @throws InvalidArgumentError for a pool of the caller's that cannot be used; StoreOpenError behind a pooler that shares connections, where one is to be kept
+ * Checks the pool and detects a transaction-mode pooler, using two connections without the store's settings.
+ * @throws InvalidArgumentError if the provided pool is unsuitable
+ * @throws StoreOpenError if `session` is true behind a transaction-mode pooler
  */
 export async function checkConnections(options: CheckedOptions): Promise<void> {
   if (options.isOwnPool && !options.session) return;
@@ -16,15 +17,15 @@ export async function checkConnections(options: CheckedOptions): Promise<void> {
   try {
     const first = await taken(pool, clients);
     if ('native' in first) {
-      const allowed = 'a pool of pg itself (new pg.Pool), which can send values in binary';
-      throw new InvalidArgumentError('pool', 'a pool of pg.native', allowed);
+      const allowed = 'a regular pool (new pg.Pool()), which supports binary parameters';
+      throw new InvalidArgumentError('pool', 'a pg.native pool', allowed);
     }
     if (!options.session) return;
     checkRoom(pool);
     if (await areShared(first, await taken(pool, clients), options.connectTimeoutMs))
       throw sharedError(options.location);
   } finally {
-    // Closed rather than given back: one that did not answer is of no use to anybody.
+    // Close the connections rather than returning them, because one may be unresponsive.
     for (const client of clients) client.release(true);
     await end();
   }
@@ -39,13 +40,13 @@ async function taken(pool: PostgresPool, clients: PostgresPoolClient[]): Promise
 
 function checkRoom({ options }: PostgresPool): void {
   if (options?.max !== 1) return;
-  const allowed = 'at least 2, because the store keeps a connection';
-  throw new InvalidArgumentError('The max of the given pool', options.max, allowed, 'Or say session: false.');
+  const allowed = 'at least 2, because the store reserves one connection';
+  throw new InvalidArgumentError('pool.max', options.max, allowed, 'Alternatively, set session: false.');
 }
 
 /**
- * Behind a pooler in transaction mode the second client is given what the first one used a moment ago, or the first one is given another one when it asks again. Where
- * others use the pooler at the same time neither is sure, so it is looked for several times.
+ * Behind a transaction-mode pooler, two clients can get the same backend, or one client a different backend each time.
+ * Other traffic can hide both effects, so the test is repeated.
  */
 async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, timeoutMs: number): Promise<boolean> {
   const pidOf = async (client: PostgresPoolClient) => {
@@ -61,10 +62,9 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
 
 function sharedError(location: string): StoreOpenError {
   const problem =
-    'its connections are shared by clients from transaction to transaction, as PgBouncer does it in transaction mode, but the store is to keep one (session: true): what others tell, and ' +
-    'the lock of the leader, would be lost.';
+    'its connections are shared between transactions, as with PgBouncer in transaction mode, so the store would lose its notifications and its leader lock.';
   return new StoreOpenError(
     location,
-    `${problem} Say session: false, or connect to the server itself or to a pooler in session mode.`,
+    `${problem} Set session: false, or connect directly or through a pooler in session mode.`,
   );
 }

@@ -5,7 +5,7 @@ const READ_ONLY = '25006';
 const DENIED = '42501';
 /** Permission denied, no such function, feature not supported, and what Aurora reports for WAL functions. */
 const UNSUPPORTED: readonly unknown[] = [DENIED, '42883', '0A000', '55000'];
-/** Deadlock, serialization failure: the database undid the call and asks to repeat it. */
+/** Deadlock and serialization failure: the database rolled back, and the call can be retried. */
 const REPEATABLE: readonly unknown[] = ['40P01', '40001'];
 
 interface ServerError {
@@ -18,7 +18,7 @@ function isServerError(error: unknown): error is ServerError {
   return error instanceof Error && 'severity' in error && 'code' in error && typeof error.code === 'string';
 }
 
-/** Whether the role lacks a right. */
+/** Whether the role lacks a privilege. */
 export function isDenied(error: unknown): boolean {
   return isServerError(error) && error.code === DENIED;
 }
@@ -37,7 +37,7 @@ export const postgresErrors: DriverErrors = {
   isRefusal: (error) => isServerError(error) && error.severity === 'ERROR',
   isDiskFull: (error) => isServerError(error) && error.code === DISK_FULL,
   detailOf(error, location) {
-    if (isServerError(error)) return `The database ${location} answered ${error.code}: ${error.message}.`;
+    if (isServerError(error)) return `The database ${location} returned error ${error.code}: ${error.message}.`;
     return connectionFailure(error, location);
   },
 };

@@ -10,14 +10,14 @@ afterEach(() => {
 const BEGIN = 'begin isolation level read committed; set local idle_in_transaction_session_timeout = 30000';
 const SILENT = 'select from a table that is locked';
 
-/** A connection that hears nothing any more once it was asked something that is not answered. */
+/** A connection on which the given statement times out. */
 function silentAfter(text: string) {
   const asked: string[] = [];
   const released: unknown[] = [];
   const client: PostgresPoolClient = {
     async query(query) {
       asked.push(query.text);
-      if (query.text === text && query.query_timeout === undefined) throw new Error('It would wait for ever');
+      if (query.text === text && query.query_timeout === undefined) throw new Error('The query has no timeout');
       if (query.text === text) throw new Error('Query read timeout');
       return { rows: [] };
     },
@@ -30,7 +30,7 @@ function silentAfter(text: string) {
   return { asked, released, database };
 }
 
-it('asks nothing more of a connection that did not answer: its rollback would be waited for as long again', async () => {
+it('sends no rollback on a connection that timed out', async () => {
   const { asked, released, database } = silentAfter(SILENT);
   const call = database.transaction((queries) => queries.run({ text: SILENT }));
   await expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
@@ -43,7 +43,7 @@ it.each([
   [BEGIN, 'rejected'],
   ['commit', 'unknown'],
   ['rollback', 'rejected'],
-])('gives up a connection that does not answer to %s', async (text, outcome) => {
+])('closes a connection that times out on %s', async (text, outcome) => {
   const { released, database } = silentAfter(text);
   const call = database.transaction(async () => {
     if (text === 'rollback') throw new RequestMismatchError('one');
@@ -52,7 +52,7 @@ it.each([
   expect(released).toEqual([true]);
 });
 
-it('rolls back where the work refused, and keeps the connection', async () => {
+it('rolls back and keeps the connection if the callback throws', async () => {
   const { asked, released, database } = silentAfter(SILENT);
   const refused = database.transaction(async () => {
     throw new RequestMismatchError('one');
@@ -62,7 +62,7 @@ it('rolls back where the work refused, and keeps the connection', async () => {
   expect(released).toEqual([false]);
 });
 
-it('makes a call on another connection than one that died while nobody used it', async () => {
+it('replaces a connection that died while idle', async () => {
   vi.useFakeTimers();
   const released: unknown[] = [];
   const clients = [1, 2].map((name): PostgresPoolClient => {

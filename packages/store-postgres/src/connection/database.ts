@@ -5,7 +5,7 @@ import type { Statement } from '../statement.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 
-/** Runs statements: on a connection of its own each, or all in one transaction. */
+/** Runs SQL, either in autocommit mode or inside one transaction. */
 export interface Queries {
   run<Row>(statement: Statement | { readonly text: string }, values?: readonly unknown[]): Promise<Row[]>;
 }
@@ -15,14 +15,16 @@ export interface DatabaseOptions {
   readonly location: string;
   readonly prepare: boolean;
   readonly callTimeoutMs: number;
-  /** Told after each call whether the database could be reached. */
+  /** Called after each call, with the error if the database was unreachable. */
   readonly reached: (error: unknown) => void;
 }
 
-/** A connection that is lost tells it twice: the call under way fails too. Without a listener it would end the process. */
+/**
+ * A lost connection both fails the pending call and emits `error`, which would crash the process without a listener.
+ */
 const ignore = () => {};
 
-/** The pool with the store's manners: numbers as numbers, errors that say what became of the call, and what can be repeated is. */
+/** Wraps a pool with type parsing, timeouts, deadlock retries and error classification. */
 export class Database implements Queries {
   readonly location: string;
   readonly #options: DatabaseOptions;
@@ -38,20 +40,20 @@ export class Database implements Queries {
       ask: (client) => client.query({ text: 'select 1' }),
       close: (client) => client.release(true),
     });
-    // Whoever was cut off in a transaction would hold its locks until the server notices, which may take hours.
+    // Without the timeout, a client that is cut off mid-transaction could hold its locks for hours.
     this.#begin = `begin isolation level read committed; set local idle_in_transaction_session_timeout = ${sessionTimeoutMs(options.callTimeoutMs)}`;
   }
 
-  /** One statement, which commits by itself. */
+  /** Runs one statement in autocommit mode. */
   run<Row>(statement: Statement | { readonly text: string }, values: readonly unknown[] = []): Promise<Row[]> {
     return this.#withRetries(() => this.#connected('sent', (client) => this.#send<Row>(client, statement, values)));
   }
 
-  /** Several statements; none of them is applied if one fails or the work throws. */
+  /** Runs `work` in a transaction, which is rolled back if it throws. */
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
     return this.#withRetries(() =>
       this.#connected('open', async (client, enter) => {
-        // A pool of the caller's has no time limit of its own.
+        // A provided pool may have no query timeout.
         const say = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
         await say(this.#begin);
         try {
@@ -60,7 +62,7 @@ export class Database implements Queries {
           await say('commit');
           return answer;
         } catch (error) {
-          // A connection that is lost is closed, and the server undoes what was done on it.
+          // A lost connection is closed instead, which makes the server roll back.
           if (!isLost(error)) await say('rollback');
           throw error;
         }
@@ -123,7 +125,7 @@ async function taken(pool: PostgresPool): Promise<PostgresPoolClient> {
   return client;
 }
 
-/** Whether the connection that a call failed on cannot be used again: the server did not answer that it refuses something. */
+/** Whether the connection is unusable after this error. A statement that the server rejected leaves it usable. */
 function isLost(error: unknown): boolean {
   // After a failover only a new connection finds the new primary.
   if (isReadOnly(error)) return true;

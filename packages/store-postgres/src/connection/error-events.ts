@@ -4,8 +4,9 @@ const heard = new WeakSet<PostgresPool>();
 const ignore = () => {};
 
 /**
- * An error event without a listener ends the process. Nothing is lost by ignoring it: the pool drops the connection, and calls on it fail.
- * The pool stops listening to a connection when it hands it out, and the server's last message may be read before whoever awaits the connection gets to run.
+ * An `error` event without a listener crashes the process. Ignoring it is safe: the pool drops the connection, and its
+ * calls fail. Clients need a listener from `acquire` on, because the pool removes its own at checkout, and the server's
+ * last message can be read before the awaiting code resumes.
  */
 export function ignoreErrorEvents(pool: PostgresPool): void {
   if (heard.has(pool)) return;

@@ -13,7 +13,7 @@ interface Rights {
   readonly may_use_sequences: boolean;
 }
 
-/** $1 the schema, $2 the names of what the store makes there. */
+/** $1 schema, $2 the names of the store's tables and sequences. */
 const RIGHTS = `
 with s as (select oid from pg_namespace where nspname = $1),
 made as (select c.oid, c.relkind from pg_class c join s on s.oid = c.relnamespace where c.relname = any($2::text[]))
@@ -26,26 +26,27 @@ select quote_ident(current_user) as role, quote_ident(current_database()) as dat
   not exists (select from made where case when relkind = 'S' then not has_sequence_privilege(oid, 'usage') end)
     as may_use_sequences`;
 
-/** What to do where the database refused something for lack of a right. `undefined` where it was something else. */
+/** Returns the GRANT statements that fix a permission error, or `undefined` for any other error. */
 export async function lackedRight(database: Database, schema: string, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
     const [rights] = await database.run<Rights>({ text: RIGHTS }, [schema, MADE_NAMES]);
     return rights && adviceOn(rights, quoted(schema));
   } catch {
-    // What the database refused is told in any case.
+    // The caller still reports the original error.
     return undefined;
   }
 }
 
 function adviceOn(rights: Rights, schema: string): string {
   const { role, has_schema, has_tables } = rights;
-  const makers = 'a role that may change the tables run migratePostgresStore first';
+  const makers = 'run migratePostgresStore first as a role that can alter the tables';
   const needed = has_tables ? useOf(rights, schema) : [makingOf(rights, schema)];
-  if (needed.length === 0) return `The role ${role} may use the tables, but not change them. Let ${makers}.`;
+  if (needed.length === 0)
+    return `Role ${role} can use the tables but cannot alter them. To upgrade the schema, ${makers}.`;
   const grants = needed.map((right) => `GRANT ${right} TO ${role}`).join('; ');
-  const advice = `The role ${role} lacks a right. Let the owner of the ${has_schema ? 'schema' : 'database'} run: ${grants}.`;
-  return has_tables ? advice : `${advice} Or let ${makers}; then this one needs only the use of them.`;
+  const advice = `Role ${role} is missing privileges. As the owner of the ${has_schema ? 'schema' : 'database'}, run: ${grants}.`;
+  return has_tables ? advice : `${advice} Alternatively, ${makers}; this role then only needs access to them.`;
 }
 
 function makingOf({ has_schema, database }: Rights, schema: string): string {

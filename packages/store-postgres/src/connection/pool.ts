@@ -1,4 +1,4 @@
-/** What the store needs of a pool; that of `pg` has it. */
+/** The part of `pg.Pool` that the store uses. */
 export interface PostgresPool {
   readonly options?: { readonly max?: number };
   connect(): Promise<PostgresPoolClient>;
@@ -8,7 +8,7 @@ export interface PostgresPool {
 
 export interface PostgresPoolClient {
   query(query: PostgresQuery): Promise<{ rows: unknown[] }>;
-  /** With an error the connection is closed instead of kept. */
+  /** A truthy argument closes the connection instead of returning it to the pool. */
   release(error?: Error | boolean): void;
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'end', listener: () => void): unknown;
@@ -22,9 +22,9 @@ export interface PostgresPoolClient {
 export interface PostgresQuery {
   readonly text: string;
   readonly values?: unknown[];
-  /** After so long without an answer it fails. */
+  /** Milliseconds after which the query fails. */
   readonly query_timeout?: number;
-  /** Of a prepared statement. */
+  /** The name of the prepared statement. */
   readonly name?: string;
   readonly types?: { getTypeParser(oid: number, format?: 'text' | 'binary'): (value: string) => unknown };
 }

@@ -23,7 +23,7 @@ select current_setting('server_version_num')::int4 as version, current_setting('
   current_setting('fsync') as fsync, current_setting('full_page_writes') as full_page_writes,
   current_setting('transaction_read_only') = 'on' as is_read_only`;
 
-/** @throws StoreOpenError for a server on which the promises of the store would not hold */
+/** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
 export async function checkServer(queries: Queries, location: string, acceptDataLoss: boolean): Promise<void> {
   const [settings] = await queries.run<Settings>({ text: SETTINGS });
   if (settings === undefined) return;
@@ -31,35 +31,35 @@ export async function checkServer(queries: Queries, location: string, acceptData
   if (problem !== undefined) throw new StoreOpenError(location, problem);
   for (const name of ['fsync', 'full_page_writes'] as const) {
     if (settings[name] !== 'off') continue;
-    const warning = `The database ${location} runs with ${name} = off: a crash of its machine can lose jobs that were answered, or all of it.`;
+    const warning = `The database ${location} has ${name} = off. An operating system crash can lose committed jobs or corrupt the database.`;
     process.emitWarning(warning, 'HoldfastWarning');
   }
 }
 
 function problemOf(settings: Settings, acceptDataLoss: boolean): string | undefined {
   if (settings.version < VERSION_MIN) {
-    return `it is PostgreSQL ${settings.server_version}, but the store needs 13 or newer.`;
+    return `the server runs PostgreSQL ${settings.server_version}, but the store requires version 13 or newer.`;
   }
-  if (settings.is_read_only) return 'it is read-only, as a standby is. Connect to the primary.';
+  if (settings.is_read_only) return 'the server is read-only, so it may be a standby. Connect to the primary.';
   if (settings.server_encoding !== 'UTF8') {
-    return `its encoding is ${settings.server_encoding}, in which names and payloads cannot be kept as they are. Use a database with encoding UTF8.`;
+    return `the database encoding is ${settings.server_encoding}, which cannot store all names and payloads. Use a database with UTF8 encoding.`;
   }
   if (settings.default_transaction_isolation !== 'read committed') {
     return (
-      `default_transaction_isolation is ${settings.default_transaction_isolation}, under which calls that meet would fail. ` +
-      "Set it to 'read committed' for the role of the store: ALTER ROLE … SET default_transaction_isolation = 'read committed'."
+      `default_transaction_isolation is ${settings.default_transaction_isolation}, so concurrent calls would fail. ` +
+      "Change it for the store's role: ALTER ROLE … SET default_transaction_isolation = 'read committed'."
     );
   }
   if (settings.array_nulls === 'off') {
     return (
-      'array_nulls is off, under which whatever a job has not would be stored as the text NULL. ' +
-      'Set it for the role of the store: ALTER ROLE … SET array_nulls = on.'
+      'array_nulls is off, so missing values would be stored as the string NULL. ' +
+      "Change it for the store's role: ALTER ROLE … SET array_nulls = on."
     );
   }
   if (settings.synchronous_commit === 'off' && !acceptDataLoss) {
     return (
-      'synchronous_commit is off, so a crash could lose jobs that were answered as stored. Set it for the role of the store: ' +
-      'ALTER ROLE … SET synchronous_commit = on. Or say acceptDataLoss: true.'
+      "synchronous_commit is off, so a crash could lose committed jobs. Change it for the store's role: " +
+      'ALTER ROLE … SET synchronous_commit = on. To accept the risk, set acceptDataLoss: true.'
     );
   }
   return undefined;

@@ -3,7 +3,7 @@ import { Calls } from '../execution/calls.js';
 import type { PostgresPoolClient } from './pool.js';
 import { PostgresLink } from './session-link.js';
 
-/** Of a server that has become read-only, so that a ping fails. Answers in a later turn of the event loop, and counts how many questions it has at once. */
+/** A client that counts concurrent queries. Its server is read-only, so pings fail. */
 function countingClient() {
   let open = 0;
   const counted = { most: 0, asked: 0 };
@@ -22,7 +22,7 @@ function countingClient() {
   return { client, counted };
 }
 
-it('asks the connection that it keeps one question at a time, also behind one that failed', async () => {
+it('sends one query at a time on the session connection, even after a failure', async () => {
   const { client, counted } = countingClient();
   const pool = { connect: async () => client, on: () => {} };
   const link = new PostgresLink({

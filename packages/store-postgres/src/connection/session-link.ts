@@ -21,10 +21,10 @@ export interface PostgresLinkOptions {
   readonly calls: Calls;
 }
 
-/** A lock on a former primary means nothing to those on the new one. */
+/** Detects a demoted primary, whose locks are invisible to processes on the new one. */
 const PING = { text: "select current_setting('transaction_read_only') = 'on' as is_read_only" };
 
-/** The connection on which a process listens to the others, and which holds its locks. */
+/** Opens the session connection, which listens for notifications and holds the advisory locks. */
 export class PostgresLink implements SessionLink {
   readonly silenceMs: number;
   readonly #options: PostgresLinkOptions;
@@ -51,7 +51,7 @@ export class PostgresLink implements SessionLink {
     const { callTimeoutMs, calls } = this.#options;
     const { endWhenSilent, holdProcess, opened, lead, closed } = calls.statements;
     const channel = `holdfast_${this.#options.schema}`;
-    // A client of pg that is asked while it is answering warns of it, and from pg 9 on it refuses.
+    // `pg` warns about concurrent queries on one client, and rejects them from version 9.
     const turns = new SerialQueue();
     const ask = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
       turns.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);
@@ -65,7 +65,7 @@ export class PostgresLink implements SessionLink {
       leads: async () => (await ask<{ leads: boolean }>(lead))[0]?.leads === true,
       ping: async () => {
         const [server] = await ask<{ is_read_only: boolean }>(PING);
-        if (server?.is_read_only === true) throw new Error('it has become read-only');
+        if (server?.is_read_only === true) throw new Error('the server has become read-only');
       },
       tell: (message) => ask({ text: 'select pg_notify($1, $2)' }, [channel, message]),
       leave: () => ask(closed, [processId]),

@@ -4,8 +4,8 @@ const ESCAPED = /["\\]/g;
 const NEEDS_ESCAPE = /["\\]/;
 
 /**
- * Values as the text of an array, which the driver passes on as it is: in a large enqueue its own way of writing arrays is most of the work. An
- * array without any value is empty: `unnest` fills shorter arrays up with nulls.
+ * Formats values as an array literal. The driver's own formatting would dominate the cost of a large enqueue. An array
+ * of only nulls is sent empty, because `unnest` pads shorter arrays with nulls.
  */
 export function arrayLiteral(values: readonly unknown[]): string {
   if (values.every((value) => value === null)) return '{}';

@@ -2,7 +2,7 @@ import pg from 'pg';
 import { arrayLiteral } from './array-literal.js';
 import { givenText, storedText } from './stored-text.js';
 
-/** Values as PostgreSQL takes and keeps them. */
+/** Encodes strings and arrays as statement parameters. */
 export function boundValues(values: readonly unknown[]): unknown[] {
   return values.map((value) => {
     if (typeof value === 'string') return storedText(value);
@@ -12,7 +12,7 @@ export function boundValues(values: readonly unknown[]): unknown[] {
 
 type Parser = (value: string) => unknown;
 
-/** int8: every number of the store is a whole one that JavaScript can hold. */
+/** Every int8 that the store uses is a safe JavaScript integer. */
 const INT8 = 20;
 const TEXT = 25;
 const JSON_OF = 114;
@@ -23,7 +23,7 @@ const parsers = new Map<number, Parser>([
   [JSON_OF, (value) => JSON.parse(value, (_, part: unknown) => (typeof part === 'string' ? givenText(part) : part))],
 ]);
 
-/** Numbers as numbers, and texts as they were given. */
+/** Type parsers that return int8 as numbers and unescape strings. */
 export const types = {
   getTypeParser: (oid: number, format?: 'text' | 'binary'): Parser =>
     parsers.get(oid) ?? pg.types.getTypeParser(oid, format),

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { givenText, storedText } from './stored-text.js';
 
-it('gives back every text, and keeps none with a NUL', () => {
+it('round-trips every string and never stores a NUL', () => {
   const character = fc.constantFrom('a', '\0', '\u0001', '0', '1', '\\', 'é');
   fc.assert(
     fc.property(fc.array(character), (characters) => {
@@ -13,6 +13,6 @@ it('gives back every text, and keeps none with a NUL', () => {
   );
 });
 
-it('leaves ordinary texts as they are', () => {
+it('leaves ordinary strings unchanged', () => {
   expect(storedText('{"a":"\\u0000"}')).toBe('{"a":"\\u0000"}');
 });

@@ -1,16 +1,14 @@
 import { Buffer } from 'node:buffer';
 
-/** The type `text`. */
+/** The OID of the type `text`. */
 const TEXT = 25;
 const HEAD_BYTES = 20;
 const LENGTH_BYTES = 4;
 
 /**
- * Texts as PostgreSQL sends an array over the wire, all numbers in 32 bits, the highest byte first:
- *
- *   1 dimension | 0: no nulls | type | how many | 1: the first index | then of each text its bytes' count, and its bytes
- *
- * The driver passes it on as it is. Written as a literal, each quote of each payload would be escaped here and searched for there.
+ * Encodes strings in PostgreSQL's binary array format, which avoids escaping every quote of every payload. The header
+ * is five big-endian 32-bit integers: dimensions (1), null flag (0), element type, element count and lower bound (1).
+ * Each string follows as its byte length and its bytes.
  */
 export function textArray(texts: readonly string[]): Buffer {
   const bytes = Buffer.allocUnsafe(

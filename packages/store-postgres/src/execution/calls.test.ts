@@ -5,14 +5,14 @@ import { Calls } from './calls.js';
 const RESULT = { result_text: null, result_bytes: null, result_size: 0 };
 const LEASES: CompletedLease[] = [1, 2, 3].map((number) => ({ number, token: 10 + number, ...RESULT }));
 
-it('reads from the answer to an ack which leases were live', () => {
+it('reads the live leases from the result of an ack', () => {
   const { read } = new Calls('holdfast').of('ack', [LEASES]);
   expect(read?.([{ places: null }])).toEqual(LEASES);
   expect(read?.([{ places: '{3,1}' }])).toEqual([LEASES[2], LEASES[0]]);
   expect(read?.([{ places: '{}' }])).toEqual([]);
 });
 
-it('writes results only where there are any, also empty ones', () => {
+it('sends result columns only if a job has a result, even an empty one', () => {
   const calls = new Calls('holdfast');
   const [first, ...others] = LEASES;
   expect(calls.of('ack', [LEASES])).toMatchObject({
@@ -37,12 +37,12 @@ it('writes results only where there are any, also empty ones', () => {
   }
 });
 
-it('reads which jobs are beyond what is kept from one row', () => {
+it('reads the jobs that exceed retention from a single row', () => {
   const { read } = new Calls('holdfast').of('beyondCount', [1, 'completed', 1000, 500]);
   expect(read?.([{ numbers: '{4,9}' }])).toEqual([{ number: 4 }, { number: 9 }]);
   expect(read?.([{ numbers: '{}' }])).toEqual([]);
 });
 
-it('takes no lease for live where a library of a caller hands no rows on', () => {
+it("treats no lease as live if the application's library returns no rows", () => {
   expect(new Calls('holdfast').of('ack', [LEASES]).read?.([])).toEqual([]);
 });

@@ -6,17 +6,17 @@ import type { Statement } from '../statement.js';
 import { type StoreStatements, storeStatements } from './statements.js';
 import { alikePlaced, alikeValues, numbersOf } from './uniform-jobs.js';
 
-/** A statement with the values of its parameters. */
+/** A statement with its parameter values. */
 export interface Call {
   readonly statement: Statement | { readonly text: string };
   readonly values: readonly unknown[];
-  /** Rows of the question that was asked, from an answer that says the same in fewer. */
+  /** Expands a compact result into the rows that `Statements` specifies. */
   readonly read?: (rows: readonly object[]) => object[];
 }
 
 type Values<Name extends StatementName> = Statements[Name]['values'];
 
-/** A kind of locked names is a number. */
+/** The hash seed of each lock namespace. */
 const NAME_KINDS: Readonly<Record<NameKind, number>> = { key: 1, request: 2 };
 
 const LEASE = ['number', 'token'] as const;
@@ -26,13 +26,13 @@ const ERROR = ['error_class', 'error_message', 'error_stack', 'kind', 'kind_mess
 const NOTE = ['progress', 'lines', 'dropped_lines'] as const;
 const KEY = ['queue_id', 'key'] as const;
 
-/** Parameters of the statements that do not take them as they come. */
+/** Converts the arguments of the statements that do not take them as they are. */
 const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, schema: string) => readonly unknown[] } =
   {
     enqueue: ([jobs]) => jobColumns(jobs),
     enqueueKeyed: ([jobs]) => jobColumns(jobs),
     replace: ([jobs, number]) => [...jobColumns(jobs), number],
-    // Stores in other schemas of the database have locks of their own.
+    // The schema keeps the locks of different stores in one database apart.
     lockNames: ([kind, names], schema) => [NAME_KINDS[kind], names.map((name) => `${schema} ${name}`)],
     keyHolders: ([keys]) => columns(keys, KEY),
     keyWindows: ([keys]) => columns(keys, KEY),
@@ -44,13 +44,13 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
     leasesToAwait: ([leases]) => columns(leases, LEASE),
     notedLeases: ([leases]) => columns(leases, LEASE),
     keepNotes: ([notes]) => columns(notes, [...LEASE, ...NOTE]),
-    // Their limit stands in the text.
+    // These statements have their limit in the SQL text.
     expireJobs: () => [],
     promote: () => [],
     overdueLeases: () => [],
   };
 
-/** Statements whose text depends on what is asked for. */
+/** The statements whose SQL is built from their arguments. */
 const WRITTEN = {
   page: ([place, below, limit, withPayload, withBytes]: Values<'page'>) =>
     pageText(place, { below, limit, withPayload, withBytes }),
@@ -61,7 +61,7 @@ const WRITTEN = {
 
 type Written = keyof typeof WRITTEN;
 
-/** How the store asks for something, in its schema. */
+/** Translates the store's operations into SQL calls for one schema. */
 export class Calls {
   readonly statements: StoreStatements;
   readonly schema: string;
@@ -71,7 +71,10 @@ export class Calls {
     this.statements = storeStatements(schema);
   }
 
-  /** On a connection of the store's own. Libraries of callers pass arrays as texts, but not every one a lone number or truth. */
+  /**
+   * Like `of`, with the fast bulk enqueue. That needs the store's own connections, because not every library passes
+   * scalar numbers and booleans correctly.
+   */
   ofOwn<Name extends StatementName>(name: Name, values: Values<Name>): Call {
     if (name !== 'enqueue') return this.of(name, values);
     const [jobs] = values as Values<'enqueue'>;
@@ -123,14 +126,14 @@ function beyondOf(rows: readonly { readonly numbers: string }[]): object[] {
   return rows.flatMap(({ numbers }) => numbersOf(numbers)).map((number) => ({ number }));
 }
 
-/** The answer names live leases by their places from 1, and none where all of them were. A library of a caller that hands no rows on has told of none. */
+/** The result lists the 1-based indexes of the live leases, or null if all were live. No row means none. */
 function liveOf<Lease>(leases: readonly Lease[], [answer]: readonly { readonly places: string | null }[]): Lease[] {
   if (answer === undefined) return [];
   if (answer.places === null) return [...leases];
   return numbersOf(answer.places).map((place) => leases[place - 1]!);
 }
 
-/** Points as the text of a list: what the driver reads as JSON it looks through for texts that were written otherwise. */
+/** The points arrive as text, because the JSON type parser would visit every value to unescape strings. */
 function withThroughput<Row extends { readonly throughput: string | null }>(row: Row): object {
   return { ...row, throughput: row.throughput === null ? null : JSON.parse(`[${row.throughput}]`) };
 }
@@ -139,12 +142,12 @@ function isWritten(name: StatementName): name is Written {
   return name in WRITTEN;
 }
 
-/** One array for each column. */
+/** Transposes rows into one array per column. */
 function columns<Row>(rows: readonly Row[], names: readonly (keyof Row)[]): unknown[][] {
   return names.map((name) => rows.map((row) => row[name]));
 }
 
-/** Of one value where all jobs have it. The sizes say how many jobs there are. */
+/** A column with the same value in all jobs is sent once. `payload_size` is always complete and gives the count. */
 function jobColumns(jobs: Values<'enqueue'>[0]): unknown[][] {
   return ENQUEUE_COLUMNS.map((column) => {
     const given = jobs.map((job) => job[column]);

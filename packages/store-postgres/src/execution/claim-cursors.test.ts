@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type ClaimPlace, ClaimStarts } from './claim-cursors.js';
 
-/** A queue in which every look from the start takes 10 ms. */
+/** A queue in which a scan from the start takes 10 ms. */
 function crowdedQueue(gone: number) {
   let nowMs = 0;
   const looks: string[] = [];
@@ -29,17 +29,17 @@ function crowdedQueue(gone: number) {
   };
 }
 
-it('looks from the start as long as few jobs are in the way', async () => {
+it('scans from the start while there are few dead tuples', async () => {
   const queue = crowdedQueue(100);
   queue.add(1, 2, 3, 4);
   for (let claim = 0; claim < 4; claim++) await queue.take(1);
   expect(queue.looks).toEqual(['start', 'start', 'start', 'start']);
 });
 
-it('begins where the last claim found its first job, and looks from the start now and then', async () => {
+it("resumes at the previous claim's first job, and periodically scans from the start", async () => {
   const queue = crowdedQueue(1_000_000);
   queue.add(11, 12, 13, 14, 15, 16);
-  // The first counts, the second knows.
+  // The first claim counts the dead tuples, and the second records a cursor.
   await queue.take(1);
   await queue.take(1);
   queue.add(1);
@@ -51,7 +51,7 @@ it('begins where the last claim found its first job, and looks from the start no
   expect(queue.looks).toEqual(['on', 'start']);
 });
 
-it('finds what is left, wherever it is', async () => {
+it('finds the remaining jobs on either side of the cursor', async () => {
   const queue = crowdedQueue(1_000_000);
   queue.add(11, 12, 13);
   await queue.take(1);

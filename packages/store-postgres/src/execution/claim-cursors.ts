@@ -1,37 +1,37 @@
-/** The place of a job in the order of claims. */
+/** A position in the claim order. */
 export interface ClaimPlace {
   readonly priority: number;
   readonly rank_ms: number;
   readonly number: number;
 }
 
-/** Before every job. */
+/** Sorts before every job. */
 const START: ClaimPlace = { priority: -1, rank_ms: Number.MIN_SAFE_INTEGER, number: 0 };
 
-/** Ready jobs that are gone and not cleared away yet: fewer are passed without being felt. */
+/** Skipping fewer dead tuples than this has no noticeable cost. */
 const GONE_MAX = 20_000;
 const COUNT_AGAIN_MS = 5000;
-/** Looks from the start take at most one part in so many of the time. */
+/** Scans from the start may use at most 1/20 of the time. */
 const REST = 20;
 
 interface Known {
   readonly place: ClaimPlace;
-  /** When the last look from the start was made, and how long it took. */
+  /** When the last scan from the start ended, and how long it took. */
   readonly atMs: number;
   readonly tookMs: number;
 }
 
 export interface ClaimStartsOptions {
-  /** Ready jobs that are gone and not cleared away. */
+  /** Counts the dead tuples in the `ready` table. */
   readonly countGone: () => Promise<number>;
   readonly nowMs: () => number;
 }
 
 /**
- * Where a claim begins to look. Jobs that are gone keep their entries at the head of the index until the database clears them away, which it cannot do
- * while anybody's transaction is older: then every claim would pass all that was claimed since. So as long as there are many of them
- * a claim begins where the last one found its first job. What came to stand before that place is found by the next look from the
- * start: those are made as often as they take no more than a twentieth of the time, and whenever a look finds too little.
+ * Chooses where a claim starts its index scan. Claimed jobs leave dead entries at the head of the index, and vacuum
+ * cannot remove them while an older transaction is open, so every claim would have to skip them all. While there are
+ * many, a claim starts at the previous claim's first job. Jobs that sort before that position are found by a scan from
+ * the start, which runs periodically and whenever a claim finds too few jobs.
  */
 export class ClaimStarts {
   readonly #options: ClaimStartsOptions;
@@ -43,7 +43,10 @@ export class ClaimStarts {
     this.#options = options;
   }
 
-  /** @param take looks from a place on @param key stands for what is wanted */
+  /**
+   * @param key identifies the claim's queues and names
+   * @param take claims jobs from a position onwards
+   */
   async take<Row extends ClaimPlace>(
     key: string,
     limit: number,
@@ -83,7 +86,7 @@ export class ClaimStarts {
     return rows;
   }
 
-  /** No claim waits for it, and one that finds nothing does not ask. */
+  /** Refreshes the dead tuple count in the background. Only claims that found jobs trigger it. */
   #countSoon(): void {
     const nowMs = this.#options.nowMs();
     if (nowMs < this.#countAtMs + COUNT_AGAIN_MS) return;

@@ -113,7 +113,7 @@ const TEXTS = {
   events: EVENTS,
 } as const;
 
-/** Every statement of the store whose text is always the same. */
+/** All statements whose SQL is fixed. */
 export function storeStatements(schema: string) {
   return statementsIn(TEXTS, schema);
 }

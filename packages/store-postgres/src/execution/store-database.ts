@@ -4,7 +4,7 @@ import { Diagnostics } from '../connection/diagnostics.js';
 import type { Call, Calls } from './calls.js';
 import { type ClaimPlace, ClaimStarts } from './claim-cursors.js';
 
-/** The database as the store asks it. */
+/** Implements the store's operations on PostgreSQL. */
 export class StoreDatabase implements SqlDatabase {
   readonly #database: Database;
   readonly #calls: Calls;

@@ -26,12 +26,12 @@ const JOB: NewJobRow = {
   key_for_ms: null,
 };
 
-it('takes jobs that differ in their texts', () => {
+it('accepts jobs that differ only in their text payloads', () => {
   const values = alikeValues([JOB, { ...JOB, payload_text: 'é', payload_size: 2 }]);
   expect(values).toEqual([textArray(['{"a":1}', 'é']), ...ALIKE_COLUMNS.map((column) => JOB[column])]);
 });
 
-it('takes no jobs that differ in anything else, wait, hold a key or are bytes', () => {
+it('rejects jobs that differ in another column, are delayed, have a dedupe key or are binary', () => {
   const others: Partial<NewJobRow>[] = [
     ...ALIKE_COLUMNS.map((column) => ({ [column]: typeof JOB[column] === 'boolean' ? false : 'another' })),
     { delay_ms: 1 },
@@ -44,13 +44,13 @@ it('takes no jobs that differ in anything else, wait, hold a key or are bytes', 
   expect(alikeValues([])).toBe(undefined);
 });
 
-it('takes no text whose size in the database is another', () => {
+it('rejects a payload whose stored size differs from its original size', () => {
   for (const payload_text of ['a\0b', 'a\u0001b']) {
     expect(alikeValues([JOB, { ...JOB, payload_text, payload_size: 3 }])).toBe(undefined);
   }
 });
 
-it('counts on from the first number, or reads every one', () => {
+it('expands a first number, or parses a list of numbers', () => {
   const placed = (numbers: string) => alikePlaced({ numbers }, [JOB, JOB, JOB]).map(({ number }) => number);
   expect(placed('17')).toEqual([17, 18, 19]);
   expect(placed('{17,20,21}')).toEqual([17, 20, 21]);

@@ -5,13 +5,16 @@ import { ABSENT_IF_ALIKE, ALIKE_COLUMNS } from '../sql/enqueue.js';
 
 const ABSENT = [...ABSENT_IF_ALIKE];
 
-/** The values for jobs that differ in nothing but their texts and can start at once, as most of a bulk do. `undefined` for any others. */
+/**
+ * Returns the parameters of the fast bulk enqueue if the jobs can start at once and differ only in their text payloads.
+ * Returns `undefined` otherwise.
+ */
 export function alikeValues(jobs: readonly NewJobRow[]): readonly unknown[] | undefined {
   const [first] = jobs;
   if (first === undefined || ABSENT.some((column) => first[column])) return undefined;
   if (!jobs.every((job) => job === first || isAlike(job, first))) return undefined;
   const texts = jobs.map(({ payload_text }) => payload_text ?? '');
-  // The size is that of the text as it was given, and the database sees it as it is stored.
+  // The statement computes each size from the stored text, so escaping must not change the length.
   if (!texts.every(isStoredAsGiven)) return undefined;
   return [textArray(texts), ...ALIKE_COLUMNS.map((column) => first[column])];
 }
@@ -20,7 +23,7 @@ function isAlike(job: NewJobRow, first: NewJobRow): boolean {
   return ALIKE_COLUMNS.every((column) => job[column] === first[column]) && ABSENT.every((column) => !job[column]);
 }
 
-/** What `ENQUEUE_ALIKE` answers: the first of numbers that follow each other, or all of them. */
+/** Expands the result of `ENQUEUE_UNIFORM`: the first of consecutive numbers, or an array of all of them. */
 export function alikePlaced({ numbers }: { readonly numbers: string }, jobs: readonly NewJobRow[]): EnqueuedRow[] {
   const given = numbersOf(numbers);
   return jobs.map(({ queue_id }, index) => {
@@ -28,7 +31,7 @@ export function alikePlaced({ numbers }: { readonly numbers: string }, jobs: rea
   });
 }
 
-/** Of a text as the database writes an array of whole numbers, or one. */
+/** Parses a PostgreSQL integer array, or a single integer. */
 export function numbersOf(text: string): number[] {
   const list = text.startsWith('{') ? text.slice(1, -1) : text;
   return list === '' ? [] : list.split(',').map(Number);

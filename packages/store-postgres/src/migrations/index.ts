@@ -7,13 +7,13 @@ export interface Migration {
   readonly sql: string;
 }
 
-/** In order. One that was released is never changed: what comes later is another one. */
+/** In order. Never edit a released migration; add a new one. */
 export const MIGRATIONS: readonly Migration[] = [
   { version: 1, what: 'jobs and their places', sql: JOBS },
   { version: 2, what: 'awaited jobs', sql: AWAITED },
 ];
 
-/** What the store makes in its schema that other tables, views and sequences could be in the way of. */
+/** The tables and sequences that the store creates, for detecting name conflicts. */
 export const MADE_NAMES: readonly string[] = [
   'migration',
   ...MIGRATIONS.flatMap(({ sql }) =>

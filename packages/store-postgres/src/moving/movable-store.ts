@@ -4,10 +4,10 @@ import { postgresErrors } from '../connection/database-errors.js';
 import { checkedConnection, type PostgresConnection } from '../options.js';
 import { PostgresMoving } from './postgres-moving.js';
 
-/** Counting all jobs is one statement. */
+/** Counting all jobs is a single statement, which can take long. */
 const CALL_TIMEOUT_MS = 3_600_000;
 
-/** The store in a schema of PostgreSQL as one that is moved, or moved to. */
+/** Returns a PostgreSQL store as the source or target of a move. */
 export function movablePostgresStore(options: Omit<PostgresConnection, 'callTimeoutMs'>): MovableStore {
   const all = { callTimeoutMs: CALL_TIMEOUT_MS, ...options };
   const connection = checkedConnection(all);

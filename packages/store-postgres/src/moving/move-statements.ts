@@ -1,6 +1,5 @@
 import { PLACED } from '../sql/fragments.js';
 
-/** What is asked of a store that is read whole. */
 const STATE = `case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
   when l.number is not null then 'leased' else e.state end`;
 
@@ -9,28 +8,26 @@ const JOINS = `left join hf.ready r on r.number = p.number left join hf.schedule
 
 const COUNTERS = ['job_number', 'token', 'end_number', 'process_id'] as const;
 
-/** The next number of each sequence; not as of the moment of the transaction, but as of now. */
+/** The next value of each sequence. Sequences ignore the transaction's snapshot. */
 export const REACH = `
 select m.store_id, hf.now_ms() as at_ms, ${COUNTERS.map((name) => `(select last_value + is_called::int from hf.${name}) as next_${name}`).join(', ')}
 from hf.meta m`;
 
-/**
- * Which database of which server it is, by whatever name it was reached. Not every role can read the system identifier.
- */
+/** Identifies the server and database, whichever address was used. Not every role can read the system identifier. */
 export const DATABASE = `
 select extract(epoch from pg_postmaster_start_time())::text || '/' || oid as database from pg_database where datname = current_database()`;
 
-/** As a process that opens the store takes it: whoever wants to write its name there waits. */
+/** Blocks processes that are opening the store, because they insert into this table. */
 export const HOLD_DOOR = 'lock table hf.process in share mode';
 
-/** Waits for whoever is changing something, and lets nobody begin: every call that changes a job, a queue or a key writes to one of these. */
+/** Waits for current writers and blocks new ones. Every change to a job, queue or key writes to one of these tables. */
 export const HOLD_STILL =
   'lock table hf.job, hf.lease, hf.ended, hf.ready, hf.scheduled, hf.queue, hf.key_holder, hf.request in share mode';
 
-/** Until the store is whole nobody reads or writes in it. */
+/** Blocks all readers and writers until the import commits. */
 export const HOLD_ALL = 'lock table hf.meta, hf.queue, hf.job in access exclusive mode';
 
-/** A process that has the store open. Those that have ended without closing hold no lock. */
+/** A process that has the store open. Crashed processes hold no lock. */
 export const OPEN_PROCESS = `
 select p.host, p.pid from hf.process p
 where not pg_try_advisory_xact_lock('hf.process'::regclass::oid::int4, p.id) limit 1`;
@@ -38,7 +35,7 @@ where not pg_try_advisory_xact_lock('hf.process'::regclass::oid::int4, p.id) lim
 export const LIVE_LEASE = `
 select l.worker, count(*) over () as leases from hf.lease l where l.deadline_ms > hf.now_ms() order by l.deadline_ms desc limit 1`;
 
-/** Who tells of workers. Processes that are known to have ended are none of them. */
+/** Recent worker heartbeats, except those of processes that are known to have ended. */
 export const TELLERS = `
 select c.process_id, c.told_at_ms, hf.now_ms() - c.told_at_ms as ago_ms from hf.crew c
 where c.told_at_ms > hf.now_ms() - $1::int8 and c.process_id not in (select id from hf.process)`;
@@ -48,7 +45,7 @@ export const PAUSE_A_MOMENT = 'select 1 from pg_sleep(0.5)';
 export const HOLDS = `
 select store_id from hf.meta where exists (select from hf.queue) or exists (select from hf.job) or exists (select from hf.request)`;
 
-/** A process that keeps no session is seen by nothing else while it has an empty store open. */
+/** The only trace of a process without a session that has an empty store open. */
 export const WAS_OPENED = 'select from hf.meta where opened';
 
 export const COUNT_JOBS = `
@@ -89,7 +86,7 @@ select a.*, f.name as from_queue, o.name as to_queue from hf.act a
 left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
 where a.number between $1 and $2 order by a.number, a.id`;
 
-/** Of jobs that are forgotten: the others tell of their keys themselves. */
+/** Only the windows of deleted jobs. The others are exported with their job. */
 export const WINDOWS = `
 select q.name as queue, w.queue_id, w.key, w.number, w.until_ms from hf.key_window w join hf.queue q on q.id = w.queue_id
 where (w.queue_id, w.key) > ($1, $2) and not exists (

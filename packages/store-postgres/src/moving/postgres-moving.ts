@@ -16,7 +16,7 @@ import * as text from './move-statements.js';
 import { type Ask, asking, storeLooks, wholeRows } from './table-reader.js';
 import { wholeTables } from './table-writer.js';
 
-/** A store that is moved in or out of a schema of PostgreSQL: in one transaction, with the tables locked. */
+/** Reads or writes a whole PostgreSQL store in one transaction, with its tables locked. */
 export class PostgresMoving implements MovingDatabase {
   readonly location: string;
   readonly looks: MoveChecks;
@@ -55,7 +55,7 @@ export class PostgresMoving implements MovingDatabase {
     if (await this.isThere()) return;
     throw new StoreOpenError(
       location,
-      `its schema ${schema} holds no store of this version. Name the schema that it is in, or open it with this version first.`,
+      `schema ${schema} contains no store of this version. Check the schema name, or open the store once with this version to upgrade it.`,
     );
   }
 
@@ -64,7 +64,7 @@ export class PostgresMoving implements MovingDatabase {
     await migratePostgresStore(this.#options);
   }
 
-  /** What the transaction sees begins behind the locks. */
+  /** The snapshot is taken after the locks are granted. */
   reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
     return this.#transaction('repeatable read', [text.HOLD_DOOR, text.HOLD_STILL], (ask) => work(this.#held(ask)));
   }
@@ -103,8 +103,8 @@ export class PostgresMoving implements MovingDatabase {
 }
 
 /**
- * Another store may have to be read in between. Every batch of jobs is found by the indexes: in tables that were filled a moment ago the planner
- * knows of no rows, and would read all of them for each batch.
+ * Timeouts are off because the transaction waits for the other store. Indexes are forced because freshly filled tables
+ * have no statistics, and the planner would scan them for every batch.
  */
 const SETTINGS = [
   'statement_timeout = 0',
@@ -118,7 +118,6 @@ const SETTINGS = [
 
 const LOCK_NOT_AVAILABLE = '55P03';
 
-/** The database said so, and what it said is the cause. */
 function isHeld(error: unknown): boolean {
   if (!(error instanceof Error) || !(error.cause instanceof Error)) return false;
   return 'code' in error.cause && error.cause.code === LOCK_NOT_AVAILABLE;

@@ -14,7 +14,7 @@ import type { Queries } from '../connection/database.js';
 import { inSchema } from '../sql/schema.js';
 import * as text from './move-statements.js';
 
-/** Runs texts in which `hf.` stands for the schema. */
+/** Runs SQL in which `hf.` stands for the schema. */
 export type Ask = <Row>(text: string, values?: readonly unknown[]) => Promise<Row[]>;
 
 export function asking(queries: Queries, schema: string, failures: MoveFailures): Ask {

@@ -11,11 +11,11 @@ update hf.queue set paused_since_ms = $2, paused_until_ms = $3, paused_actor = $
 
 const BECOME = 'update hf.meta set store_id = $1, opened = true';
 
-/** A sequence that has given out nothing yet begins with 1. */
+/** With `is_called` false, each sequence returns exactly this value next. */
 const COUNT_ON = `
 select setval('hf.job_number', $1::int8, false), setval('hf.token', $2::int8, false), setval('hf.end_number', $3::int8, false)`;
 
-/** So much of JSON goes in one statement, or one row. */
+/** The maximum JSON per statement, unless a single row is larger. */
 const PIECE_CHARACTERS = 16 * 1024 * 1024;
 
 export function wholeTables(ask: Ask, atMs: number): TableWriter {
@@ -48,7 +48,7 @@ export function wholeTables(ask: Ask, atMs: number): TableWriter {
   };
 }
 
-/** In order, as few as the bound allows. */
+/** Packs the rows, in order, into as few JSON arrays as the limit allows. */
 function* pieces(rows: readonly string[]): Generator<string> {
   let piece: string[] = [];
   let length = 0;

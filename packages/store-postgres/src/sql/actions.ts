@@ -13,8 +13,8 @@ import {
 } from './fragments.js';
 
 /**
- * $1 jobs, $2 the snapshot of a plan or null, $3 actor, $4 reason or null. Each does what it can in one step to those that have not
- * changed since the plan, and answers the jobs that it changed.
+ * Records an action in the history. All actions take $1 job numbers, $2 a snapshot or null, $3 the actor and $4 a
+ * reason or null, and return the jobs that they changed.
  */
 function noted(act: string, from: string, priority = 'null'): string {
   return `noted as (
@@ -24,12 +24,15 @@ function noted(act: string, from: string, priority = 'null'): string {
 
 const CHOSEN = `number = any($1::int8[]) and ${unchangedSince('$2')}`;
 
-/** A planner that knows nothing of the table yet would look for a state by the order of ends, through all of them: jobs are found by their numbers. */
+/**
+ * `is true` hides the condition from the planner, which without statistics would scan the state index instead of
+ * looking the jobs up by number.
+ */
 function isIn(state: string): string {
   return `(state = ${state}) is true`;
 }
 
-/** Jobs that are gone from where they waited or were leased, as cancelled ones. */
+/** Records the jobs in `from_ready`, `from_scheduled` and `from_lease` as cancelled. */
 function cancelled(cause: string): string {
   return `
 gone as materialized (
@@ -65,7 +68,7 @@ ${cancelled('operator')},
 ${noted('cancel', 'gone')}
 select number, queue_id, token from gone`;
 
-/** Jobs that nobody started in time; a step of each place. Those that should have been started first are first. */
+/** Cancels one batch each of expired ready and scheduled jobs, earliest expiry first. */
 export const EXPIRE_JOBS = `
 with ${MOMENT},
 late_ready as (
@@ -96,7 +99,7 @@ ${counted('gone', { dead: '-count(*)', ready: 'count(*)' })},
 told as ${told('gone', { kind: "'redriven'", ...JOB_FACTS })}
 select number, queue_id from gone`;
 
-/** A job that would have ranked later by its time ranks as if it were enqueued now. */
+/** A job whose rank is in the future is ranked as if it were enqueued now. */
 export const RUN_NOW = `
 with ${MOMENT},
 gone as (delete from hf.scheduled where ${CHOSEN} returning *),
@@ -130,7 +133,7 @@ const WAITING = {
 };
 const TAKEN = { ready: `-${WAITING.ready}`, scheduled: `-${WAITING.scheduled}`, retrying: `-${WAITING.retrying}` };
 
-/** $5 is the queue to which they go. Those that are there already are left alone. */
+/** $5 is the target queue. Jobs that are already in it are skipped. */
 export const TRANSFER = `
 with ${MOMENT},
 from_ready as materialized (
@@ -152,14 +155,14 @@ ${counted('gone', TAKEN)},
 came_${counted('came', WAITING)}
 select number, queue_id from came`;
 
-/** Everything that is known of jobs, but for the keys. The window of a key ends with the job that it names. */
+/** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
 const FORGOTTEN = `
 jobs as (delete from hf.job j using gone x where j.queue_id = x.queue_id and j.number = x.number),
 attempts as (delete from hf.attempt where number = any(array(select number from gone))),
 acts as (delete from hf.act where number = any(array(select number from gone))),
 notes as (delete from hf.note where number = any(array(select number from gone)))`;
 
-/** All but leased ones. Who did it is kept nowhere. */
+/** Removes jobs in any state but `leased`. The actor is not recorded. */
 export const REMOVE = `
 with ${MOMENT},
 from_ready as (
@@ -187,7 +190,7 @@ ${counted('gone', {
 told as ${told('gone', { kind: "'removed'", ...JOB_FACTS })}
 select number, queue_id from gone`;
 
-/** By retention: jobs that came to this end ($2) at least $3 ms ago, and are neither redriven nor awaited. */
+/** Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. */
 export const FORGET = `
 with ${MOMENT},
 gone as (

@@ -1,6 +1,6 @@
 import { forgetPiece, MOMENT } from './fragments.js';
 
-/** $1 jobs, $2 process, $3 for how many milliseconds. */
+/** $1 job numbers, $2 process id, $3 duration in milliseconds. */
 export const HOLD_AWAITED = `
 with ${MOMENT}
 insert into hf.awaited (number, process_id, until_ms)

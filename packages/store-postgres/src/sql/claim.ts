@@ -1,12 +1,12 @@
 import { counted, MOMENT, PLACE, place } from './fragments.js';
 
 /**
- * Leases ready jobs: $1 queues, $2 names or null, $3 limit, $4 milliseconds of the lease, $5 worker, $6 to $8 the place in the order to
- * begin at. What another claim is taking at this moment is
- * skipped. `materialized`: the picking part must run once, or more than the limit would be taken. A planner that does not know the limit
- * takes it for a tenth of the table, so the rest is said in ways that leave it no choice: rows are deleted where they were found, which asks no
- * index. They are locked, so nobody moves them meanwhile; one that was moved just before it was locked is deleted where it is now or stays, and what was not
- * deleted is not leased.
+ * Leases ready jobs, skipping those that a concurrent claim has locked. $1 queues, $2 names or null, $3 limit, $4 lease
+ * in milliseconds, $5 worker, $6 to $8 the position at which the scan starts.
+ *
+ * `picked` is materialized so that it runs once; otherwise the limit could be exceeded. A generic plan estimates the
+ * limit at a tenth of the table, so rows are deleted by `ctid`, which leaves the planner no choice. A row that was
+ * updated just before it was locked may escape the delete, and is then not leased.
  */
 export const CLAIM = `
 with ${MOMENT},
@@ -31,5 +31,5 @@ select l.number, l.queue_id, l.priority, l.rank_ms, l.attempts, l.token, j.name,
   j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name
 from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j order by l.token`;
 
-/** Ready jobs that are gone and whose rows are not cleared away. */
+/** The number of dead tuples in the `ready` table. */
 export const GONE_READY = `select pg_stat_get_dead_tuples('hf.ready'::regclass) as value`;

@@ -1,7 +1,7 @@
 import { forgetPiece } from './fragments.js';
 import { PIECE_LINES, takenFrom } from './queues.js';
 
-/** Adds up a piece of the ledger of deaths. Two who do it at once add different lines. */
+/** Folds a batch of `death_ledger` into `death_count`. Concurrent calls take different rows. */
 export const FOLD_DEATHS = `
 with gone as (${takenFrom('hf.death_ledger')}),
 folded as (
@@ -15,10 +15,10 @@ on conflict (fingerprint, queue_id, name) do update set
   last_at_ms = greatest(c.last_at_ms, excluded.last_at_ms))
 select count(*) = ${PIECE_LINES} as more from gone`;
 
-/** Kinds of which no job is left. What somebody adds to one at this moment makes it anew. */
+/** Deletes empty groups. A concurrent fold recreates the row that it needs. */
 export const FORGET_DEATHS = forgetPiece('hf.death_count', 'count = 0');
 
-/** Kinds of errors by queue and name; $1 queue or null for all but Holdfast's own, $2 name or null, $3 class or null. */
+/** $1 queue, or null for all except internal ones; $2 job name or null; $3 error class or null. */
 export const DEATHS = `
 select c.fingerprint, q.id as queue_id, q.name as queue, c.name, sum(c.count)::int8 as count, min(c.error_class) as error_class,
   min(c.message) as message, min(c.frame) as frame, min(c.first_at_ms) as first_at_ms, max(c.last_at_ms) as last_at_ms
@@ -27,7 +27,7 @@ where case when $1::int4 is null then q.name not like 'holdfast.%' else q.id = $
 group by c.fingerprint, q.id, q.name, c.name
 having sum(c.count) > 0 and ($3::text is null or min(c.error_class) = $3)`;
 
-/** The latest dead jobs ($4 at most) of kinds ($1), of queues ($2) and a name ($3) or null. */
+/** The latest dead jobs per fingerprint. $1 fingerprints, $2 queues, $3 job name or null, $4 limit. */
 export const DEATH_SAMPLES = `
 select k.kind as fingerprint, e.number from unnest($1::text[]) k(kind) cross join lateral (
   select number from hf.ended

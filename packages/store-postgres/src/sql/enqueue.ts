@@ -23,13 +23,13 @@ const COLUMNS = [
   ['key_for_ms', 'int8'],
 ] as const;
 
-/** One array each. */
+/** Each column is passed as one array parameter. */
 export const ENQUEUE_COLUMNS = COLUMNS.map(([name]) => name);
 export type EnqueueColumn = (typeof COLUMNS)[number][0];
 
-/** What each job of a call has of its own even where they are alike. */
+/** The columns that can differ between uniform jobs. */
 export const ONE_BY_ONE: ReadonlySet<EnqueueColumn> = new Set(['payload_text', 'payload_size']);
-/** Without any of these, and with no delay, jobs can be alike. */
+/** The columns that must be null or zero in uniform jobs. */
 export const ABSENT_IF_ALIKE: ReadonlySet<EnqueueColumn> = new Set([
   'payload_bytes',
   'delay_ms',
@@ -41,13 +41,13 @@ export const ABSENT_IF_ALIKE: ReadonlySet<EnqueueColumn> = new Set([
 const JOB_COLUMNS = `queue_id, name, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter,
   backoff_name, payload_text, payload_bytes, payload_size, headers, timeout_ms, dedupe_key`;
 const PARAMETERS = COLUMNS.map(([, type], index) => `$${index + 1}::${type}[]`).join(', ');
-/** What all jobs of a call have in common is said once: most of the texts that would be parsed. */
+/** An array of one element applies to all jobs, which saves most of the parsing. */
 const GIVEN_COLUMNS = COLUMNS.map(([name, type], index) => {
   const array = `$${index + 1}::${type}[]`;
   return `case when cardinality(${array}) = 1 then (${array})[1] else g.${name} end as ${name}`;
 }).join(', ');
 
-/** The jobs of a call with their times. A time that has passed means now: a job cannot have waited before it was enqueued. */
+/** The input jobs with their computed times. A start time in the past means now. */
 const GIVEN = `given as (
   select g.*, m.at_ms,
     case when g.starts_at_ms is null then m.at_ms + g.delay_ms else greatest(g.starts_at_ms, m.at_ms) end as run_at_ms,
@@ -74,7 +74,7 @@ const HELD = `
   over as (
     delete from hf.key_window w using numbered n where w.queue_id = n.queue_id and w.key = n.dedupe_key)`;
 
-/** Numbers follow the order of the call, and so does the answer. */
+/** Job numbers and result rows follow the input order. */
 function enqueueText(keyed: boolean): string {
   return `
 with ${MOMENT}, ${GIVEN},
@@ -98,13 +98,13 @@ select number, queue_id, run_at_ms - at_ms as waits_ms from numbered order by nu
 export const ENQUEUE = enqueueText(false);
 export const ENQUEUE_KEYED = enqueueText(true);
 
-/** What jobs that differ in nothing but their texts have in common, and its places among the parameters of `ENQUEUE_ALIKE`. */
+/** The columns that uniform jobs share, in the parameter order of `ENQUEUE_UNIFORM`. */
 const ALIKE = COLUMNS.filter(([name]) => !ONE_BY_ONE.has(name) && !ABSENT_IF_ALIKE.has(name));
 export const ALIKE_COLUMNS = ALIKE.map(([name]) => name);
 const AT = '(select at_ms from moment)';
 const JOB_OWN = ALIKE_COLUMNS.filter((name) => name !== 'priority' && name !== 'expires_in_ms');
 
-/** The parameter that has what all of them have. */
+/** The placeholder of a shared column. */
 function alike(name: EnqueueColumn): string {
   const place = ALIKE_COLUMNS.indexOf(name);
   return `$${place + 2}::${ALIKE[place]?.[1]}`;
@@ -116,8 +116,8 @@ const ALIKE_PLACE = {
 };
 
 /**
- * Jobs that can start at once and differ in nothing but their texts, $1: most of what is enqueued in bulk. Only the texts are written and read
- * as an array, nothing is asked of each job, and the answer is one row: the first number, or all where others were given out in between.
+ * The fast path of a bulk enqueue, for jobs that start at once and differ only in their text payloads ($1). The other
+ * columns are scalars. It returns one row: the first job number, or all numbers if they are not consecutive.
  */
 export const ENQUEUE_ALIKE = `
 with ${MOMENT},
@@ -142,8 +142,8 @@ const REPLACED = `$${COLUMNS.length + 1}::int8`;
 const TO_REPLACE = `number = ${REPLACED} and keyed and queue_id = (select queue_id from given)`;
 
 /**
- * A waiting job becomes another one under its number, the last parameter. Nothing is done or answered if it is not waiting any more, or has given up
- * its key: a transfer or a redrive may have brought it back without. Only its own row may be given.
+ * Overwrites the waiting job whose number is the last parameter with the single input job. Does nothing if the job is
+ * no longer waiting or has lost its dedupe key, as it does in a transfer or a redrive.
  */
 export const REPLACE = `
 with ${MOMENT}, ${GIVEN},
@@ -172,7 +172,7 @@ ${counted('numbered', {
 })}
 select number, queue_id, run_at_ms - at_ms as waits_ms, at_ms from numbered`;
 
-/** A new job like another one, with another payload if one is given. */
+/** Copies a job, optionally with a new payload. */
 export const CLONE = `
 with ${MOMENT},
 origin as (

@@ -2,7 +2,7 @@ import type { JobState } from '@holdfast/contract';
 import type { JobScope } from '@holdfast/sql-store';
 import { MOMENT, PLACED, unchangedSince } from './fragments.js';
 
-/** Where the jobs of a state are, and what that table is called in every statement below. */
+/** The table of each state, and its alias in the statements below. */
 const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias: string }>> = {
   scheduled: { table: 'scheduled', alias: 's' },
   ready: { table: 'ready', alias: 'r' },
@@ -17,10 +17,10 @@ join hf.queue q on q.id = j.queue_id
   left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
   left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number`;
 
-/** Of jobs whose numbers and queues are in `p`. */
+/** Joins the tables of the jobs whose numbers and queues are in `p`. */
 const JOBS_OF = `join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS}`;
 
-/** The same, each looked up by its key, whatever a planner has heard of the tables: it would go through all of one that it takes for small. */
+/** Like `JOBS_OF`, but forces a key lookup per job. The planner would scan any table that it believes to be small. */
 const EACH_OF = `
   cross join lateral (select * from hf.job o where o.queue_id = p.queue_id and o.number = p.number offset 0) j
   cross join lateral (select name from hf.queue o where o.id = p.queue_id offset 0) q
@@ -42,7 +42,7 @@ const LAST_ERROR = `
     where a.number = j.number and a.error_class is not null and (e.state = 'dead' or s.attempts > 0)
     order by a.token desc limit 1) f on true`;
 
-/** The transaction that put a job where it is. */
+/** The transaction that moved the job to its current state. */
 const CHANGED_IN = 'coalesce(r.changed_in, s.changed_in, l.changed_in, e.changed_in)';
 
 const ROW = `
@@ -56,7 +56,7 @@ const ROW = `
   coalesce(r.expires_at_ms, s.expires_at_ms) as expires_at_ms,
   l.token, l.worker, l.leased_at_ms, l.lease_ms, l.deadline_ms - m.at_ms as remaining_ms, f.error_class, f.error_message`;
 
-/** One job ($1) with everything. */
+/** Job $1 with its payload, result and history. */
 export const DETAIL = `
 with ${MOMENT}
 select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
@@ -70,7 +70,6 @@ select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedup
     where a.number = j.number) t) as acts
 from ${PLACED} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
 
-/** A text with the values of its parameters. */
 interface PlaceText {
   readonly text: string;
   readonly values: unknown[];
@@ -83,12 +82,12 @@ interface PageBounds {
   readonly withBytes?: boolean | undefined;
 }
 
-/** Jobs of a queue in a state are few up to this number: then they are sorted. */
+/** Up to this many jobs of one queue and state are sorted in memory. */
 const FEW = 2000;
 
 /**
- * Newest first, below a number. A state is looked for where its jobs are, so that a page of few among many is quick, and everything else is read of the
- * jobs of the page alone. Number and limit stand in the text: for any number and any limit the planner would rather sort all that match.
+ * A page of jobs, newest first. The numbers come from the state's own table, and the other tables are read only for the
+ * jobs on the page. The cursor and the limit are inlined, because a generic plan would sort all matches.
  */
 export function pageText(place: JobScope, bounds: PageBounds): PlaceText {
   const { where, values } = wanted(place);
@@ -111,9 +110,9 @@ p as materialized (
 }
 
 /**
- * No index has the jobs of one queue in one state by number. Few of them are found by the index of their queue, and sorted; many by number, from which most
- * others need not be passed. How many there are is counted here, because a planner would choose by what it has heard of the table, perhaps when that was
- * empty. So neither branch leaves it a choice: where one goes by number, the queue is no column that an index could find.
+ * No index orders the jobs of one queue and state by number. If there are few, they are read through the queue index
+ * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
+ * statistics may be stale, and `queue_id + 0` keeps the second branch off the queue index.
  */
 function dividedNumbers(place: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(place);
@@ -131,7 +130,7 @@ p as materialized (
       and ${alias}.${isBelow === 'true' ? 'number is not null' : isBelow} order by ${alias}.number desc limit ${limit})) x ${ordered})`;
 }
 
-/** How many match, counted no further than a limit. */
+/** Counts the matches, up to `limit`. */
 export function countText(place: JobScope, limit: number): PlaceText {
   const { where, values } = wanted(place);
   return {
@@ -147,7 +146,7 @@ export function countByQueueText(place: JobInState): PlaceText {
   return { text, values };
 }
 
-/** In order of enqueue. */
+/** All matching job numbers, in enqueue order. */
 export function numbersText(place: JobInState): PlaceText {
   const { where, values } = wanted(place);
   const { alias, from } = source(place);
@@ -156,7 +155,7 @@ export function numbersText(place: JobInState): PlaceText {
 
 type JobInState = JobScope & { readonly state: JobState };
 
-/** Where jobs of a place are looked for: where only they can be. What the jobs of a queue are joined with is left out where nothing is asked of it. */
+/** The narrowest `from` clause that contains the jobs in scope. */
 function source(place: JobScope): { readonly alias: string; readonly from: string } {
   const state = stateOf(place);
   if (state !== undefined) {
@@ -168,7 +167,7 @@ function source(place: JobScope): { readonly alias: string; readonly from: strin
     : { alias: 'j', from: `from hf.job j ${JOINS}` };
 }
 
-/** Only dead jobs have a kind of error. */
+/** Only dead jobs have an error fingerprint. */
 function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
   return errorFingerprint === undefined ? state : (state ?? 'dead');
 }
@@ -180,17 +179,18 @@ function wanted(place: JobScope) {
   const values: unknown[] = [];
   const add = (value: unknown) => `$${values.push(value)}`;
   const { alias: at } = source(place);
-  // Not as a parameter: the plan for any state could use no index of a few of them.
+  // Inlined, because a generic plan could not use a partial index.
   if (at === 'e') conditions.push(`e.state = '${state}'`);
   if (errorFingerprint !== undefined)
     conditions.push(state === 'dead' ? `e.error_kind = ${add(errorFingerprint)}` : 'false');
   if (since !== undefined) conditions.push(unchangedSince(add(since), at === 'j' ? CHANGED_IN : `${at}.changed_in`));
-  // Queues of Holdfast's own are listed only by name. They are looked up before: a join would let the planner sort all jobs of each queue.
+  // Internal queues are listed only by name. Their ids are looked up first: a join could make the planner sort all
+  // jobs.
   if (queueId === undefined)
     conditions.push(`${at}.queue_id <> all(array(select id from hf.queue where name like 'holdfast.%'))`);
   else conditions.push(`${at}.queue_id = ${add(queueId)}::int4`);
   if (name !== undefined) conditions.push(`${at}.name = ${add(name)}`);
-  // In the text, so that the planner sees how narrow the range is.
+  // Inlined, so that the planner sees how narrow the range is.
   if (numbers !== undefined) conditions.push(`${at}.number between ${numbers.from} and ${numbers.below - 1}`);
   return { where: conditions.join(' and '), values };
 }
@@ -203,7 +203,7 @@ from hf.lease l join hf.job j using (queue_id, number) join hf.queue q on q.id =
   left join hf.note n on n.number = l.number and n.token = l.token cross join moment m
 order by l.deadline_ms, l.token limit $1`;
 
-/** $1: not those of before, $2 the last so many. */
+/** The latest $2 lease expiries with an id above $1. */
 export const LEASE_EXPIRIES = `
 select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
 from hf.lease_expiry x join hf.queue q on q.id = x.queue_id where x.id > $1 order by x.id desc limit $2`;

@@ -1,12 +1,14 @@
 import { forgetPiece, MOMENT, STILL_OPEN } from './fragments.js';
 
-/** Ahead of every hash. */
+/** The lock that serializes large calls. It sorts before every hash. */
 const TURN_OF_MANY = "'-9223372036854775808'::int8";
 
 /**
- * Locks until the end of the transaction, in an order that all share: $1 numbers of a kind of lock, $2 names. Two names of one hash only wait
- * for each other. It answers texts: Prisma refuses a column of the type void.
- * Calls with many names take turns, whatever their schema: the server's table of locks has room for one of the largest, but not for two.
+ * Takes advisory locks until the transaction ends, in hash order to avoid deadlocks. $1 namespace, $2 names. A hash
+ * collision only causes a wait. The result is cast to text because Prisma rejects `void` columns.
+ *
+ * Calls with more than `many` names run one at a time across all schemas, because the server's lock table has space for
+ * one call of the maximum size, but not for two.
  */
 function lockNames(many: string): string {
   return `
@@ -18,12 +20,15 @@ where ${STILL_OPEN}`;
 
 export const LOCK_NAMES = lockNames('1000');
 
-/** A caller holds other locks, so waiting for a turn can end in a deadlock. That is risked only where two such calls are not sure to fit. */
+/**
+ * An application's transaction holds other locks, so serializing it risks a deadlock. That is only done if two such
+ * calls might not fit into the lock table.
+ */
 export const LOCK_NAMES_OF_CALLER = lockNames(
   "current_setting('max_locks_per_transaction')::int8 * current_setting('max_connections')::int8 / 2",
 );
 
-/** Live jobs that take these keys, and where they are. $1 queues, $2 keys. */
+/** The live jobs that hold these dedupe keys, with their states. $1 queues, $2 keys. */
 export const KEY_HOLDERS = `
 select k.queue_id, k.key, k.number,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
@@ -45,7 +50,7 @@ select w.queue_id, w.key, w.number
 from (select distinct * from unnest($1::int4[], $2::text[]) as g(queue_id, key)) g
 join hf.key_window w on w.queue_id = g.queue_id and w.key = g.key cross join moment m where w.until_ms > m.at_ms`;
 
-/** $2 milliseconds for which a request is known. */
+/** $1 request id, $2 how long a request is remembered, in milliseconds. */
 export const FIND_REQUEST = `
 select fingerprint, answer from hf.request where id = $1 and at_ms > hf.now_ms() - $2::int8`;
 
@@ -54,14 +59,17 @@ insert into hf.request as r (id, fingerprint, at_ms, jobs, answer) select $1::te
 on conflict (id) do update set fingerprint = excluded.fingerprint, at_ms = excluded.at_ms, jobs = excluded.jobs,
   answer = excluded.answer returning jobs`;
 
-/** Whether all of these jobs are there. Three parameters from the given one on: their queues, their numbers, and since when at least they are what they are. */
+/**
+ * A condition that all given jobs exist. It takes three array parameters, starting at `first`: queue ids, job numbers
+ * and earliest enqueue times.
+ */
 export function areStored(first: number): string {
   return `not exists (
   select from unnest($${first}::int4[], $${first + 1}::int8[], $${first + 2}::int8[]) as g(queue_id, number, at_ms)
   where not exists (select from hf.job j where j.queue_id = g.queue_id and j.number = g.number and j.enqueued_at_ms >= g.at_ms))`;
 }
 
-/** Too old ($1 milliseconds), or beyond so many ($2) or so many jobs ($3). */
+/** Deletes requests that are older than $1 ms, or beyond the newest $2 requests or $3 jobs. */
 export const FORGET_REQUESTS = forgetPiece(
   'hf.request',
   `ctid = any(array(

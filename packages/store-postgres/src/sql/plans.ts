@@ -1,12 +1,11 @@
 import { COUNTS_IN_STATES, SUMS } from './queues.js';
 
-/** What the database shows at this moment, as it writes it. */
 export const SNAPSHOT = 'select pg_current_snapshot()::text as snapshot';
 
-/** Whether a snapshot's end ($1) has come. One that was made up, or that is of a later state of a database that was restored, has not. */
+/** Whether the server has reached transaction $1. False for a forged snapshot, or one from after a restored backup. */
 export const HAS_BEEN = 'select $1::text::xid8 <= pg_snapshot_xmax(pg_current_snapshot()) as has_been';
 
-/** How many jobs are in each state of each queue, or of one ($1), and the snapshot for which that holds. */
+/** Job counts by state for queue $1 or for all queues, and the snapshot in which they hold. */
 export const PLANNED_COUNTS = `
 with ${SUMS}
 select pg_current_snapshot()::text as snapshot, (

@@ -1,7 +1,7 @@
 import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetPiece, LISTENED, MOMENT } from './fragments.js';
 
-/** What is folded and what is not, in one view of the database: exact at every moment. */
+/** Exact counts: the folded counters plus the ledger, read in one snapshot. */
 export const SUMS = `sums as (
   select queue_id, ${COUNTS.map((count) => `sum(${count})::int8 as ${count}`).join(', ')} from (
     select queue_id, ${COUNTS.join(', ')} from hf.queue_count
@@ -9,14 +9,14 @@ export const SUMS = `sums as (
 
 export const COUNTS_IN_STATES = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'] as const;
 
-/** Ready jobs that are looked at for the one that waits longest: in a longer queue, those that are claimed next. */
+/** In a longer queue, the oldest ready job is sought only among this many at the front. */
 const OLDEST_OF = 10_000;
 
-/** What the last minutes show of a queue, by the column of the ledger. */
+/** The ledger column behind each throughput series. */
 const SERIES = { enqueued: 'total_enqueued', completed: 'total_completed', failed: 'total_failed' } as const;
 const SHOWN = Object.keys(SERIES).map((column) => `shown_${column}`);
 
-/** Rows with all counts and all that is shown, of which a table has some. */
+/** One branch of the union. Columns that the table lacks are filled with zero. */
 function partOf(table: string, of: string, isWanted: string, known: Readonly<Record<string, string>>): string {
   const columns = ['step', ...COUNTS, ...SHOWN].map(
     (column) => `${known[column] ?? (column === 'step' ? 'null::int8' : '0')} as ${column}`,
@@ -27,13 +27,15 @@ function partOf(table: string, of: string, isWanted: string, known: Readonly<Rec
 const COUNTED = Object.fromEntries(COUNTS.map((count) => [count, count]));
 const SHOWN_OF_LEDGER = Object.fromEntries(Object.entries(SERIES).map(([column, count]) => [`shown_${column}`, count]));
 const SHOWN_OF_SERIES = Object.fromEntries(Object.keys(SERIES).map((column) => [`shown_${column}`, column]));
-/** Sums of int8 are numerics, which take many times as long. All of these are whole numbers that JavaScript can hold, which float8 adds up as they are. */
+/**
+ * `sum(int8)` returns numeric, which is many times slower. All values are safe integers, so float8 adds them exactly.
+ */
 const sumOf = (columns: readonly string[]) =>
   columns.map((column) => `sum(${column}::float8)::int8 as ${column}`).join(', ');
 
 /**
- * Everything is added up by queue in one pass, and what a queue is called is looked up last, by its key: a planner that took the tables for small would join
- * 100,000 queues with as many counts one by one.
+ * Aggregates by queue in one pass, and looks up each queue by key afterwards. With stale statistics, a join could
+ * become a nested loop over 100,000 queues and as many counters.
  */
 function queuesText(isWanted: string): string {
   return `
@@ -58,7 +60,7 @@ from sums s cross join lateral (select * from hf.queue where id = s.queue_id off
 }
 
 export const QUEUES = queuesText('true');
-/** $1 names. */
+/** $1 queue names. */
 export const QUEUES_NAMED = queuesText('% = any(array(select id from hf.queue where name = any($1::text[])))');
 
 export const TOTALS = `
@@ -67,7 +69,7 @@ select ${COUNTS.filter((count) => count.startsWith('total_'))
   .map((count) => `coalesce(sum(${count}), 0)::int8 as ${count}`)
   .join(', ')} from sums`;
 
-/** Lines of one piece: so few that no statement takes long, however much is to be folded. */
+/** Ledger rows per fold, which keeps the statement short whatever the backlog. */
 export const PIECE_LINES = 10_000;
 
 export function takenFrom(table: string): string {
@@ -75,7 +77,7 @@ export function takenFrom(table: string): string {
     select ctid from ${table} limit ${PIECE_LINES} for update skip locked)) returning *`;
 }
 
-/** Adds up a piece of the ledger. Two who do it at once fold different lines. */
+/** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const FOLD = `
 with gone as (${takenFrom('hf.ledger')}),
 folded as (
@@ -90,7 +92,7 @@ series as (
     completed = t.completed + excluded.completed, failed = t.failed + excluded.failed)
 select count(*) = ${PIECE_LINES} as more from gone`;
 
-/** $1 steps are kept. */
+/** Keeps the latest $1 buckets. */
 export const FORGET_THROUGHPUT = forgetPiece(
   'hf.throughput',
   `step < (select hf.now_ms()) / ${THROUGHPUT_STEP_MS} - $1::int8`,
@@ -100,7 +102,7 @@ export const QUEUE_IDS = 'select id, name from hf.queue where name = any($1::tex
 export const ADD_QUEUES = `
 insert into hf.queue (name) select distinct n from unnest($1::text[]) n order by n on conflict (name) do nothing`;
 
-/** $2 milliseconds or null. The time since when it is paused stays while it is. */
+/** $2 is the duration in milliseconds, or null. Pausing a paused queue keeps its `paused_since_ms`. */
 export const PAUSE = `
 with ${MOMENT},
 paused as (
@@ -114,7 +116,7 @@ told as (
   where ${LISTENED})
 select * from paused`;
 
-/** Answers whether it was paused. */
+/** Returns a row if the queue was paused. */
 export const RESUME = `
 with ${MOMENT},
 held as (

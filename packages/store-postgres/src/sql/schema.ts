@@ -1,9 +1,9 @@
-/** It may be a reserved word. The name was checked, so there is nothing to escape. */
+/** A schema name can be a reserved word. It was validated, so it needs no escaping. */
 export function quoted(schema: string): string {
   return `"${schema}"`;
 }
 
-/** Tables are written as `hf.job`. Nothing else is ever put into a text: all values are bound. */
+/** Replaces the `hf.` in table names such as `hf.job` with the schema. User values are always bound, never inlined. */
 export function inSchema(text: string, schema: string): string {
   return text.replace(/\bhf\./g, `${quoted(schema)}.`);
 }

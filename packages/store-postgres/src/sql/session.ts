@@ -1,6 +1,6 @@
 export const NEXT_PROCESS = "select nextval('hf.process_id')::int4 as id";
 
-/** Notes the process ($1) that holds its lock by now, and forgets those that ended without closing. */
+/** Registers process $1, which must already hold its lock, and deletes the rows of crashed processes. */
 export const OPENED = `
 with gone as (
   delete from hf.process p where pg_try_advisory_xact_lock('hf.process'::regclass::oid::int4, p.id) returning 1),
@@ -8,8 +8,8 @@ added as (insert into hf.process (id, opened_at_ms, host, pid) values ($1, hf.no
 select count(*) as lost from gone`;
 
 /**
- * The server ends the connection, and with it its locks, when it has heard nothing on it for $1 milliseconds. Before PostgreSQL 14 it looks only whether the other machine
- * is there.
+ * Makes the server close the connection and release its locks after $1 ms without traffic. Before PostgreSQL 14, only
+ * the TCP settings exist.
  */
 export const END_WHEN_SILENT = `
 select set_config(v.name, v.setting::text, false) from (
@@ -17,19 +17,22 @@ select set_config(v.name, v.setting::text, false) from (
     ('tcp_keepalives_interval', $1 / 3000), ('tcp_keepalives_count', 2)) v(name, setting)
 where current_setting(v.name, true) is not null`;
 
-/** Held as long as the connection lives: a process whose lock is free did not close. */
+/** Held as long as the connection lives, so a registered process whose lock is free has crashed. */
 export const HOLD_PROCESS = `select pg_advisory_lock('hf.process'::regclass::oid::int4, $1::int4)`;
 export const LEAD = `select pg_try_advisory_lock('hf.queue'::regclass::oid::int4, 0) as leads`;
 export const CLOSED = 'delete from hf.process where id = $1';
 
-/** Only the first to open the store finds that nobody had. */
+/** Only the first process to open the store gets `is_new`. */
 export const META = `
 with first as (update hf.meta set opened = true where not opened returning 1)
 select store_id, cluster, exists (select from first) as is_new, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms from hf.meta`;
 
 const MARKS = "coalesce(current_setting('holdfast.calls', true), '')";
 
-/** Leaves a random mark in a local setting. The end of the transaction takes it away, and so does a rollback to a savepoint, which keeps the id. */
+/**
+ * Adds a random mark to a transaction-local setting. Unlike the transaction id, the mark also disappears on a rollback
+ * to a savepoint.
+ */
 export const TRANSACTION = `
 select pg_current_xact_id()::text as id,
   left(set_config('holdfast.calls', left(gen_random_uuid()::text, 9) || ${MARKS}, true), 9) as mark`;

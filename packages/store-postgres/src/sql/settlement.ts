@@ -4,8 +4,7 @@ const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
 
 /**
- * Each takes pairs of job and token, every pair once, and answers the jobs whose lease it was. A pair that is not the live
- * lease finds no row, so nothing is done for it.
+ * The settle statements take distinct pairs of job number and token. A pair that is not a live lease matches no row.
  */
 function ackText(withResults: boolean): string {
   const [parameters, columns] = withResults ? [`, ${RESULT_PARAMETERS}`, `${RESULTS}, `] : ['', ''];
@@ -35,11 +34,11 @@ select case when count(*) < cardinality($1::int8[]) then array(select ord from g
 having ${STILL_OPEN}`;
 }
 
-/** Most jobs have no result. */
+/** Most jobs have no result, so the common statement omits the result columns. */
 export const ACK = ackText(false);
 export const ACK_WITH_RESULTS = ackText(true);
 
-/** Ends attempts that did not complete. $6 says how they ended: failed, or leaseExpired. */
+/** Ends unsuccessful attempts. $6 is the outcome: `failed` or `leaseExpired`. */
 export const FAIL = `
 with ${MOMENT},
 gone as (
@@ -112,7 +111,7 @@ told as ${told(
 )}
 select number, token, queue_id, case when state = 'scheduled' then retry_at_ms - at_ms end as waits_ms from judged`;
 
-/** Hands jobs back; the attempt is not counted. */
+/** Returns jobs to their queue without counting the attempt. */
 export const RELEASE = `
 with ${MOMENT},
 gone as (
@@ -140,7 +139,7 @@ select number, token, queue_id, delay_ms as waits_ms from gone`;
 const TO_EXTEND = `unnest($1::int8[], $2::int8[], $3::int8[], $4::int4[]) as g(number, token, lease_ms, times)
   join hf.lease l on l.number = g.number and l.token = g.token`;
 
-/** Leases last from now. No index holds a deadline, so this changes none. */
+/** The new deadline counts from now. Deadlines are not indexed, so the update touches no index. */
 export const EXTEND = `
 with ${MOMENT},
 held as materialized (select g.* from ${TO_EXTEND} for no key update of l skip locked),
@@ -149,7 +148,7 @@ extended as (
   from held g cross join moment m where l.number = g.number returning l.number)
 select l.number, l.token, l.worker, l.number not in (select number from extended) as is_locked from ${TO_EXTEND}`;
 
-/** Where jobs are: for those whose lease was not found, and those that an act did not fit. */
+/** The queue and state of each job, which explain why a settlement or an action skipped it. */
 export const LOCATE = `
 select p.number, q.name as queue, e.token,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'

@@ -1,7 +1,7 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import { counted, forgetPiece, MOMENT, PLACE, place } from './fragments.js';
 
-/** What is there to do: asked by the leader again and again, so one quick look at indexes and at small tables. */
+/** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const LOOK = `
 with ${MOMENT}
 select m.at_ms,
@@ -12,7 +12,7 @@ select m.at_ms,
   exists (select from hf.ledger) as to_fold, exists (select from hf.death_ledger) as to_catch_up
 from moment m`;
 
-/** Jobs whose time has come, a step of them. A job that is too old to start is left to its expiry. */
+/** Makes a batch of due jobs ready. Expired jobs are left to `EXPIRE_JOBS`. */
 export const PROMOTE = `
 with ${MOMENT},
 due as (
@@ -30,16 +30,16 @@ ${counted('gone', {
 })}
 select queue_id, count(*) as count from gone group by queue_id`;
 
-/** The key of a lock that all transactions share which end overdue leases. */
+/** The key of a shared advisory lock, held by every transaction that ends overdue leases. */
 export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
 
-/** Leases whose time is over, a step of them, held until they are ended in the same transaction. */
+/** Locks a batch of overdue leases, which the same transaction then ends. */
 export const OVERDUE_LEASES = `
 select l.number, l.token, l.worker, l.lease_ms, m.at_ms - l.deadline_ms as late_ms
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;
 
-/** Jobs that came to an end, by queue and state: how many, and when the first of them ended. */
+/** The end time of the oldest ended job, by queue and state. */
 export const ENDED_HEADS = `
 with ${MOMENT}
 select q.id as queue_id, q.name, x.state, h.ended_at_ms, m.at_ms
@@ -47,12 +47,12 @@ from hf.queue q cross join (values ('completed'), ('cancelled'), ('dead')) x(sta
 cross join lateral (
   select ended_at_ms from hf.ended e where e.queue_id = q.id and e.state = x.state order by end_number limit 1) h`;
 
-/** Many numbers in one row: a row for each of them costs both sides more than the search. */
+/** Returns the numbers as one array, because a row for each would cost more than the search itself. */
 function allOf(text: string): string {
   return `select array(${text})::text as numbers`;
 }
 
-/** $1 queue, $2 state, $3 so many are kept, $4 at most so many are answered. */
+/** $1 queue, $2 state, $3 the number of jobs to keep, $4 limit. */
 export const BEYOND_COUNT = allOf(`
 select number from hf.ended where queue_id = $1 and state = $2 order by end_number
 limit least($4::int8, greatest(0, (
@@ -60,7 +60,7 @@ limit least($4::int8, greatest(0, (
     select completed, dead, cancelled from hf.queue_count where queue_id = $1
     union all select completed, dead, cancelled from hf.ledger where queue_id = $1) c) - $3::int8))`);
 
-/** $3 milliseconds of age, $4 grain of the time of forgetting. Those that ended before one that is forgotten are forgotten too. */
+/** $3 maximum age and $4 its rounding, in milliseconds. Every job that ended before an expired one is included. */
 export const BEYOND_AGE = allOf(`
 select number from (
   select number, ended_at_ms, max(end_number) filter (
@@ -70,7 +70,7 @@ select number from (
     where queue_id = $1 and state = $2 order by end_number limit $5) h) x
 where end_number <= last order by end_number`);
 
-/** $3 bytes of payloads and results. */
+/** $3 is the maximum size of payloads and results, in bytes. */
 export const BEYOND_BYTES = allOf(`
 select number from (
   select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes

@@ -7,18 +7,21 @@ import { CallerQueries, type PostgresTransaction } from './caller-queries.js';
 
 export type { PostgresTransaction };
 
-/** `pg`: a client after `begin`. */
+/** A `pg` client on which `begin` has run. */
 export interface PgClient {
-  /** Tells clients apart where one proxy stands for many. */
+  /** Distinguishes clients when one proxy object stands for many. */
   readonly connection?: object;
   query(text: string, values: unknown[]): Promise<{ rows: unknown[] }>;
-  /** `I` outside of every transaction. Clients of pg tell it since its version 8.17. */
+  /** Returns `I` outside a transaction. Available since pg 8.17. */
   getTransactionStatus?(): string | null;
 }
 
-/** @throws InvalidArgumentError where it is given the pool. So does what is done with it while no transaction is open on the client. */
+/**
+ * Adapts a `pg` client. Store calls with it are rejected while no transaction is open.
+ * @throws InvalidArgumentError if `client` is a pool
+ */
 export function pgTransaction(client: PgClient): PostgresTransaction {
-  // A pool runs each statement wherever it likes: what is stored would stay, whatever becomes of the transaction.
+  // A pool would run each statement on any connection, so the jobs would survive a rollback.
   if ('totalCount' in client) throw new InvalidArgumentError('client of pgTransaction', 'the pool', CLIENT);
   const run = async (text: string, values: readonly unknown[]) => {
     const { rows } = await (text === TRANSACTION ? askForId(client) : client.query(text, [...values]));
@@ -29,7 +32,7 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
 
 const idQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
 
-/** The first query of a call cannot wait for its turn, and pg warns of queries that pile up. So calls that begin together share it. */
+/** A call's first query cannot be queued, and `pg` warns about concurrent queries, so simultaneous calls share it. */
 function askForId(client: PgClient): ReturnType<PgClient['query']> {
   if (client.getTransactionStatus?.() === 'I') {
     throw new InvalidArgumentError('client of pgTransaction', 'in no transaction', CLIENT);
@@ -40,9 +43,9 @@ function askForId(client: PgClient): ReturnType<PgClient['query']> {
   return query;
 }
 
-const CLIENT = "a client of the pool (pool.connect()) on which query('begin') was awaited";
+const CLIENT = "a client from pool.connect() on which query('begin') has completed";
 
-/** Knex: what `knex.transaction` gives. */
+/** The transaction object of `knex.transaction()`. */
 export interface KnexTransaction {
   raw(sql: string, bindings: readonly unknown[]): PromiseLike<{ rows: unknown[] }>;
 }
@@ -53,19 +56,19 @@ export function knexTransaction(transaction: KnexTransaction): PostgresTransacti
   return {
     source: transaction,
     async run(text, values) {
-      // Knex counts question marks, so a value that stands twice is given twice.
+      // Knex uses positional `?` bindings, so a parameter that appears twice is bound twice.
       const bindings = [...text.matchAll(PARAMETER)].map(([, number]) => values[Number(number) - 1] ?? null);
       return (await transaction.raw(text.replace(PARAMETER, '?'), bindings)).rows as object[];
     },
   };
 }
 
-/** Kysely: what `db.transaction().execute` gives. */
+/** The transaction object of Kysely's `db.transaction().execute()`. */
 export interface KyselyTransaction<Query> {
   executeQuery(query: Query): Promise<{ readonly rows: readonly unknown[] }>;
 }
 
-/** @param compiled `CompiledQuery` of kysely */
+/** @param compiled the `CompiledQuery` export of `kysely` */
 export function kyselyTransaction<Query>(
   transaction: KyselyTransaction<Query>,
   compiled: { raw(text: string, values: unknown[]): Query },
@@ -78,7 +81,7 @@ export function kyselyTransaction<Query>(
   };
 }
 
-/** Drizzle on `pg`: what `db.transaction` gives. */
+/** The transaction object of Drizzle's `db.transaction()`, with the `pg` driver. */
 export interface DrizzleTransaction<Query> {
   execute(query: Query): PromiseLike<{ readonly rows: readonly unknown[] }>;
 }
@@ -89,7 +92,7 @@ export interface DrizzleSql<Query, Part> {
   join(parts: Part[]): Query;
 }
 
-/** @param sql That of drizzle-orm. */
+/** @param sql the `sql` export of `drizzle-orm` */
 export function drizzleTransaction<Query, Part>(
   transaction: DrizzleTransaction<Query>,
   sql: DrizzleSql<Query, Part>,
@@ -105,7 +108,7 @@ export function drizzleTransaction<Query, Part>(
   };
 }
 
-/** TypeORM: the manager that `dataSource.transaction` gives, or a query runner. */
+/** The entity manager of TypeORM's `dataSource.transaction()`, or a query runner. */
 export interface TypeormManager {
   query(text: string, values: unknown[]): Promise<unknown>;
 }
@@ -120,7 +123,7 @@ export function typeormTransaction(manager: TypeormManager): PostgresTransaction
   };
 }
 
-/** Prisma: the client that `prisma.$transaction` gives to its function. */
+/** The client that `prisma.$transaction()` passes to its callback. */
 export interface PrismaTransaction {
   $queryRawUnsafe(text: string, ...values: unknown[]): PromiseLike<unknown>;
 }
@@ -132,7 +135,7 @@ export function prismaTransaction(transaction: PrismaTransaction): PostgresTrans
   };
 }
 
-/** How the store works in transactions of callers. */
+/** Runs store calls inside an application's transaction. */
 export class PostgresTransactions implements CallerTransactions<PostgresTransaction> {
   readonly #database: Database;
   readonly #calls: Calls;
@@ -155,13 +158,13 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
       throw new InvalidArgumentError(
         `${call}.transaction`,
         transaction,
-        'one that pgTransaction or another of these functions made',
+        'the result of pgTransaction() or another transaction adapter',
       );
     }
     return new CallerQueries(transaction, this.#calls);
   }
 
-  /** Nothing is notified in the transaction itself: its commit would take a lock of the whole database. */
+  /** The commit is polled for, because a NOTIFY inside the transaction would make it take a database-wide lock. */
   async look(queries: CallerQueries): Promise<CommitCheck> {
     const { transactionStatus } = this.#calls.statements;
     const { id } = await queries.begun;

@@ -9,17 +9,17 @@ import { inSchema } from '../sql/schema.js';
 import { CALL_STATUS, isMarked, TRANSACTION } from '../sql/session.js';
 
 /**
- * A transaction of the caller's, in which the store runs statements of its own. It must be in the database of the store, whose tables are named
- * with their schema. `pgTransaction` and the functions for other libraries make it from what your library gives you.
+ * An application's transaction in which the store can run statements. It must be in the store's database; table names
+ * are schema-qualified. Create one with `pgTransaction` or the adapter for your library.
  */
 export interface PostgresTransaction {
-  /** The object of your library, by which calls in the same transaction are recognised. Default: this object. */
+  /** Your library's transaction object, which identifies calls in the same transaction. Default: this object. */
   readonly source?: object;
   run(text: string, values: readonly unknown[]): Promise<readonly object[]>;
 }
 
 interface Begun {
-  /** Of the outermost transaction. */
+  /** The id of the outermost transaction. */
   readonly id: string;
   readonly mark: string;
 }
@@ -27,30 +27,29 @@ interface Begun {
 interface StoredJob {
   readonly queue_id: number;
   readonly number: number;
-  /** Of a replacement: its row is there also when that is undone. */
+  /** Set for a replacement, whose row still exists after a rollback. */
   readonly at_ms?: number;
 }
 
 const ISOLATION = "select current_setting('transaction_isolation') as level";
-const NOT_OPEN =
-  'The transaction had not begun, or ended while this call was under way. Nothing of the call is stored.';
+const NOT_OPEN = 'The transaction had not begun, or it ended while this call was running. Nothing was stored.';
 const HALF_COMMITTED =
-  'The transaction was committed while this call was under way, and perhaps a part of the call with it. Await the call before you commit.';
+  'The transaction was committed while this call was running, so the call may be partly stored. Await the call before you commit.';
 const UNDONE_BESIDE =
-  'A rollback to a savepoint has undone what this call stored, or a part of it. Roll back, and run no nested transaction while a call is under way.';
+  'A rollback to a savepoint undid all or part of this call. Roll back the transaction, and do not run nested transactions while a call is pending.';
 
-/** Columns of whole numbers, which drivers give as texts because there are larger ones. */
+/** Integer columns, which drivers return as strings because int8 can exceed the safe range. */
 const NUMBERS: ReadonlySet<string> = new Set(['number', 'token', 'queue_id', 'waits_ms', 'at_ms']);
 const STORING: ReadonlySet<StatementName> = new Set(['enqueue', 'enqueueKeyed', 'replace']);
 const STORED_COLUMNS = ['queue_id', 'number', 'at_ms'] as const;
 
-/** For one call of the store. The caller may end the transaction between any two statements: see `STILL_OPEN`. */
+/** Runs one store call in the application's transaction, which can end between any two statements: see `STILL_OPEN`. */
 export class CallerQueries implements Queries {
-  /** Asked for before the call waits for anything, so that it is ahead of a rollback. */
+  /** Queried before the call awaits anything, so that it is sent ahead of any rollback. */
   readonly begun: Promise<Begun>;
   readonly #transaction: PostgresTransaction;
   readonly #calls: Calls;
-  /** One job of each statement that has stored some. */
+  /** One job from each statement that stored jobs. */
   readonly #stored: StoredJob[] = [];
 
   constructor(transaction: PostgresTransaction, calls: Calls) {
@@ -72,7 +71,10 @@ export class CallerQueries implements Queries {
   async #begin(): Promise<Begun> {
     const [row] = (await this.#transaction.run(TRANSACTION, [])) as Begun[];
     if (row === undefined)
-      throw new StoreFailedError('rejected', 'The run function of the transaction answers no rows.');
+      throw new StoreFailedError(
+        'rejected',
+        "The transaction's run() function returned no rows. It must return the rows of the query.",
+      );
     return row;
   }
 
@@ -90,9 +92,9 @@ export class CallerQueries implements Queries {
   }
 
   /**
-   * Jobs that were committed a moment too early keep their request id, or a repeated call would store them again. Jobs that a rollback to a savepoint
-   * has undone do not, or it would store none.
-   * @param values end with the mark; those of the guard are added
+   * The condition for recording a request id. Jobs that were committed early must keep theirs, or a retry would store
+   * them twice. Jobs that a savepoint rollback removed must not, or a retry would store nothing.
+   * @param values must end with the mark; the guard's values are appended
    */
   #requestGuard(values: unknown[], { id }: Begun): string {
     const mark = values.length;
@@ -109,12 +111,12 @@ export class CallerQueries implements Queries {
     throw new StoreFailedError('rejected', NOT_OPEN);
   }
 
-  /** Under a higher level the transaction would not see who has taken a key since it began, and there would be two jobs of one key. */
+  /** Above READ COMMITTED the transaction would miss keys taken since it began, and could store a duplicate. */
   async #checkSight(): Promise<void> {
     const [row] = (await this.#transaction.run(ISOLATION, [])) as { readonly level?: string }[];
     if (row?.level === undefined || row.level.startsWith('read ')) return;
-    const problem = `The transaction's isolation level is ${row.level}, in which it does not see who has taken a dedupe key since it began.`;
-    throw new StoreFailedError('rejected', `${problem} Begin it as READ COMMITTED.`);
+    const problem = `The transaction's isolation level is ${row.level}, so it cannot see dedupe keys that were taken after it began.`;
+    throw new StoreFailedError('rejected', `${problem} Use READ COMMITTED.`);
   }
 }
 

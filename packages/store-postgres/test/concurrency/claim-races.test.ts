@@ -5,8 +5,8 @@ import { rigTests } from '../harness/test-database.js';
 const GATE = 7_340_011;
 const it = rigTests({ sweepMs: 60_000 });
 
-// A claim takes its snapshot, then the time, then rows: at a gate in the time it stands still between the first and the last.
-it('jobs that are moved or removed between the look of a claim and its lock are in one place afterwards', async (rig) => {
+// A claim takes its snapshot, reads the clock and then locks rows. A lock in `now_ms()` pauses it in between.
+it("a job updated or deleted between a claim's snapshot and its lock ends up in at most one state table", async (rig) => {
   const store = await rig.open();
   const job = { queue: 'mail', name: 'send', payload: '{}', priority: 10 };
   await store.enqueue([job, job, job, job]);
@@ -21,7 +21,7 @@ it('jobs that are moved or removed between the look of a claim and its lock are 
         return floor(extract(epoch from clock_timestamp()) * 1000)::int8;
       end $$`);
     const claiming = store.claim({ queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' });
-    // The store asks for the time in other statements, too.
+    // Other statements read the clock too, so match the claim by its text.
     const waits = `select 1 from pg_locks join pg_stat_activity using (pid)
       where locktype = 'advisory' and objid = ${GATE} and not granted and query like '%picked as materialized%'`;
     await expect.poll(async () => (await gate.query(waits)).rows.length).toBe(1);

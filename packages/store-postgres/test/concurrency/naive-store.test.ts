@@ -4,7 +4,7 @@ import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-data
 
 const database = await findTestDatabase();
 
-/** The jobs table that everybody writes first: it reads a waiting row, and then says that the row is taken. */
+/** A naive job table: it selects a waiting row, and then marks it as running. */
 class NaiveStore {
   readonly #client: pg.Client;
   readonly #schema: string;
@@ -28,7 +28,7 @@ class NaiveStore {
   }
 }
 
-it('two workers that look in the same moment start a row of a naive table twice, and no job of the store', async (context) => {
+it('concurrent workers start a job twice with a naive table, but never with the store', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url);
   const clients = [0, 1].map(() => new pg.Client({ connectionString: rig.url }));

@@ -8,13 +8,13 @@ const it = rigTests({ sweepMs: 60_000 });
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 
-it('a job that went to another queue before it could be replaced stays there as it was', async (rig) => {
+it('does not replace a job that was transferred just before the replacement', async (rig) => {
   const store = await rig.open();
   const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
   const id = await enqueueOne(store, keyed);
   const { transaction, commit } = await rig.begin();
   let replaces = 0;
-  // What it was told of the job is true no more when it takes it.
+  // Transfers the job between the key lookup and the replacement.
   const late = {
     async run(text: string, values: readonly unknown[]) {
       if (text.includes('was_ready') && replaces++ === 0) await store.transfer({ ids: [id] }, 'other', BY);
@@ -32,7 +32,7 @@ it('a job that went to another queue before it could be replaced stays there as 
 
 exerciseReplacing(it, /was_ready/);
 
-it('a job that goes to another queue while it is removed is removed whole', async (rig) => {
+it('fully removes a job that is transferred concurrently', async (rig) => {
   const store = await rig.open();
   const id = await enqueueOne(store, JOB);
   const outcome = await whileItGoes(rig, 'other', () => store.remove({ ids: [id] }, BY));
@@ -42,7 +42,7 @@ it('a job that goes to another queue while it is removed is removed whole', asyn
   expect(await rig.query(`select number from ${rig.schema}.ready`)).toEqual([]);
 });
 
-it('a job that goes to another queue while somebody sends it to a third one goes to both, one after the other', async (rig) => {
+it('applies two concurrent transfers one after the other', async (rig) => {
   const store = await rig.open();
   const id = await enqueueOne(store, JOB);
   const outcome = await whileItGoes(rig, 'other', () => store.transfer({ ids: [id] }, 'third', BY));
@@ -52,7 +52,7 @@ it('a job that goes to another queue while somebody sends it to a third one goes
   expect(lease).toMatchObject({ id, queue: 'third', payload: '{}' });
 });
 
-it('what is noted of a job while it is removed, in whatever way it was selected, goes with it', async (rig) => {
+it('removing a job also deletes a concurrently recorded action, for either kind of selection', async (rig) => {
   const store = await rig.open();
   for (const all of [false, true]) {
     const id = await enqueueOne(store, JOB);
@@ -63,7 +63,7 @@ it('what is noted of a job while it is removed, in whatever way it was selected,
   }
 });
 
-it('what is noted of a job while it is replaced is not known of the new one', async (rig) => {
+it('replacing a job also deletes a concurrently recorded action', async (rig) => {
   const store = await rig.open();
   const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
   const id = await enqueueOne(store, keyed);
@@ -74,11 +74,11 @@ it('what is noted of a job while it is replaced is not known of the new one', as
 
 async function enqueueOne(store: PostgresStore, job: Parameters<PostgresStore['enqueue']>[0][number]): Promise<string> {
   const [answer] = await store.enqueue([job]);
-  if (answer === undefined) throw new Error('One job has one answer.');
+  if (answer === undefined) throw new Error('Expected one result.');
   return answer.id;
 }
 
-/** The only job has gone to another queue in a transaction that commits when the act stands in its way. */
+/** Transfers the only job in a transaction that commits once the action blocks on it. */
 function whileItGoes<Outcome>(rig: PostgresRig, queue: string, act: () => Promise<Outcome>): Promise<Outcome> {
   const goes = ['ready', 'job'].map(
     (table) =>
@@ -87,7 +87,7 @@ function whileItGoes<Outcome>(rig: PostgresRig, queue: string, act: () => Promis
   return whileItChanges(rig, [`insert into ${rig.schema}.queue (name) values ('${queue}')`], goes, act);
 }
 
-/** The only job has got another priority in such a transaction. */
+/** Reprioritises the only job in a transaction that commits once the action blocks on it. */
 function whileItIsRanked<Outcome>(rig: PostgresRig, act: () => Promise<Outcome>): Promise<Outcome> {
   const ranks = [
     `update ${rig.schema}.ready set priority = 1`,

@@ -10,14 +10,14 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const database = await findTestDatabase();
 const { url } = database ?? { url: '' };
 
-describe('a database that cannot be used', () => {
-  it('is not asked for until the store is opened, which says that no URL is there', async () => {
+describe('an unusable database', () => {
+  it('reports a missing URL only when the store is opened', async () => {
     const source = postgresStore({ connectionString: process.env.HOLDFAST_TEST_NOT_SET });
     expect(source.location).toBe('a PostgreSQL database');
     await expect(source.open()).rejects.toThrow(/connectionString is undefined.*Is the environment variable set\?/);
   });
 
-  it('is refused in time, and named, where nobody answers', async () => {
+  it('names an unreachable server in the error, without the password', async () => {
     const opened = openPostgresStore({ connectionString: 'postgres://nobody:secret@127.0.0.1:1/none' });
     await expect(opened).rejects.toThrow(StoreOpenError);
     await expect(opened).rejects.toThrow(/127\.0\.0\.1:1\/none.*ECONNREFUSED/);
@@ -25,7 +25,7 @@ describe('a database that cannot be used', () => {
   });
 
   it.for(['postgres://app:se#cret/s@db/app', 'postgres://app:secret@db:99999/app', 5])(
-    'is refused where the address is none, which is not shown: %s',
+    'rejects the invalid URL %s without revealing it',
     async (given) => {
       const opened = openPostgresStore({ connectionString: given as string });
       await expect(opened).rejects.toThrow(InvalidArgumentError);
@@ -40,7 +40,7 @@ describe('a database that cannot be used', () => {
     ['synchronous_commit=off', /synchronous_commit is off/],
     ['default_transaction_isolation=serializable', /default_transaction_isolation is serializable/],
     ['array_nulls=off', /array_nulls is off/],
-  ] as const)('is refused with %s', async ([setting, message], context) => {
+  ] as const)('rejects a server with %s', async ([setting, message], context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
     const options = encodeURIComponent(`-c ${setting}`);
     const opened = openPostgresStore({ connectionString: `${url}?options=${options}`, schema: 'hf_test_never_made' });
@@ -68,7 +68,7 @@ exerciseConnection<PostgresTransaction, PostgresRig>(rigTests(), {
   },
 });
 
-rigTests()('a connection that has become read-only is replaced', async (rig) => {
+rigTests()('replaces a connection that has become read-only', async (rig) => {
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
   try {
     const store = await rig.open({ pool, connectionString: undefined, session: false });
@@ -82,7 +82,7 @@ rigTests()('a connection that has become read-only is replaced', async (rig) => 
   }
 });
 
-rigTests()('a call gives up on a given pool that is used up, and gives back what comes too late', async (rig) => {
+rigTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
   await (await rig.open()).close();
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
   const store = await openPostgresStore({ pool, schema: rig.schema, session: false, callTimeoutMs: 1000 });

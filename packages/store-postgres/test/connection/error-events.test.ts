@@ -15,7 +15,7 @@ function message(type: string, body: string): Buffer {
 const WELCOME = [message('R', '\0\0\0\0'), message('Z', 'I')];
 const TERMINATED = message('E', 'SFATAL\0C57P01\0Mterminating connection due to administrator command\0\0');
 
-/** Sends all in one packet, so the driver reads it before any promise goes on. @returns the URL */
+/** Starts a fake server and returns its URL. All messages go in one packet, so the driver reads them in one tick. */
 async function serverSaying(messages: readonly Buffer[]): Promise<string> {
   const server = createServer((socket) => {
     socket.on('error', () => {}).once('data', () => socket.write(Buffer.concat(messages)));
@@ -25,17 +25,17 @@ async function serverSaying(messages: readonly Buffer[]): Promise<string> {
   return `postgres://app@127.0.0.1:${(server.address() as AddressInfo).port}/app`;
 }
 
-// An error event that nobody listens to is an uncaught exception, which fails the run.
+// An `error` event without a listener is an uncaught exception, which fails the run.
 it.each([
   ['open', (connectionString: string) => openPostgresStore({ connectionString })],
   ['open without a session', (connectionString: string) => openPostgresStore({ connectionString, session: false })],
-  ['a given pool', (connectionString: string) => openPostgresStore({ pool: new pg.Pool({ connectionString }) })],
+  ['a provided pool', (connectionString: string) => openPostgresStore({ pool: new pg.Pool({ connectionString }) })],
   ['migrate', (connectionString: string) => migratePostgresStore({ connectionString })],
-])('survives a connection that is ended as soon as it is made: %s', async (_, use) => {
+])('survives a connection that is terminated immediately: %s', async (_, use) => {
   await expect(use(await serverSaying([...WELCOME, TERMINATED]))).rejects.toThrow(StoreOpenError);
 });
 
-it.each(['taken', 'idle', 'being closed'])('hears every error of a connection that is %s', async (state) => {
+it.each(['taken', 'idle', 'being closed'])('handles every error event of a connection that is %s', async (state) => {
   const { pool, end } = checkedConnection({ connectionString: await serverSaying(WELCOME) }).pool(1, false);
   const client = (await pool.connect()) as pg.PoolClient;
   if (state !== 'taken') client.release(state === 'being closed');
@@ -44,7 +44,7 @@ it.each(['taken', 'idle', 'being closed'])('hears every error of a connection th
   await end();
 });
 
-it('listens once to a given pool and its connections, however often they are used', async () => {
+it('adds only one listener to a provided pool and to each of its connections', async () => {
   const pool = new pg.Pool({ connectionString: await serverSaying(WELCOME) });
   for (let use = 0; use < 3; use++) {
     checkedConnection({ pool }).pool(1, false);

@@ -1,5 +1,5 @@
 import { exerciseCuts } from '@holdfast/store-tests/suites';
 import { rigTests } from '../harness/test-database.js';
 
-// The trial keeps no session, without which statements would not be prepared as they usually are.
+// The suite runs without a session, which would turn prepared statements off.
 exerciseCuts(rigTests({ prepare: true }), 5432);

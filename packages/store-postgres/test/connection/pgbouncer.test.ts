@@ -15,12 +15,12 @@ const NO_BOUNCER = 'no pgbouncer in PATH, or no user to run it as';
 const WITHIN = { timeout: 15_000, interval: 20 };
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const JOBS = 300;
-/** Fewer than the clients have, so that a connection serves one after the other. */
+/** Fewer than the clients use, so that server connections are shared. */
 const SERVER_CONNECTIONS = 2;
 
 const database = await findTestDatabase();
 
-/** PgBouncer before the server. @returns `undefined` where it cannot be started */
+/** Starts PgBouncer in front of the server. Returns `undefined` if it cannot be started. */
 async function startBouncer(
   url: URL,
   mode: 'transaction' | 'session' = 'transaction',
@@ -63,7 +63,7 @@ default_pool_size = ${mode === 'session' ? 20 : SERVER_CONNECTIONS}
   return undefined;
 }
 
-/** Whether it listens, or ended before. */
+/** Resolves to true when the process listens, or to false if it exits first. */
 async function answers(child: ChildProcess, port: number): Promise<boolean> {
   let isOver = false;
   child.once('close', () => {
@@ -119,7 +119,7 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
     expect(starts.toSorted()).toEqual(ids.toSorted());
     await worker.close();
 
-    // A lease that runs out, with every process sweeping.
+    // A lease expires exactly once, although every process sweeps.
     await producer.enqueue([{ ...JOB, queue: 'left', maxAttempts: 1 }]);
     await consumer.claim({ queues: ['left'], limit: 1, leaseMs: 100, worker: 'gone' });
     await vi.waitFor(
@@ -134,14 +134,14 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
   }
 });
 
-it('refuses a pooler in transaction mode where it is to keep a connection, before anything is changed', async (context) => {
+it('rejects a transaction-mode pooler with session: true, before changing anything', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
   const rig = new PostgresRig(database.url);
   const pool = new pg.Pool({ connectionString: bouncer.url });
   try {
-    // Whatever others do with its connections meanwhile.
+    // Detection must work despite other traffic on the pooler.
     const busy = setInterval(() => void pool.query('select pg_sleep(0.002)').catch(() => {}), 1);
     for (const where of [{ connectionString: bouncer.url }, { connectionString: undefined, pool }]) {
       await expect(rig.open(where)).rejects.toThrow(/shared .* transaction.*session: false/);
@@ -158,7 +158,7 @@ it('refuses a pooler in transaction mode where it is to keep a connection, befor
   }
 });
 
-it('keeps a connection through a pooler in session mode', async (context) => {
+it('keeps a session through a session-mode pooler', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url), 'session');
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
@@ -175,7 +175,7 @@ it('keeps a connection through a pooler in session mode', async (context) => {
   }
 });
 
-it('refuses a pool of the caller whose only connection it would keep', async (context) => {
+it('rejects a provided pool of one connection unless session is false', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url, { connectionString: undefined });
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });

@@ -6,7 +6,7 @@ const overRig = rigTests();
 
 exercisePools(overRig, 5432);
 
-overRig('a claim that was given up does not stay on the server and lease jobs to nobody', async (rig) => {
+overRig('a claim that timed out does not keep running on the server and lease jobs', async (rig) => {
   await (await rig.open()).close();
   const store = await rig.open({ callTimeoutMs: 1000 });
   await store.sweepNow();

@@ -6,7 +6,7 @@ import { type PostgresRig, rigTests } from '../harness/test-database.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const overRig = rigTests();
 
-/** Does something as a role that may do nothing but connect. */
+/** Runs a test as a role without any privileges. */
 async function asRole(
   rig: PostgresRig,
   test: (role: string, options: Partial<PostgresStoreOptions>) => Promise<void>,
@@ -40,7 +40,7 @@ async function expectWorking(rig: PostgresRig, options: Partial<PostgresStoreOpt
   await store.close();
 }
 
-overRig('a role that may make nothing opens a store that somebody else has made', async (rig) => {
+overRig('a role without CREATE opens an existing store', async (rig) => {
   await asRole(rig, async (role, options) => {
     await (await rig.open()).close();
     await rig.query(granted(rig.schema, role));
@@ -48,7 +48,7 @@ overRig('a role that may make nothing opens a store that somebody else has made'
   });
 });
 
-overRig('a role that may make tables in a schema that is there needs no right on the database', async (rig) => {
+overRig('a role with CREATE on an existing schema needs no privilege on the database', async (rig) => {
   await asRole(rig, async (role, options) => {
     await rig.query(`create schema ${rig.schema}; grant usage, create on schema ${rig.schema} to ${role}`);
     const { connectionString } = options;
@@ -58,7 +58,7 @@ overRig('a role that may make tables in a schema that is there needs no right on
   });
 });
 
-overRig('a role is told which right it lacks, and how it gets it', async (rig) => {
+overRig('names the missing privileges and the GRANT that adds them', async (rig) => {
   await asRole(rig, async (role, options) => {
     const { schema } = rig;
     const { pathname } = new URL(rig.url);

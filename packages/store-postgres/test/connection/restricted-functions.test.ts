@@ -18,9 +18,9 @@ const REVOKED = [
 const server = await findTestDatabase();
 
 if (server === undefined) it('works without diagnostic functions', (context) => context.skip(NO_DATABASE));
-else describe('a role without the right to diagnostic functions', () => restrictedRoleTests(server.url));
+else describe('a role that cannot execute diagnostic functions', () => restrictedRoleTests(server.url));
 
-/** Rights to functions belong to a database, so these tests create one. */
+/** Function privileges are per database, so these tests create their own. */
 function restrictedRoleTests(serverUrl: string): void {
   const admin = new PostgresRig(serverUrl);
   const name = admin.schema;
@@ -67,7 +67,7 @@ function restrictedRoleTests(serverUrl: string): void {
     expect((await (await rig.open({ migrate: false })).storage()).recovery.kind).toBe('new');
   });
 
-  test('shares plans with a role that has the right, also after a vacuum', async ({ rig }) => {
+  test('shares plans with a privileged role, even after a vacuum', async ({ rig }) => {
     const restricted = await rig.open();
     await restricted.enqueue([JOB, JOB]);
     const { asOf } = await restricted.plan({ all: READY });

@@ -11,16 +11,15 @@ const run = promisify(execFile);
 const SERVER_USERS = ['postgres', 'nobody'];
 const DEBIAN = '/usr/lib/postgresql';
 
-/** What is missing where there is no cluster of one's own: the reason of a skip. */
-export const NO_CLUSTER = `no initdb in PATH or ${DEBIAN}, or, for root, no user ${SERVER_USERS.join(' or ')} to run it as`;
+export const NO_CLUSTER = `no initdb in PATH or ${DEBIAN}, or running as root without a user named ${SERVER_USERS.join(' or ')}`;
 
-/** Who runs a server. */
+/** The system user that runs a server. */
 export interface Identity {
   readonly uid?: number;
   readonly gid?: number;
 }
 
-/** A PostgreSQL server that belongs to one test: it may be stopped and started, and be given settings. */
+/** A PostgreSQL server that belongs to one test, which can configure, stop and restart it. */
 export class OwnCluster {
   readonly directory: string;
   readonly port: number;
@@ -29,8 +28,8 @@ export class OwnCluster {
   #settings: readonly string[] = [];
 
   /**
-   * @param prepare puts files into the directory of the server
-   * @returns `undefined` where no server can be started on this machine
+   * @param prepare writes files into the data directory before the server starts
+   * @returns `undefined` if this machine cannot run a server
    */
   static async start(
     settings: readonly string[] = [],
@@ -58,7 +57,7 @@ export class OwnCluster {
     return `postgres://postgres@127.0.0.1:${this.port}/postgres`;
   }
 
-  /** Also another time, after `down`. */
+  /** Starts or restarts the server. */
   async up(settings = this.#settings): Promise<void> {
     this.#settings = settings;
     const all = [`port=${this.port}`, 'listen_addresses=127.0.0.1', 'unix_socket_directories=', ...settings];
@@ -66,7 +65,7 @@ export class OwnCluster {
     await this.#run('pg_ctl', '-w', '-l', join(this.directory, 'server.log'), '-o', options, 'start');
   }
 
-  /** As if its machine had lost power, but for what the operating system still writes. */
+  /** Crashes the server. Unlike in a power loss, the operating system's buffers survive. */
   async down(): Promise<void> {
     await this.#run('pg_ctl', '-w', '-m', 'immediate', 'stop');
   }
@@ -87,7 +86,7 @@ export class OwnCluster {
   };
 }
 
-/** Those of the server that the run has started, if it has. Debian keeps the programs of the server outside of the PATH. */
+/** Finds the server programs, preferring those of the test run's own server. Debian installs them outside PATH. */
 async function binaries(): Promise<string | undefined> {
   const versions = await readdir(DEBIAN).catch(() => []);
   const places = [
@@ -105,7 +104,7 @@ async function binaries(): Promise<string | undefined> {
   return undefined;
 }
 
-/** The server refuses to run as root: then it runs as the user that its package made, or as nobody. */
+/** PostgreSQL does not run as root, so root uses the `postgres` or `nobody` user. */
 export function serverIdentity(): Identity | undefined {
   if (process.getuid?.() !== 0) return {};
   const users = readFileSync('/etc/passwd', 'utf8').split('\n');
@@ -114,7 +113,7 @@ export function serverIdentity(): Identity | undefined {
   return uid === undefined || gid === undefined ? undefined : { uid: Number(uid), gid: Number(gid) };
 }
 
-/** A directory that belongs to whoever runs the server. */
+/** Creates a temporary directory owned by the server's user. */
 export async function serverDirectory({ uid, gid }: Identity): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'holdfast-server-'));
   if (uid !== undefined) await chown(directory, uid, gid ?? uid);

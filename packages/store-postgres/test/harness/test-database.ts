@@ -16,16 +16,15 @@ const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_POSTGRES_URL';
 const LOCAL = 'postgres://postgres@127.0.0.1:5432/test';
 
-/** The server that is tested against: the one that the environment names, else a local one that answers. */
+/** The server under test: the one named in the environment, or else a local one. */
 export interface TestDatabase {
   readonly url: string;
   readonly version: string;
 }
 
-/** What is missing, where there is none: the reason of a skip. */
-export const NO_DATABASE = `no PostgreSQL answers at ${LOCAL}, and ${URL_NAME} names no other one`;
+export const NO_DATABASE = `no PostgreSQL server at ${LOCAL}, and ${URL_NAME} is not set`;
 
-/** @throws Error where the environment names a server that does not answer */
+/** @throws Error if the environment names an unreachable server */
 export async function findTestDatabase(): Promise<TestDatabase | undefined> {
   const url = process.env[URL_NAME] ?? LOCAL;
   const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
@@ -35,14 +34,14 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
     return { url, version: rows[0]?.server_version ?? 'unknown' };
   } catch (error) {
     if (process.env[URL_NAME] !== undefined)
-      throw new Error(`${URL_NAME} names a server that does not answer.`, { cause: error });
+      throw new Error(`The server in ${URL_NAME} is unreachable.`, { cause: error });
     return undefined;
   } finally {
     await client.end().catch(() => {});
   }
 }
 
-/** Registers tests that each have a schema of their own. */
+/** Returns a function that registers tests, each with its own schema. */
 export function rigTests(options: Partial<PostgresStoreOptions> = {}) {
   return (name: string, test: (rig: PostgresRig) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
@@ -59,13 +58,13 @@ export function rigTests(options: Partial<PostgresStoreOptions> = {}) {
 
 let schemas = 0;
 
-/** A schema of its own, opened again and again. */
+/** A test schema in which stores can be opened and reopened. */
 export class PostgresRig implements TrialRig<PostgresTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<PostgresStoreOptions>;
   #stores: PostgresStore[] = [];
-  /** Connections of transactions; a test that failed may have left one open. */
+  /** The connections of transactions, which a failed test may have left open. */
   #begun: pg.Client[] = [];
 
   constructor(url: string, options: Partial<PostgresStoreOptions> = {}) {
@@ -73,7 +72,7 @@ export class PostgresRig implements TrialRig<PostgresTransaction> {
     this.#options = options;
   }
 
-  /** One more process, as it were, that opens the store. */
+  /** Opens another store, as a separate process would. */
   async open(options: Partial<PostgresStoreOptions> = {}): Promise<PostgresStore> {
     const store = await openPostgresStore({
       connectionString: this.url,
@@ -97,7 +96,7 @@ export class PostgresRig implements TrialRig<PostgresTransaction> {
 
   async begin(): Promise<OpenTransaction<PostgresTransaction>> {
     const client = new pg.Client({ connectionString: this.url });
-    // A connection that is ended tells it beside the call that fails.
+    // A terminated connection emits `error` in addition to failing its query.
     client.on('error', () => {});
     await client.connect();
     this.#begun.push(client);
@@ -109,7 +108,9 @@ export class PostgresRig implements TrialRig<PostgresTransaction> {
     return { transaction: pgTransaction(client), commit: () => end('commit'), rollback: () => end('rollback') };
   }
 
-  /** Ends all that are open. Killed: the server notices by itself that nobody is there any more. */
+  /**
+   * Closes or kills all open stores, and opens a new one. After a kill, it waits for the server to release the locks.
+   */
   async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
     for (const store of this.#stores) await (how === 'closed' ? store.close() : store.abandon());
     this.#stores = [];
@@ -117,7 +118,7 @@ export class PostgresRig implements TrialRig<PostgresTransaction> {
     return this.open();
   }
 
-  /** Closes what is open, and makes the schema as new: quicker than to drop it and make another. */
+  /** Closes all stores and empties the tables, which is faster than recreating them. */
   async empty(): Promise<void> {
     await this.#endAll();
     const tables = await this.query<{ name: string }>(
@@ -142,7 +143,7 @@ export class PostgresRig implements TrialRig<PostgresTransaction> {
     client.on('error', () => {});
     await client.connect();
     try {
-      // Without values several statements may stand in one text.
+      // A query without values can contain several statements.
       return (await (values.length === 0 ? client.query(text) : client.query(text, values))).rows as Row[];
     } finally {
       await client.end();

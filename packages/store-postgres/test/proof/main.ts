@@ -13,10 +13,13 @@ const OUTAGES: Readonly<Record<string, (url: string) => Promise<OutageFigures | 
   'all connections killed': allConnectionsKilled,
   'cut off for 10 s': (url) => cutOff(url, 10_000),
   'cut off for 60 s': (url) => cutOff(url, 60_000),
-  'server crashed and started again': () => serverCrashed(1000),
+  'server crashed and restarted': () => serverCrashed(1000),
 };
 
-/** Prints what came of each proof. @returns 1 where one does not hold */
+/**
+ * Runs every fault scenario and prints its results.
+ * @returns the exit code
+ */
 export async function main(programArguments: readonly string[]): Promise<number> {
   const { values } = parseArgs({
     args: [...programArguments],
@@ -24,7 +27,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
   });
   const database = await findTestDatabase();
   if (database === undefined) {
-    console.error(`Nothing was proved: ${NO_DATABASE}.`);
+    console.error(`Nothing was run: ${NO_DATABASE}.`);
     return 1;
   }
   const seed = chooseSeed();
@@ -48,12 +51,12 @@ export async function main(programArguments: readonly string[]): Promise<number>
   return problems + (await proveOutages(database.url)) === 0 ? 0 : 1;
 }
 
-/** @returns how many problems there were */
+/** @returns the number of problems */
 async function proveOutages(url: string): Promise<number> {
   let problems = 0;
   for (const [name, outage] of Object.entries(OUTAGES)) {
     const figures = await outage(url);
-    const wrong = figures === undefined ? [`not tried: ${NO_CLUSTER}`] : faultsOfOutage(figures);
+    const wrong = figures === undefined ? [`skipped: ${NO_CLUSTER}`] : faultsOfOutage(figures);
     problems += wrong.length;
     console.log(`${name}: ${wrong.length === 0 ? 'holds' : wrong.join('; ')} ${JSON.stringify(figures ?? {})}`);
   }

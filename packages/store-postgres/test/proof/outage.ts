@@ -6,15 +6,15 @@ import type { PostgresRig } from '../harness/test-database.js';
 import { proofRig } from './proof-harness.js';
 
 export interface OutageFigures extends StoreAccount {
-  /** Jobs whose enqueue was answered. */
+  /** The jobs whose enqueue succeeded. */
   readonly enqueued: number;
-  /** Starts under a token that was seen before. */
+  /** The job starts that reused a lease token. */
   readonly sharedLeases: number;
-  /** What the store's health went through. */
+  /** The successive health statuses of the store. */
   readonly health: readonly StoreHealth['status'][];
-  /** From the end of the outage to the first job that was started after it. */
+  /** The time from the end of the outage to the next job start. */
   readonly resumedAfterMs: number;
-  /** What became of the ack of a lease that was held through the outage, after somebody else had its job. */
+  /** The result of acking a lease from before the outage, after another worker has claimed the job. */
   readonly lateAck: string;
 }
 
@@ -29,10 +29,10 @@ const JOB = { queue: 'proof', name: 'count', payload: '{}', maxAttempts: null, b
 const FROZEN = { ...JOB, queue: 'frozen' };
 
 /**
- * A producer and a worker go on through an outage as any application does: the producer repeats what was not answered under its request id,
- * the worker is left to itself.
- * @param app the store of both, through whatever fails
- * @param outage resolves when it is over
+ * Runs a producer and a worker through an outage. The producer retries failed calls with their request id, and the
+ * worker must recover on its own.
+ * @param app the store that both use, which the outage affects
+ * @param outage resolves when the outage is over
  */
 export async function endure(app: JobStore, rig: PostgresRig, outage: () => Promise<void>): Promise<OutageFigures> {
   const watch = new HealthWatch(app);
@@ -69,16 +69,16 @@ export async function endure(app: JobStore, rig: PostgresRig, outage: () => Prom
   };
 }
 
-/** What is wrong with the figures, in words; nothing where the proof holds. */
+/** Describes each guarantee that the figures violate. */
 export function faultsOfOutage(figures: OutageFigures): string[] {
   const { enqueued, completed, attempts, expired, unexplained, sharedLeases, health, lateAck } = figures;
   const claims: readonly (readonly [boolean, string])[] = [
     [completed === enqueued, `${completed} jobs completed, but ${enqueued} were enqueued`],
     [attempts === completed + expired, `${attempts} attempts, but ${completed} jobs and ${expired} expired leases`],
-    [unexplained === 0, `${unexplained} jobs with an attempt that nothing explains`],
-    [sharedLeases === 0, `${sharedLeases} leases were given out twice`],
-    [health.includes('failed') && health.at(-1) === 'open', `health went ${health.join(', ')}`],
-    [lateAck === 'stale', `a late ack was answered ${lateAck}`],
+    [unexplained === 0, `${unexplained} jobs have an unexplained attempt`],
+    [sharedLeases === 0, `${sharedLeases} leases were issued twice`],
+    [health.includes('failed') && health.at(-1) === 'open', `the health statuses were ${health.join(', ')}`],
+    [lateAck === 'stale', `a late ack returned ${lateAck}`],
   ];
   return claims.filter(([holds]) => !holds).map(([, problem]) => problem);
 }
@@ -87,7 +87,7 @@ function account(rig: PostgresRig): Promise<StoreAccount> {
   return storeAccount(proofRig(rig), JOB.queue);
 }
 
-/** Enqueues each batch exactly once, whatever happens on the way. */
+/** Enqueues each batch exactly once, despite failures. */
 class Producer {
   answered = 0;
   readonly #store: JobStore;
@@ -121,7 +121,7 @@ class Producer {
   }
 }
 
-/** Every change of a store's health. */
+/** Records every change of a store's health. */
 class HealthWatch {
   readonly #store: JobStore;
   readonly #seen: StoreHealth['status'][] = [];
@@ -144,21 +144,21 @@ class HealthWatch {
   }
 }
 
-/** A job that a worker has and does not go on with. */
+/** Claims a job and then stalls, like a frozen worker. */
 async function freeze(store: JobStore): Promise<LeaseRef> {
   await store.enqueue([FROZEN]);
   const [job] = await store.claim({ queues: [FROZEN.queue], limit: 1, leaseMs: LEASE_MS, worker: 'frozen' });
-  if (job === undefined) throw new Error('There was a job.');
+  if (job === undefined) throw new Error('Expected to claim the job.');
   return { id: job.id, token: job.token };
 }
 
-/** Somebody else has the job by now; whoever had it before comes back to life. */
+/** Lets another worker claim the job, and returns the result of the frozen worker's late ack. */
 async function thaw(store: JobStore, frozen: LeaseRef): Promise<string> {
   const claim = { queues: [FROZEN.queue], limit: 1, leaseMs: 60_000, waitMs: 60_000, worker: 'other' };
   const [job] = await untilAnswered(() => store.claim(claim));
   const [late] = await untilAnswered(() => store.ack([frozen]));
   const [ok] = await untilAnswered(() => store.ack([{ id: job?.id ?? '', token: job?.token ?? '' }]));
-  return ok === 'ok' ? String(late) : `${late}, and that of the live lease ${ok}`;
+  return ok === 'ok' ? String(late) : `${late}, and the ack of the live lease returned ${ok}`;
 }
 
 async function untilAnswered<Answer>(call: () => Promise<Answer>): Promise<Answer> {

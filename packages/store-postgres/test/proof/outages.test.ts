@@ -4,7 +4,7 @@ import { findTestDatabase, NO_DATABASE } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';
 import { allConnectionsKilled, cutOff, serverCrashed } from './outages.js';
 
-/** Longer than the leases, so that they run out meanwhile. */
+/** Longer than the leases, so that they expire during the outage. */
 const CUT_OFF_MS = 1200;
 
 const database = await findTestDatabase();
@@ -20,14 +20,14 @@ function overDatabase(outage: (url: string) => Promise<OutageFigures>) {
   };
 }
 
-// Most of each is waiting, for leases to run out and for the server.
-describe.concurrent('an application goes on by itself, and nothing is lost or done under two leases', {
+// These tests mostly wait, so they run concurrently.
+describe.concurrent('an application recovers automatically, with no job lost and no lease issued twice', {
   timeout: 90_000,
 }, () => {
   it('when every connection is killed, five times', overDatabase(allConnectionsKilled));
 
   it(
-    'when the server cannot be reached for longer than its leases last',
+    'when the server is unreachable for longer than a lease',
     overDatabase((url) => cutOff(url, CUT_OFF_MS)),
   );
 

@@ -8,7 +8,7 @@ const OPTIONS = { retention: { completed: { count: 1_000_000 } }, sweepMs: 100, 
 const KILLS = 5;
 const KILL_MS = 100;
 
-/** Every connection of the application is ended by the server, again and again. */
+/** Terminates all connections of the application, several times. */
 export async function allConnectionsKilled(url: string): Promise<OutageFigures> {
   return withRig(url, async (rig) => {
     const named = new URL(url);
@@ -24,7 +24,7 @@ export async function allConnectionsKilled(url: string): Promise<OutageFigures> 
   });
 }
 
-/** The server cannot be reached for a while: a failover, a pulled cable. */
+/** Makes the server unreachable for a while, as a failover or a network fault would. */
 export async function cutOff(url: string, forMs: number): Promise<OutageFigures> {
   const { proxy, url: through } = await TcpProxy.before(url, 5432);
   try {
@@ -41,7 +41,7 @@ export async function cutOff(url: string, forMs: number): Promise<OutageFigures>
   }
 }
 
-/** A server crashes and is started again. @returns `undefined` where none of one's own can be started */
+/** Crashes and restarts a private server. Returns `undefined` if none can be started. */
 export async function serverCrashed(downMs: number): Promise<OutageFigures | undefined> {
   const cluster = await OwnCluster.start();
   if (cluster === undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { ProofRig } from '@holdfast/store-tests';
 import type { PostgresRig } from '../harness/test-database.js';
 
-/** The workers run what is built, and their connections go by the name of the schema. */
+/** The workers run the built package. Their connections are identified by `application_name`. */
 export function proofRig(rig: PostgresRig): ProofRig {
   const { schema, url } = rig;
   const connection = { connectionString: url, application_name: schema };

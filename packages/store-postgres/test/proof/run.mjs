@@ -1,4 +1,4 @@
-// npm run prove:postgres -- [--jobs 10000] [--workers 4]. Vite reads the TypeScript as the tests' runner does; the workers run dist.
+// Usage: npm run prove:postgres -- [--jobs 10000] [--workers 4]. Vite loads the TypeScript; the workers run dist.
 import { runnerImport } from 'vite';
 
 /** @type {{ module: { main(programArguments: readonly string[]): Promise<number> } }} */

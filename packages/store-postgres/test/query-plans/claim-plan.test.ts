@@ -21,12 +21,12 @@ interface PlanNode {
   readonly Plans?: readonly PlanNode[];
 }
 
-/** Most rows that one node of a plan handled. */
+/** The largest number of rows that any plan node handled. */
 function mostRows({ Plans = [], ...node }: PlanNode): number {
   return Math.max(node['Actual Rows'] * node['Actual Loops'], ...Plans.map(mostRows));
 }
 
-/** Blocks that the scans of an index looked at, with those of its table. */
+/** The blocks that the scans of an index touched, including table blocks. */
 function blocksOf(node: PlanNode | undefined, index: string): number {
   if (node === undefined) return 0;
   const own = node['Index Name'] === index ? (node['Shared Hit Blocks'] ?? 0) : 0;
@@ -34,7 +34,7 @@ function blocksOf(node: PlanNode | undefined, index: string): number {
 }
 
 for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
-  it(`a claim touches what it takes and nothing else, however old the statistics are (${mode})`, async (context) => {
+  it(`a claim reads only the rows it takes, even with stale statistics (${mode})`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
     const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
     const client = new pg.Client({ connectionString: rig.url });
@@ -61,7 +61,7 @@ for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
   });
 }
 
-it('what is due is found and moved by indexes too', async (context) => {
+it('promotion and expiry use indexes', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
   const client = new pg.Client({ connectionString: rig.url });
@@ -97,7 +97,7 @@ it('what is due is found and moved by indexes too', async (context) => {
   }
 });
 
-it('a claim that begins where the last one did passes no job that is gone, though none can be cleared away', async (context) => {
+it('a claim that starts at a cursor skips the dead tuples that vacuum cannot remove', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
   const [client, reader] = [new pg.Client({ connectionString: rig.url }), new pg.Client({ connectionString: rig.url })];

@@ -4,7 +4,7 @@ import { rigTests } from '../harness/test-database.js';
 
 const it = rigTests();
 
-it('events that were seen are looked up in a hash, however many they are', async (rig) => {
+it('looks up seen events in a hash table, however many there are', async (rig) => {
   await rig.open();
   const { transaction } = await rig.begin();
   await transaction.run(`set local work_mem = 64; prepare events as ${storeStatements(rig.schema).events.text}`, []);

@@ -9,7 +9,7 @@ const database = await findTestDatabase();
 const JOBS = 20_000;
 const LIMIT = 20;
 const FIRST = { from: 2, below: 3 };
-/** Jobs of a queue in a state are counted up to this number. */
+/** The page query counts up to this many jobs of a queue and state. */
 const COUNTED = 2001;
 
 interface PlanNode {
@@ -19,17 +19,17 @@ interface PlanNode {
   readonly Plans?: readonly PlanNode[];
 }
 
-/** Most rows that one node of a plan looked at. */
+/** The largest number of rows that any plan node examined. */
 function mostRows({ Plans = [], ...node }: PlanNode): number {
   const own = (node['Actual Rows'] + (node['Rows Removed by Filter'] ?? 0)) * node['Actual Loops'];
   return Math.max(own, ...Plans.map(mostRows));
 }
 
 for (const [name, statistics] of [
-  ['that were collected when there was one job', 'before'],
-  ['that are new', 'after'],
+  ['stale', 'before'],
+  ['fresh', 'after'],
 ] as const) {
-  it(`a page looks at about as many jobs as it shows, with statistics ${name}`, async (context) => {
+  it(`a page reads a bounded number of rows with ${name} statistics`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
     const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
     const client = new pg.Client({ connectionString: rig.url });
@@ -72,7 +72,7 @@ for (const [name, statistics] of [
   });
 }
 
-it('a page of a small queue looks at the jobs of that queue alone', async (context) => {
+it('pages through both a small and a large queue', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
   try {

@@ -4,7 +4,7 @@ import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-data
 
 const database = await findTestDatabase();
 
-/** The name is not ours alone, so only what was made here is used and dropped. @returns false where it is there already */
+/** Creates the schema, or returns false if it exists: it may belong to someone else, and must not be dropped. */
 async function make(rig: PostgresRig, schema: string): Promise<boolean> {
   try {
     if ((await rig.query('select from pg_namespace where nspname = $1', [schema])).length > 0) return false;
@@ -21,7 +21,7 @@ async function make(rig: PostgresRig, schema: string): Promise<boolean> {
 it.for(['order', 'user'])('keeps jobs in a schema named %s', async (schema, context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url, { schema });
-  context.skip(!(await make(rig, schema)), `somebody else has a schema named ${schema}`);
+  context.skip(!(await make(rig, schema)), `a schema named ${schema} already exists`);
   context.onTestFinished(async () => {
     await rig.close();
     await rig.query(`drop schema "${schema}" cascade`);

@@ -28,11 +28,11 @@ function endedBefore(client: pg.Client, ending: string, isLate: (text: string) =
 }
 
 for (const [behind, ending, firstCut] of [
-  ['no transaction', 'rollback', 0],
-  ['the next transaction', 'rollback and chain', 1],
-  ['the outer transaction', 'rollback to nested', 1],
+  ['in autocommit mode', 'rollback', 0],
+  ['in the next transaction', 'rollback and chain', 1],
+  ['in the outer transaction', 'rollback to nested', 1],
 ] as const) {
-  it(`wherever a rollback cuts a call, the rest of it changes nothing in ${behind}`, async (rig, client) => {
+  it(`after a rollback at any point of a call, the remaining statements change nothing ${behind}`, async (rig, client) => {
     const store = await rig.open();
     await store.sweepNow();
     await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
@@ -54,7 +54,7 @@ for (const [behind, ending, firstCut] of [
         await client.query('begin; savepoint nested');
         const answer = await call(endedBefore(client, ending, () => sent++ === cut)).catch((error: unknown) => error);
         if (sent <= cut) break;
-        // A transaction in which a statement has failed answers ROLLBACK.
+        // Committing an aborted transaction would return ROLLBACK.
         expect((await client.query('commit')).command).toBe('COMMIT');
         expect((await client.query(all)).rows).toEqual(before);
         expect(answer).toMatchObject(REJECTED);
@@ -64,7 +64,7 @@ for (const [behind, ending, firstCut] of [
   });
 }
 
-it('calls that a failed Promise.all leaves behind store nothing in the next transaction', async (rig, client) => {
+it('calls still pending after a failed Promise.all store nothing in the next transaction', async (rig, client) => {
   const store = await rig.open();
   await client.query('begin');
   const calls = [JOB, keyed('a'), keyed('b')].map((job) =>
@@ -76,7 +76,7 @@ it('calls that a failed Promise.all leaves behind store nothing in the next tran
   expect((await store.browse({}, { limit: 10 })).rows).toEqual([]);
 });
 
-it('of nested transactions, only the one that is rolled back loses its calls', async (rig, client) => {
+it('a rollback to a savepoint discards only the calls of that nested transaction', async (rig, client) => {
   const store = await rig.open();
   const enqueue = (name: string) => store.enqueue([{ ...JOB, name }], { transaction: pgTransaction(client) });
   await client.query('begin; savepoint nested');
@@ -89,7 +89,7 @@ it('of nested transactions, only the one that is rolled back loses its calls', a
   expect((await store.claim(CLAIM)).map(({ name }) => name)).toEqual(['before', 'after']);
 });
 
-it('a call that a commit cuts can be repeated under its request id', async (rig, client) => {
+it('a call interrupted by a commit can be retried with its request id', async (rig, client) => {
   const store = await rig.open();
   const [jobs, requestId] = [[keyed('waiting'), JOB], 'order'];
   const cutBefore = async (late: RegExp) => {
@@ -108,9 +108,9 @@ for (const [what, job] of [
 ] as const) {
   for (const [how, ending, outcome] of [
     ['just before the commit', 'rollback to nested; commit', 'unknown'],
-    ['by a nested transaction beside it', 'rollback to beside', 'rejected'],
+    ['by a concurrent nested transaction', 'rollback to beside', 'rejected'],
   ] as const) {
-    it(`a call keeps no request id for a ${what} that is undone ${how}`, async (rig, client) => {
+    it(`does not record the request id of a ${what} that is rolled back ${how}`, async (rig, client) => {
       const [store, requestId] = [await rig.open(), 'order'];
       await store.enqueue([keyed('waiting')]);
       await client.query(`update ${rig.schema}.job set enqueued_at_ms = enqueued_at_ms - 1`);
@@ -129,7 +129,7 @@ for (const [what, job] of [
   }
 }
 
-it('a call keeps no request id for the duplicate of a job that is undone just before the commit', async (rig, client) => {
+it('does not record the request id for the duplicate of a job that is rolled back just before the commit', async (rig, client) => {
   const [store, requestId] = [await rig.open(), 'order'];
   const jobs = [{ ...JOB, dedupe: { key: 'report' } }];
   const transaction = endedBefore(client, 'rollback to nested; commit', (text) => /insert into \S+request/.test(text));
@@ -139,7 +139,7 @@ it('a call keeps no request id for the duplicate of a job that is undone just be
   expect(await store.enqueue(jobs, { requestId })).toMatchObject([{ outcome: 'created' }]);
 });
 
-it('calls that are made at once send a client of pg one query at a time', async (rig, client) => {
+it('concurrent calls send one query at a time to a pg client', async (rig, client) => {
   const store = await rig.open();
   const queries = { open: 0, most: 0 };
   const counting = {

@@ -7,7 +7,7 @@ const overRig = rigTests();
 
 exerciseHeldRows(overRig);
 
-overRig('retention passes over a job that somebody holds', async (rig) => {
+overRig('retention skips a locked job', async (rig) => {
   const store = await rig.open();
   await store.sweepNow();
   await store.enqueue(['held', 'free'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
@@ -18,7 +18,7 @@ overRig('retention passes over a job that somebody holds', async (rig) => {
   expect(await rig.query(`select name from ${rig.schema}.job`)).toEqual([{ name: 'held' }]);
 });
 
-overRig('an extension does not take a slow sweep for an ack', async (rig) => {
+overRig('an extension does not mistake a slow sweep for an ack', async (rig) => {
   const store = await rig.open();
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
   const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });

@@ -77,11 +77,11 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
     const nothing = new EntitySchema({ name: 'Nothing', properties: { id: { type: 'number', primary: true } } });
     const orm = await MikroORM.init({ clientUrl, entities: [nothing] });
     return {
-      // Its own transaction is one of Kysely.
+      // MikroORM's transaction context is a Kysely transaction.
       run: (work) =>
         orm.em.fork().transactional(async (manager) => {
           const transaction = manager.getTransactionContext<Transaction<unknown>>();
-          if (transaction === undefined) throw new Error('A transaction is open.');
+          if (transaction === undefined) throw new Error('Expected an open transaction.');
           await work(kyselyTransaction(transaction, CompiledQuery));
         }),
       end: () => orm.close(),
@@ -89,7 +89,6 @@ const libraries: Record<string, Library<PostgresTransaction>> = {
   },
 };
 
-/** As an application writes it. */
 const PRISMA_APPLICATION = `
 import { type PostgresTransaction, prismaTransaction } from '@holdfast/store-postgres';
 import { PrismaPg } from '@prisma/adapter-pg';
@@ -109,14 +108,14 @@ if (NO_PRISMA === undefined) {
     store: { name: '@holdfast/store-postgres', folder: fileURLToPath(new URL('..', import.meta.url)) },
     source: PRISMA_APPLICATION,
   });
-} else it('prisma: what is rolled back was never there, and a commit wakes who waits', ({ skip }) => skip(NO_PRISMA));
+} else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
 const suite = { libraries, adapter: 'pgTransaction', hears: 'everybody' } as const;
 
 exerciseTransactions(rigTests({ pollMs: 60_000 }), suite);
 
 it.for([true, false])(
-  'needs no connection of a pool that is used up by transactions (session: %s)',
+  'does not deadlock when transactions exhaust the pool (session: %s)',
   async (session, context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
     const rig = new PostgresRig(database.url);
@@ -158,7 +157,7 @@ it.for([true, false])(
   },
 );
 
-it('refuses the pool, and a client on which no transaction was begun: the job would stay when it is rolled back', async (context) => {
+it('rejects a pool, and a client without an open transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const rig = new PostgresRig(database.url);
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
@@ -183,7 +182,7 @@ it('refuses the pool, and a client on which no transaction was begun: the job wo
   }
 });
 
-rigTests()('a dedupe key is refused in a transaction that does not see who has taken it since', async (rig) => {
+rigTests()('rejects a dedupe key above READ COMMITTED', async (rig) => {
   const store = await rig.open();
   const keyed = { ...JOB, dedupe: { key: 'report' } };
   for (const level of ['repeatable read', 'serializable']) {
@@ -203,7 +202,7 @@ function keyedJobs(name: string, length: number) {
   return Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
 }
 
-rigTests()('transactions whose keys fit into the table of locks together do not deadlock over a turn', async (rig) => {
+rigTests()('transactions whose keys fit into the lock table together do not deadlock', async (rig) => {
   const store = await rig.open();
   const [one, other] = [await rig.begin(), await rig.begin()];
   await store.enqueue(keyedJobs('one', 1001), { transaction: one.transaction });
@@ -215,7 +214,7 @@ rigTests()('transactions whose keys fit into the table of locks together do not 
   expect(shared).toMatchObject([{ outcome: 'duplicate' }]);
 });
 
-rigTests()('calls with very many keys take turns in the table of locks, and others pass them', async (rig) => {
+rigTests()('calls with very many keys run one at a time, without blocking small calls', async (rig) => {
   const store = await rig.open();
   const half = "current_setting('max_locks_per_transaction')::int4 * current_setting('max_connections')::int4 / 2";
   const many = (await rig.query<{ many: number }>(`select least(${half}, 9999) + 1 as many`))[0]?.many ?? 0;

@@ -8,12 +8,12 @@ export type Verification = 'none' | 'ca' | 'full';
 export interface TlsSetting {
   readonly encryption?: 'off' | 'preferred' | 'required';
   readonly verification?: Verification;
-  /** For a setting that leaves verification open: whether its inventors verify the certificate. */
+  /** For a setting that leaves verification open: whether the client that defines it verifies the certificate. */
   readonly verifiesByDefault?: boolean;
   readonly files?: { readonly ca?: string; readonly cert?: string; readonly key?: string };
   /** An `ssl` object of the driver. */
   readonly ssl?: ConnectionOptions;
-  /** Single TLS options, which take effect only if something else asks for TLS. */
+  /** Individual TLS options, which take effect only if another setting enables TLS. */
   readonly details?: ConnectionOptions;
 }
 

@@ -31,7 +31,7 @@ it.for([
   expect(tls.url).not.toMatch(/ssl|tls/i);
 });
 
-it('leaves other parameters and options as they are', () => {
+it('leaves other parameters and options unchanged', () => {
   const tls = request('options=-c%20a%3Db&sslmode=require&accessLevel=a?b', undefined, { port: 1, sslmode: 'require' });
   expect(tls.url).toBe(`${BASE}?options=-c%20a%3Db&accessLevel=a?b`);
   expect(tls.connection).toEqual({ port: 1 });
@@ -76,7 +76,7 @@ it.for([
   expect(read).not.toThrow(/secret/);
 });
 
-it('rejects an ssl option that the URL turns off, or that a given pool would not use', () => {
+it('rejects an ssl option that the URL turns off, or that a provided pool would ignore', () => {
   expect(() => request('sslmode=disable', { ca: 'pem' })).toThrow(/requested by the option ssl/);
   expect(() => checkedSqlConnection({ pool: {}, ssl: true })).toThrow(/omitted with pool/);
 });

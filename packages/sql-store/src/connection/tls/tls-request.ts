@@ -38,8 +38,8 @@ interface NamedSetting extends TlsSetting {
 const SEPARATOR = /&|\?(?=[\w-]*(?:ssl|tls)[\w-]*=)/i;
 
 /**
- * What a URL and the options ask of TLS, taken together. The drivers ignore spellings that they do not know, and let
- * one source replace the other, so they get neither: only `url`, `connection` and the result of `options`.
+ * Merges the TLS settings of a URL and of the options. Drivers ignore spellings that they do not know and let one
+ * source override the other, so they are given only `url`, `connection` and the result of `options()`.
  */
 export class TlsRequest {
   /** Without TLS parameters. */
@@ -48,13 +48,13 @@ export class TlsRequest {
   readonly connection: Record<string, unknown> = {};
   /** The TLS parameters that were given, by normalized name. */
   readonly parameters = new Map<string, string>();
-  /** Absent if nothing mentions it. */
+  /** `undefined` if no setting mentions encryption. */
   readonly encryption: TlsSetting['encryption'];
   readonly #dialect: TlsDialect;
   readonly #known: TlsParameters;
   readonly #settings: NamedSetting[] = [];
 
-  /** @throws InvalidArgumentError for what is not supported, and for settings that contradict each other */
+  /** @throws InvalidArgumentError for unsupported or contradictory settings */
   constructor({ url, connection, ssl }: TlsSources, dialect: TlsDialect) {
     this.#dialect = dialect;
     this.#known = { ...TLS_PARAMETERS, ...dialect.parameters };
@@ -130,7 +130,7 @@ export class TlsRequest {
   #verification(hasCa: boolean, alwaysVerifies: boolean): Verification | undefined {
     const some = (test: (setting: NamedSetting) => boolean) => this.#settings.some(test);
     const isAsked = (wanted: Verification) => some(({ verification }) => verification === wanted);
-    // Anybody can get a certificate from a public CA, so without a CA of one's own only the host name proves anything.
+    // Anyone can get a certificate from a public CA, so without a private CA only the host name proves anything.
     if (isAsked('full') || isAsked('ca')) return isAsked('full') || !hasCa ? 'full' : 'ca';
     const insists = some(
       ({ ssl, isOption }) => ssl?.rejectUnauthorized === true || (isOption && ssl?.ca !== undefined),
