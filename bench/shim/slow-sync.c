@@ -1,5 +1,6 @@
-/* Makes every fsync and fdatasync of a process take longer, as on another disk: cc -shared -fPIC -o slow-sync.so slow-sync.c -ldl
- * LD_PRELOAD=./slow-sync.so SLOW_SYNC_MICROSECONDS=1000 node … */
+/* Delays every fsync and fdatasync of a process, to simulate a slower disk.
+ *   cc -shared -fPIC -o slow-sync.so slow-sync.c -ldl
+ *   LD_PRELOAD=./slow-sync.so SLOW_SYNC_MICROSECONDS=1000 node … */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdlib.h>

@@ -34,12 +34,12 @@ export function startMeasuring(jobs: number): () => Metrics {
   };
 }
 
-export function waits(latenciesMs: readonly number[]): { readonly p50Ms: number; readonly p99Ms: number } {
+export function latencyPercentiles(latenciesMs: readonly number[]): { readonly p50Ms: number; readonly p99Ms: number } {
   return { p50Ms: percentile(latenciesMs, 0.5), p99Ms: percentile(latenciesMs, 0.99) };
 }
 
 /** Enqueues sequentially and returns the latency of each call. */
-export async function enqueueInTurn(peer: Peer, jobs: number, latenciesMs: number[] = []): Promise<number[]> {
+export async function enqueueSequentially(peer: Peer, jobs: number, latenciesMs: number[] = []): Promise<number[]> {
   for (let number = 0; number < jobs; number++) {
     const startMs = performance.now();
     await peer.enqueue(makeOrder(number));

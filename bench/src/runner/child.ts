@@ -1,13 +1,13 @@
-import { type ChildProcess, fork } from 'node:child_process';
+import { type ChildProcess, execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
 /** A child process that sends one reply to each message. */
-export class Child<Message extends object | string, Answer> {
+export class Child<Message extends object | string, Reply> {
   readonly #process: ChildProcess;
 
-  constructor(script: URL, ...given: readonly string[]) {
-    this.#process = fork(fileURLToPath(script), given, {
+  constructor(script: URL, ...args: readonly string[]) {
+    this.#process = fork(fileURLToPath(script), args, {
       execArgv: ['--enable-source-maps'],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
@@ -17,24 +17,32 @@ export class Child<Message extends object | string, Answer> {
    * Sends the message, if any, and returns the next reply.
    * @throws Error if the process exits first
    */
-  async told(message?: Message): Promise<Answer> {
-    const over = new AbortController();
-    const { signal } = over;
-    const heard = once(this.#process, 'message', { signal });
+  async request(message?: Message): Promise<Reply> {
+    const controller = new AbortController();
+    const { signal } = controller;
+    const replied = once(this.#process, 'message', { signal });
     if (message !== undefined) this.#process.send(message);
-    const ended = once(this.#process, 'exit', { signal }).then(() => {
+    const exited = once(this.#process, 'exit', { signal }).then(() => {
       throw new Error('A benchmark process exited without replying.');
     });
     try {
-      const [answer] = await Promise.race([heard, ended]);
-      return answer as Answer;
+      const [reply] = await Promise.race([replied, exited]);
+      return reply as Reply;
     } finally {
-      over.abort();
-      await Promise.allSettled([heard, ended]);
+      controller.abort();
+      await Promise.allSettled([replied, exited]);
     }
   }
 
   end(): void {
     this.#process.kill('SIGKILL');
   }
+}
+
+/** Runs a script to completion in a new process and parses its output as JSON. */
+export function runScript<Result>(script: URL, args: readonly (string | number)[], env = process.env): Result {
+  const command = ['--expose-gc', '--enable-source-maps', fileURLToPath(script), ...args.map(String)];
+  return JSON.parse(
+    execFileSync(process.execPath, command, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], env }),
+  );
 }

@@ -59,7 +59,7 @@ class SqliteQueue {
   readonly #commitWhen: Commit;
   readonly #statements;
   #steps: (() => void)[] = [];
-  #answers: (() => void)[] = [];
+  #replies: (() => void)[] = [];
   #tokens = 0;
   /** Called after a transaction that made jobs ready. */
   onJobs: (() => void) | undefined;
@@ -120,7 +120,7 @@ class SqliteQueue {
     if (this.#steps.length === 0) setImmediate(() => this.#commit());
     this.#steps.push(step);
     return new Promise((resolve) => {
-      this.#answers.push(resolve);
+      this.#replies.push(resolve);
     });
   }
 
@@ -132,13 +132,13 @@ class SqliteQueue {
 
   #commit(): void {
     const steps = this.#steps;
-    const answers = this.#answers;
+    const replies = this.#replies;
     this.#steps = [];
-    this.#answers = [];
+    this.#replies = [];
     this.#statements.begin.run();
     for (const step of steps) step();
     this.#statements.commit.run();
-    for (const answer of answers) answer();
+    for (const reply of replies) reply();
   }
 }
 
@@ -149,7 +149,7 @@ class SqliteWorker implements PeerWorker {
   readonly #concurrency: number;
   #claiming = false;
   #closing = false;
-  #told: (() => void) | undefined;
+  #notify: (() => void) | undefined;
 
   constructor(queue: SqliteQueue, concurrency: number, handler: (order: Order) => Promise<void>) {
     this.#queue = queue;
@@ -164,7 +164,7 @@ class SqliteWorker implements PeerWorker {
     this.#closing = true;
     while (this.#free < this.#concurrency || this.#claiming) {
       await new Promise<void>((resolve) => {
-        this.#told = resolve;
+        this.#notify = resolve;
       });
     }
   }
@@ -179,14 +179,14 @@ class SqliteWorker implements PeerWorker {
       for (const row of rows) void this.#run(row, token);
     }
     this.#claiming = false;
-    this.#told?.();
+    this.#notify?.();
   }
 
   async #run({ id, payload }: Row, token: number): Promise<void> {
     if (await this.#succeeds(payload)) await this.#queue.ack(id, token);
     else await this.#queue.fail(id, token);
     this.#free++;
-    this.#told?.();
+    this.#notify?.();
     void this.#claim();
   }
   async #succeeds(payload: string): Promise<boolean> {

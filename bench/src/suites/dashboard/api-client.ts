@@ -14,8 +14,8 @@ export class ApiClient {
     this.#agent.destroy();
   }
 
-  async json<Answer>(path: string): Promise<Answer> {
-    return JSON.parse((await this.#text(path)).toString('utf8')) as Answer;
+  async json<Reply>(path: string): Promise<Reply> {
+    return JSON.parse((await this.#text(path)).toString('utf8')) as Reply;
   }
 
   /** Returns the time until the last byte of the response, and its size. */
@@ -27,9 +27,9 @@ export class ApiClient {
 
   /** Opens an event stream and discards its data. Returns a function that closes it. */
   stream(actor: string): () => void {
-    const sent = get(`${this.#base}events`, { headers: { 'X-Bench-Actor': actor }, agent: false }, (answer) => {
-      answer.on('error', () => {});
-      answer.resume();
+    const sent = get(`${this.#base}events`, { headers: { 'X-Bench-Actor': actor }, agent: false }, (reply) => {
+      reply.on('error', () => {});
+      reply.resume();
     });
     sent.on('error', () => {});
     return () => sent.destroy();
@@ -39,19 +39,15 @@ export class ApiClient {
     // The actor changes regularly to stay within the per-user rate limit.
     const actor = `bench-${Math.floor(this.#asked++ / 100)}`;
     return new Promise((resolve, reject) => {
-      const sent = get(
-        `${this.#base}${path}`,
-        { agent: this.#agent, headers: { 'X-Bench-Actor': actor } },
-        (answer) => {
-          const chunks: Buffer[] = [];
-          answer.on('data', (chunk: Buffer) => chunks.push(chunk));
-          answer.on('error', reject);
-          answer.on('end', () => {
-            if (answer.statusCode === 200) resolve(Buffer.concat(chunks));
-            else reject(new Error(`GET ${path} returned ${answer.statusCode}: ${Buffer.concat(chunks).toString()}`));
-          });
-        },
-      );
+      const sent = get(`${this.#base}${path}`, { agent: this.#agent, headers: { 'X-Bench-Actor': actor } }, (reply) => {
+        const chunks: Buffer[] = [];
+        reply.on('data', (chunk: Buffer) => chunks.push(chunk));
+        reply.on('error', reject);
+        reply.on('end', () => {
+          if (reply.statusCode === 200) resolve(Buffer.concat(chunks));
+          else reject(new Error(`GET ${path} returned ${reply.statusCode}: ${Buffer.concat(chunks).toString()}`));
+        });
+      });
       sent.on('error', reject);
     });
   }

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { App, Dashboards } from './dashboard-figures.js';
-import type { Answer, Order } from './measured-app.js';
+import type { Command, Reply } from './measured-app.js';
 import type { OfferedFigures } from './offered-load.js';
 
 /** Time for connections to open or close before a measurement. */
@@ -26,9 +26,9 @@ export interface CostBlock {
 
 /** Lets the JIT compiler and the caches warm up. */
 export async function warmUp(app: App, dashboards: Dashboards): Promise<void> {
-  await dashboards.told('open');
+  await dashboards.request('open');
   await window(app);
-  await dashboards.told('close');
+  await dashboards.request('close');
   await window(app);
 }
 
@@ -40,27 +40,31 @@ export async function costBlock(app: App, dashboards: Dashboards, number: number
   let clientsMs = 0;
   let besideMs = 0;
   for (const isBeside of order) {
-    const before = await dashboards.told(isBeside ? 'open' : 'close');
+    const before = await dashboards.request(isBeside ? 'open' : 'close');
     await delay(SETTLE_MS);
     const startMs = performance.now();
     (isBeside ? beside : alone).push(await window(app));
-    const after = await dashboards.told(isBeside ? 'open' : 'close');
+    const after = await dashboards.request(isBeside ? 'open' : 'close');
     if (!isBeside) continue;
     clientsMs += after.processorMs - before.processorMs;
     besideMs += performance.now() - startMs;
   }
-  await dashboards.told('close');
+  await dashboards.request('close');
   return { alone, beside, clientsMsPerSecond: (clientsMs * 1000) / besideMs };
 }
 
 async function window(app: App): Promise<Window> {
-  const answer = await app.told({ kind: 'offer', jobsPerSecond: OFFERED_PER_SECOND, forMs: WINDOW_MS } satisfies Order);
-  const most = await app.told({ kind: 'enqueue', forMs: WINDOW_MS } satisfies Order);
-  return { offered: of(answer, 'offered'), jobsPerSecond: of(most, 'value') };
+  const reply = await app.request({
+    kind: 'offer',
+    jobsPerSecond: OFFERED_PER_SECOND,
+    forMs: WINDOW_MS,
+  } satisfies Command);
+  const max = await app.request({ kind: 'enqueue', forMs: WINDOW_MS } satisfies Command);
+  return { offered: of(reply, 'offered'), jobsPerSecond: of(max, 'value') };
 }
 
-function of<Key extends string>(answer: Answer, key: Key): Extract<Answer, Record<Key, unknown>>[Key] {
-  if (key in answer) return (answer as Extract<Answer, Record<Key, unknown>>)[key];
+function of<Key extends string>(reply: Reply, key: Key): Extract<Reply, Record<Key, unknown>>[Key] {
+  if (key in reply) return (reply as Extract<Reply, Record<Key, unknown>>)[key];
   throw new Error(`The application's reply has no "${key}" field.`);
 }
 

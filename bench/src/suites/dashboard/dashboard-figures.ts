@@ -3,12 +3,12 @@ import type { JobFilter, JobsResponse } from '@holdfast/contract';
 import type { Child } from '../../runner/child.js';
 import { percentile } from '../../runner/statistics.js';
 import type { ApiClient } from './api-client.js';
-import type { Answer, Order } from './measured-app.js';
-import type { DashboardsAnswer } from './open-dashboards.js';
+import type { Command, Reply } from './measured-app.js';
+import type { DashboardsReply } from './open-dashboards.js';
 import type { SearchFigures } from './timed-search.js';
 
-export type App = Child<Order, Answer>;
-export type Dashboards = Child<'open' | 'close', DashboardsAnswer>;
+export type App = Child<Command, Reply>;
+export type Dashboards = Child<'open' | 'close', DashboardsReply>;
 
 /** Requests per figure and round. */
 const REQUESTS = 300;
@@ -17,13 +17,13 @@ const PAGE_REQUESTS = 1000;
 const WARMING_REQUESTS = 100;
 const FIRST_PAGE_REQUESTS = 200;
 const BIG_REQUESTS = 20;
-const OWN_LOOKS = 40;
+const UNCACHED_REQUESTS = 40;
 /** How long the admin API caches queue counters. */
-const LOOK_SHARED_MS = 500;
+const COUNTER_CACHE_MS = 500;
 const SETTLE_MS = 500;
 
 /** A list query, with the cursor of a page deep in its results. */
-export interface ListQuestion {
+export interface ListQuery {
   readonly title: string;
   readonly query: string;
   readonly pageNumber: number;
@@ -38,7 +38,7 @@ export interface ListFigures {
 }
 
 /** Pages through the list to get the cursor after `skip` jobs. */
-export async function deepPage(api: ApiClient, title: string, query: string, skip: number): Promise<ListQuestion> {
+export async function deepPage(api: ApiClient, title: string, query: string, skip: number): Promise<ListQuery> {
   let cursor = '';
   let walked = 0;
   while (walked < skip) {
@@ -52,7 +52,7 @@ export async function deepPage(api: ApiClient, title: string, query: string, ski
 }
 
 /** Alternates between the two pages, so that machine noise affects both. */
-export async function listFigures(api: ApiClient, { query, cursor }: ListQuestion): Promise<ListFigures> {
+export async function listFigures(api: ApiClient, { query, cursor }: ListQuery): Promise<ListFigures> {
   const first: number[] = [];
   const deep: number[] = [];
   let bytes = 0;
@@ -77,9 +77,9 @@ export async function firstPageP99Ms(api: ApiClient, query: string): Promise<num
 }
 
 export async function searchFigures(app: App, filter: JobFilter): Promise<SearchFigures> {
-  const answer = await app.told({ kind: 'search', filter });
-  if (!('searched' in answer)) throw new Error('The application returned no search figures.');
-  return answer.searched;
+  const reply = await app.request({ kind: 'search', filter });
+  if (!('searched' in reply)) throw new Error('The application returned no search figures.');
+  return reply.searched;
 }
 
 export interface OverviewFigures {
@@ -95,11 +95,11 @@ export async function overviewFigures(api: ApiClient): Promise<OverviewFigures> 
   const own: number[] = [];
   let bytes = 0;
   for (let turn = 0; turn < REQUESTS; turn++) shared.push((await api.timed('overview')).ms);
-  for (let turn = 0; turn < OWN_LOOKS; turn++) {
-    await delay(LOOK_SHARED_MS + 20);
-    const answer = await api.timed('overview');
-    own.push(answer.ms);
-    bytes = Math.max(bytes, answer.bytes);
+  for (let turn = 0; turn < UNCACHED_REQUESTS; turn++) {
+    await delay(COUNTER_CACHE_MS + 20);
+    const reply = await api.timed('overview');
+    own.push(reply.ms);
+    bytes = Math.max(bytes, reply.bytes);
   }
   return { sharedP95Ms: percentile(shared, 0.95), ownP95Ms: percentile(own, 0.95), bytes };
 }
@@ -114,7 +114,7 @@ export interface BigJobFigures {
 }
 
 export async function bigJobFigures(app: App, api: ApiClient, id: string): Promise<BigJobFigures> {
-  await app.told({ kind: 'watchLoop' });
+  await app.request({ kind: 'watchLoop' });
   const details: number[] = [];
   const files: number[] = [];
   let bytes = 0;
@@ -135,19 +135,19 @@ export async function bigJobFigures(app: App, api: ApiClient, id: string): Promi
 
 /** Returns the CPU that ten dashboards cost an idle application, in percent of one core. */
 export async function idleCostPercent(app: App, dashboards: Dashboards, forMs: number): Promise<number> {
-  await dashboards.told('open');
+  await dashboards.request('open');
   await delay(SETTLE_MS);
   const before = await value(app, { kind: 'processorMs' });
   const startMs = performance.now();
   await delay(forMs);
   const usedMs = (await value(app, { kind: 'processorMs' })) - before;
   const percent = (usedMs * 100) / (performance.now() - startMs);
-  await dashboards.told('close');
+  await dashboards.request('close');
   return percent;
 }
 
-async function value(app: App, order: Order): Promise<number> {
-  const answer = await app.told(order);
-  if (!('value' in answer)) throw new Error('The application\'s reply has no "value" field.');
-  return answer.value;
+async function value(app: App, order: Command): Promise<number> {
+  const reply = await app.request(order);
+  if (!('value' in reply)) throw new Error('The application\'s reply has no "value" field.');
+  return reply.value;
 }

@@ -40,7 +40,7 @@ async function fill(into: string, jobs: number): Promise<FilledStore> {
       if (claimed.length === 0) return;
       done += claimed.length;
       if (how === 'completed') await store.ack(claimed);
-      else await store.fail(claimed.map(({ id, token }, index) => deadly(id, token, index)));
+      else await store.fail(claimed.map(({ id, token }, index) => fatalFailure(id, token, index)));
     }
   }
 }
@@ -56,7 +56,7 @@ function jobOf(number: number) {
   return number % 10 === 9 ? { ...job, delayMs: 86_400_000 } : job;
 }
 
-function deadly(id: string, token: string, number: number) {
+function fatalFailure(id: string, token: string, number: number) {
   const message = `connect ECONNREFUSED 10.0.0.${number % 200}:5432`;
   const stack = `Error: ${message}\n    at send (/app/src/mailer-${number % 20}.js:10:3)`;
   // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited.

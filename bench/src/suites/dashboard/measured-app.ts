@@ -14,7 +14,7 @@ import { type SearchFigures, timedSearch } from './timed-search.js';
  * sends.
  */
 
-export type Order =
+export type Command =
   | { readonly kind: 'enqueue'; readonly forMs: number }
   | { readonly kind: 'offer'; readonly jobsPerSecond: number; readonly forMs: number }
   | { readonly kind: 'search'; readonly filter: JobFilter }
@@ -23,7 +23,7 @@ export type Order =
   | { readonly kind: 'processorMs' }
   | { readonly kind: 'close' };
 
-export type Answer =
+export type Reply =
   | { readonly port: number }
   | { readonly value: number }
   | { readonly offered: OfferedFigures }
@@ -37,8 +37,8 @@ if (directory === undefined || process.send === undefined)
 const app = await start(directory);
 const store = app.get<JobStore>(HOLDFAST_STORE);
 const loop = monitorEventLoopDelay({ resolution: 1 });
-process.on('message', (order: Order) => void obey(order).then(answer));
-answer({ port: (app.getHttpServer().address() as AddressInfo).port });
+process.on('message', (order: Command) => void execute(order).then(reply));
+reply({ port: (app.getHttpServer().address() as AddressInfo).port });
 
 async function start(into: string): Promise<INestApplication> {
   class Measured {}
@@ -57,7 +57,7 @@ async function start(into: string): Promise<INestApplication> {
   return application;
 }
 
-async function obey(order: Order): Promise<Answer> {
+async function execute(order: Command): Promise<Reply> {
   switch (order.kind) {
     case 'enqueue':
       return { value: await enqueuedPerSecond(order.forMs) };
@@ -95,6 +95,6 @@ async function enqueuedPerSecond(forMs: number): Promise<number> {
   return (jobs * 1000) / (performance.now() - startMs);
 }
 
-function answer(told: Answer): void {
-  process.send?.(told);
+function reply(message: Reply): void {
+  process.send?.(message);
 }

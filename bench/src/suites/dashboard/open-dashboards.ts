@@ -6,31 +6,31 @@ import { ApiClient } from './api-client.js';
  * as often as the real dashboard does under constant load.
  */
 
-export interface DashboardsAnswer {
+export interface DashboardsReply {
   /** CPU time used by this process so far. */
   readonly processorMs: number;
 }
 
 /** The requests of each dashboard. None polls the overview, which arrives through the event stream. */
 const PAGES: readonly Page[] = [
-  { calm: ['attention'] },
-  { calm: ['attention'] },
-  { calm: ['attention'] },
-  { calm: ['jobs?limit=50'] },
-  { calm: ['jobs?limit=50&state=ready'] },
-  { calm: ['jobs?limit=50&queue=queue-007'] },
-  { calm: ['dead/groups?limit=50'] },
-  { calm: ['dead/groups?limit=50'] },
-  { fast: ['leases'], calm: ['workers', 'storage'] },
-  { calm: ['storage', 'latency?measure=sync&stepMs=1000', 'latency?measure=commitRecords&stepMs=1000'] },
+  { slow: ['attention'] },
+  { slow: ['attention'] },
+  { slow: ['attention'] },
+  { slow: ['jobs?limit=50'] },
+  { slow: ['jobs?limit=50&state=ready'] },
+  { slow: ['jobs?limit=50&queue=queue-007'] },
+  { slow: ['dead/groups?limit=50'] },
+  { slow: ['dead/groups?limit=50'] },
+  { fast: ['leases'], slow: ['workers', 'storage'] },
+  { slow: ['storage', 'latency?measure=sync&stepMs=1000', 'latency?measure=commitRecords&stepMs=1000'] },
 ];
 /** The dashboard's refresh intervals while jobs change constantly. */
 const FAST_MS = 2000;
-const CALM_MS = 4000;
+const SLOW_MS = 4000;
 
 interface Page {
   readonly fast?: readonly string[];
-  readonly calm: readonly string[];
+  readonly slow: readonly string[];
 }
 
 const [, , port] = process.argv;
@@ -43,17 +43,17 @@ process.on('message', (wanted: 'open' | 'close') => {
     close?.();
     close = undefined;
   }
-  process.send?.({ processorMs: processorTime().process / 1000 } satisfies DashboardsAnswer);
+  process.send?.({ processorMs: processorTime().process / 1000 } satisfies DashboardsReply);
 });
 
 function openAll(at: number): () => void {
-  const closers = PAGES.map((page, index) => open(at, page, `dashboard-${index}`, index * (CALM_MS / PAGES.length)));
+  const closers = PAGES.map((page, index) => open(at, page, `dashboard-${index}`, index * (SLOW_MS / PAGES.length)));
   return () => {
     for (const one of closers) one();
   };
 }
 
-function open(at: number, { fast = [], calm }: Page, actor: string, afterMs: number): () => void {
+function open(at: number, { fast = [], slow }: Page, actor: string, afterMs: number): () => void {
   const client = new ApiClient(at);
   const endStream = client.stream(actor);
   const every = (ms: number, paths: readonly string[]) => {
@@ -64,7 +64,7 @@ function open(at: number, { fast = [], calm }: Page, actor: string, afterMs: num
     return setInterval(ask, ms);
   };
   const timers: NodeJS.Timeout[] = [];
-  const begun = setTimeout(() => timers.push(every(FAST_MS, fast), every(CALM_MS, calm)), afterMs);
+  const begun = setTimeout(() => timers.push(every(FAST_MS, fast), every(SLOW_MS, slow)), afterMs);
   return () => {
     clearTimeout(begun);
     for (const timer of timers) clearInterval(timer);

@@ -1,14 +1,15 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
-import { Child } from '../../runner/child.js';
-import { bootstrapInterval, bootstrapRatio, type Interval, percentile } from '../../runner/statistics.js';
-import { type RunFacts, runFacts, type Spread, spreadOf } from '../log/results.js';
-import { writeResults } from '../log/rounds.js';
-import { markdownTable, runLine } from '../log/table.js';
+import { Child, runScript } from '../../runner/child.js';
+import { markdownTable } from '../../runner/markdown-table.js';
+import { choose, namesOf } from '../../runner/options.js';
+import {
+  bootstrapInterval,
+  bootstrapRatio,
+  type Interval,
+  percentile,
+  type Spread,
+  spreadOf,
+} from '../../runner/statistics.js';
+import { defineSuite, progress } from '../../runner/suite.js';
 import { ApiClient } from './api-client.js';
 import { costBlock, lostPercent, meanOf, OFFERED_PER_SECOND, takenPercent, warmUp } from './cost-figures.js';
 import {
@@ -19,14 +20,14 @@ import {
   firstPageP99Ms,
   idleCostPercent,
   type ListFigures,
-  type ListQuestion,
+  type ListQuery,
   listFigures,
   overviewFigures,
   searchFigures,
 } from './dashboard-figures.js';
 import type { FilledStore } from './fill-store.js';
 import { firstLoadBytes } from './first-load.js';
-import type { Answer } from './measured-app.js';
+import type { Reply } from './measured-app.js';
 import type { OfferedFigures } from './offered-load.js';
 
 const IDLE_MS = 4000;
@@ -35,16 +36,7 @@ const PERCENTILES = [
   { name: 'p99', part: 0.99, atMostMs: 80 },
 ];
 
-const HELP = `Measures what the dashboard's API answers beside very many jobs, and what dashboards cost who enqueues.
-
-  --jobs <n>         jobs in the store (default 1,000,000: about 300 MB of disk and 400 MB of memory)
-  --rounds <n>       rounds of the lists, the searches, the overview and the big job (default 5)
-  --blocks <n>       of four windows without, with, with and without ten dashboards, 35 seconds each (default 8)
-  --only <part>      lists, search, overview, job or cost alone
-  --directory <dir>  where the store is made (default: the system's folder for temporary files)
-  --json <file>      where the results go (default bench/results/dashboard.json)
-  --help             this text
-`;
+const PARTS = ['lists', 'search', 'overview', 'job', 'cost'].map((name) => ({ name }));
 
 /** One row of the results table. */
 export interface Figure {
@@ -53,102 +45,82 @@ export interface Figure {
   readonly atMost?: number;
   readonly found: Spread;
   /** The 95 % confidence interval. */
-  readonly likely?: Interval;
+  readonly interval?: Interval;
 }
 
-export interface DashboardResults extends RunFacts {
+interface Plan {
   readonly jobs: number;
-  readonly figures: readonly Figure[];
+  readonly rounds: number;
+  readonly blocks: number;
+  readonly parts: readonly string[];
 }
 
-// pnpm hands the `--` of `npm run bench:dashboard -- …` on.
-const args = process.argv.slice(2).filter((argument) => argument !== '--');
-const { values: options } = parseArgs({
-  args,
+export const suite = defineSuite({
+  summary: 'Admin API latency with a million jobs, and the cost of ten open dashboards.',
   options: {
-    jobs: { type: 'string', default: '1000000' },
-    rounds: { type: 'string', default: '5' },
-    blocks: { type: 'string', default: '8' },
-    only: { type: 'string' },
-    directory: { type: 'string', default: tmpdir() },
-    json: { type: 'string', default: fileURLToPath(new URL('../../results/dashboard.json', import.meta.url)) },
-    help: { type: 'boolean', default: false },
+    jobs: { default: 1_000_000, help: 'jobs in the store; a million need 300 MB of disk and 400 MB of memory' },
+    rounds: { default: 5, help: 'runs of each measurement' },
+    blocks: { default: 8, help: 'paired runs with and without dashboards, 35 seconds each' },
+    only: { default: '', help: `parts to run, separated by commas: ${namesOf(PARTS)}` },
+  },
+  async run({ only, ...sizes }, { save, temporaryDirectory }) {
+    const plan = { ...sizes, parts: choose(PARTS, only).map(({ name }) => name) };
+    const directory = temporaryDirectory();
+    progress(`enqueueing ${plan.jobs.toLocaleString('en-US')} jobs`);
+    const { bigJobId } = runScript<FilledStore>(new URL('./fill-store.js', import.meta.url), [directory, plan.jobs]);
+    const figures = [...(await measure(directory, bigJobId, plan)), ...firstLoad()];
+    save({ jobs: plan.jobs, figures });
+    return resultTable(figures);
   },
 });
 
-if (options.help) process.stdout.write(HELP);
-else await main();
-
-async function main(): Promise<void> {
-  const directory = mkdtempSync(join(options.directory, 'holdfast-dashboard-'));
-  const jobs = Number(options.jobs);
-  try {
-    say(`enqueueing ${jobs.toLocaleString('en-US')} jobs`);
-    const { bigJobId } = JSON.parse(script('fill-store', directory, options.jobs)) as FilledStore;
-    const figures = [...(await measure(directory, jobs, bigJobId)), ...firstLoad()];
-    const command = ['npm run bench:dashboard', ...(args.length === 0 ? [] : ['--', ...args])].join(' ');
-    const results: DashboardResults = { ...runFacts(command), jobs, figures };
-    writeResults(resolve(options.json), results);
-    process.stdout.write(`${resultTable(results)}\n\nJSON: ${resolve(options.json)}\n`);
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
-}
-
-async function measure(directory: string, jobs: number, bigJobId: string): Promise<Figure[]> {
+async function measure(directory: string, bigJobId: string, plan: Plan): Promise<Figure[]> {
+  const { jobs, rounds, parts } = plan;
   const app: App = new Child(new URL('./measured-app.js', import.meta.url), directory);
   try {
-    const { port } = (await app.told()) as Extract<Answer, { port: number }>;
+    const { port } = (await app.request()) as Extract<Reply, { port: number }>;
     const api = new ApiClient(port);
-    const listed = isWanted('lists') ? await lists(api, jobs) : [];
-    const figures = [
-      ...(isWanted('search') ? [...(await oldestPages(api, bigJobId)), ...(await searches(app))] : []),
-      ...(isWanted('overview') ? await overview(api) : []),
-      ...(isWanted('job') ? await bigJob(app, api, bigJobId) : []),
-    ];
-    if (isWanted('cost')) {
+    const listed = parts.includes('lists') ? await lists(api, jobs, rounds) : [];
+    const figures: Figure[] = [];
+    if (parts.includes('search'))
+      figures.push(...(await oldestPages(api, bigJobId, rounds)), ...(await searches(app, rounds)));
+    if (parts.includes('overview')) figures.push(...(await overview(api, rounds)));
+    if (parts.includes('job')) figures.push(...(await bigJob(app, api, bigJobId, rounds)));
+    if (parts.includes('cost')) {
       const dashboards: Dashboards = new Child(new URL('./open-dashboards.js', import.meta.url), String(port));
-      try {
-        figures.push(...(await cost(app, dashboards)));
-      } finally {
-        dashboards.end();
-      }
+      figures.push(...(await cost(app, dashboards, plan).finally(() => dashboards.end())));
     }
     api.close();
-    await app.told({ kind: 'close' });
+    await app.request({ kind: 'close' });
     // Bootstrapping the intervals blocks for seconds, which would time out the idle connections, so it comes last.
-    return [...listed.flatMap(({ question, rounds }) => listRows(question, rounds)), ...figures];
+    return [...listed.flatMap((list) => listRows(list.list, list.rounds)), ...figures];
   } finally {
     app.end();
   }
 }
 
-function isWanted(part: 'lists' | 'search' | 'overview' | 'job' | 'cost'): boolean {
-  return options.only === undefined || options.only === part;
-}
-
 interface Listed {
-  readonly question: ListQuestion;
+  readonly list: ListQuery;
   readonly rounds: readonly ListFigures[];
 }
 
-async function lists(api: ApiClient, jobs: number): Promise<Listed[]> {
-  say('finding the deep pages');
-  const questions = [
+async function lists(api: ApiClient, jobs: number, roundCount: number): Promise<Listed[]> {
+  progress('finding the deep pages');
+  const queries = [
     await deepPage(api, 'GET jobs', '', jobs / 2),
     await deepPage(api, 'GET jobs?state=ready', '&state=ready', jobs / 2),
     await deepPage(api, 'GET jobs?state=dead', '&state=dead', jobs / 40),
     await deepPage(api, 'GET jobs?queue=…', '&queue=queue-007', jobs / 400),
   ];
   const found: Listed[] = [];
-  for (const question of questions) {
-    say(question.title);
-    found.push({ question, rounds: await inRounds(options.rounds, () => listFigures(api, question)) });
+  for (const list of queries) {
+    progress(list.title);
+    found.push({ list, rounds: await inRounds(roundCount, () => listFigures(api, list)) });
   }
   return found;
 }
 
-function listRows({ title, pageNumber }: ListQuestion, rounds: readonly ListFigures[]): Figure[] {
+function listRows({ title, pageNumber }: ListQuery, rounds: readonly ListFigures[]): Figure[] {
   const deepTitle = `page ${pageNumber.toLocaleString('en-US')}`;
   return [
     ...PERCENTILES.flatMap(({ name, part, atMostMs }) => {
@@ -165,7 +137,7 @@ function listRows({ title, pageNumber }: ListQuestion, rounds: readonly ListFigu
             rounds,
             ({ first, deep }) => at(deep) / at(first),
           ),
-          likely: bootstrapRatio(all('deep'), all('first'), at),
+          interval: bootstrapRatio(all('deep'), all('first'), at),
         },
       ];
     }),
@@ -174,24 +146,22 @@ function listRows({ title, pageNumber }: ListQuestion, rounds: readonly ListFigu
 }
 
 /** Measures filters that match only the oldest jobs, the worst case for a newest-first list. */
-async function oldestPages(api: ApiClient, oldestId: string): Promise<Figure[]> {
+async function oldestPages(api: ApiClient, oldestId: string, roundCount: number): Promise<Figure[]> {
   const figures: Figure[] = [];
   for (const query of ['queue=documents', 'name=index', 'state=completed', `id=${oldestId}`]) {
     const title = `GET jobs?${query.replace(oldestId, '…')}, oldest jobs, p99`;
-    say(title);
-    figures.push(
-      figure(title, 'ms', 100, await inRounds(options.rounds, () => firstPageP99Ms(api, query)), (ms) => ms),
-    );
+    progress(title);
+    figures.push(figure(title, 'ms', 100, await inRounds(roundCount, () => firstPageP99Ms(api, query)), (ms) => ms));
   }
   return figures;
 }
 
-async function searches(app: App): Promise<Figure[]> {
+async function searches(app: App, roundCount: number): Promise<Figure[]> {
   const filters = { text: { text: '"ORDER":7,' }, 'payload field': { payload: { path: 'order', value: '7' } } };
   const figures: Figure[] = [];
   for (const [name, filter] of Object.entries(filters)) {
-    say(`searching by ${name}`);
-    const rounds = await inRounds(options.rounds, () => searchFigures(app, filter));
+    progress(`searching by ${name}`);
+    const rounds = await inRounds(roundCount, () => searchFigures(app, filter));
     figures.push(
       figure(`search of all jobs by ${name}`, 's', 10, rounds, ({ tookMs }) => tookMs / 1000),
       figure('a claim during the search, p99', 'ms', undefined, rounds, ({ claimP99Ms }) => claimP99Ms),
@@ -201,9 +171,9 @@ async function searches(app: App): Promise<Figure[]> {
   return figures;
 }
 
-async function overview(api: ApiClient): Promise<Figure[]> {
-  say('GET overview');
-  const rounds = await inRounds(options.rounds, () => overviewFigures(api));
+async function overview(api: ApiClient, roundCount: number): Promise<Figure[]> {
+  progress('GET overview');
+  const rounds = await inRounds(roundCount, () => overviewFigures(api));
   return [
     figure('GET overview of 200 queues, p95', 'ms', 20, rounds, ({ sharedP95Ms }) => sharedP95Ms),
     figure('GET overview of 200 queues, uncached, p95', 'ms', 20, rounds, ({ ownP95Ms }) => ownP95Ms),
@@ -211,9 +181,9 @@ async function overview(api: ApiClient): Promise<Figure[]> {
   ];
 }
 
-async function bigJob(app: App, api: ApiClient, id: string): Promise<Figure[]> {
-  say('GET jobs/:id of a job with 1 MiB of JSON');
-  const rounds = await inRounds(options.rounds, () => bigJobFigures(app, api, id));
+async function bigJob(app: App, api: ApiClient, id: string, roundCount: number): Promise<Figure[]> {
+  progress('GET jobs/:id of a job with 1 MiB of JSON');
+  const rounds = await inRounds(roundCount, () => bigJobFigures(app, api, id));
   const title = 'a job with a 1 MiB payload';
   return [
     figure(`${title}, detail, p95`, 'ms', undefined, rounds, ({ detailP95Ms }) => detailP95Ms),
@@ -223,13 +193,17 @@ async function bigJob(app: App, api: ApiClient, id: string): Promise<Figure[]> {
   ];
 }
 
-async function cost(app: App, dashboards: Dashboards): Promise<Figure[]> {
-  say('warming up');
+async function cost(
+  app: App,
+  dashboards: Dashboards,
+  { rounds: roundCount, blocks: blockCount }: Plan,
+): Promise<Figure[]> {
+  progress('warming up');
   await warmUp(app, dashboards);
-  say('ten dashboards on an idle application');
-  const idle = await inRounds(options.rounds, () => idleCostPercent(app, dashboards, IDLE_MS));
-  say('enqueues with and without ten dashboards');
-  const blocks = await inRounds(options.blocks, (number) => costBlock(app, dashboards, number));
+  progress('ten dashboards on an idle application');
+  const idle = await inRounds(roundCount, () => idleCostPercent(app, dashboards, IDLE_MS));
+  progress('enqueues with and without ten dashboards');
+  const blocks = await inRounds(blockCount, (number) => costBlock(app, dashboards, number));
   const both = (title: string, unit: string, of: (offered: OfferedFigures) => number) => [
     figure(`${title}, alone`, unit, undefined, blocks, ({ alone }) => meanOf(alone, ({ offered }) => of(offered))),
     figure(`${title}, with ten dashboards`, unit, undefined, blocks, ({ beside }) =>
@@ -257,7 +231,7 @@ async function cost(app: App, dashboards: Dashboards): Promise<Figure[]> {
 
 /** A figure from paired measurements, with the confidence interval of its median. */
 function paired<Found>(title: string, atMost: number, rounds: readonly Found[], of: (found: Found) => number): Figure {
-  return { ...figure(title, '%', atMost, rounds, of), likely: bootstrapInterval(rounds.map(of)) };
+  return { ...figure(title, '%', atMost, rounds, of), interval: bootstrapInterval(rounds.map(of)) };
 }
 
 function firstLoad(): Figure[] {
@@ -278,35 +252,23 @@ function figure<Found>(
   return { title, unit, ...(atMost === undefined ? {} : { atMost }), found: spreadOf(rounds.map(of)) };
 }
 
-async function inRounds<Found>(count: string, run: (round: number) => Promise<Found>): Promise<Found[]> {
+async function inRounds<Found>(count: number, run: (round: number) => Promise<Found>): Promise<Found[]> {
   const found: Found[] = [];
-  for (let round = 0; round < Number(count); round++) found.push(await run(round));
+  for (let round = 0; round < count; round++) found.push(await run(round));
   return found;
 }
 
-function resultTable(results: DashboardResults): string {
-  const rows = results.figures.map(({ title, unit, atMost, found, likely }) => [
+function resultTable(figures: readonly Figure[]): string[] {
+  const rows = figures.map(({ title, unit, atMost, found, interval }) => [
     title,
     atMost === undefined ? '–' : `≤ ${atMost} ${unit}`,
-    `${written(found.median)} ${unit} (${written(found.least)} – ${written(found.most)})`,
-    likely === undefined ? '–' : `${written(likely.low)} – ${written(likely.high)} ${unit}`,
+    `${formatted(found.median)} ${unit} (${formatted(found.min)} – ${formatted(found.max)})`,
+    interval === undefined ? '–' : `${formatted(interval.low)} – ${formatted(interval.high)} ${unit}`,
     atMost === undefined ? '–' : found.median <= atMost ? 'yes' : 'no',
   ]);
-  const line = `${runLine(results)} · ${results.jobs.toLocaleString('en-US')} jobs`;
-  const heads = ['figure', 'goal', 'median (range)', '95 of 100', 'reached'];
-  return [line, '', ...markdownTable(heads, rows)].join('\n');
+  return markdownTable(['figure', 'target', 'median (range)', '95 % interval', 'reached'], rows);
 }
 
-function written(value: number): string {
+function formatted(value: number): string {
   return Math.abs(value) >= 100 ? Math.round(value).toLocaleString('en-US') : String(Number(value.toPrecision(3)));
-}
-
-function script(name: string, ...given: string[]): string {
-  const file = fileURLToPath(new URL(`../../dashboard/${name}.js`, import.meta.url));
-  const stdio: ['ignore', 'pipe', 'inherit'] = ['ignore', 'pipe', 'inherit'];
-  return execFileSync(process.execPath, ['--enable-source-maps', file, ...given], { encoding: 'utf8', stdio });
-}
-
-function say(what: string): void {
-  process.stderr.write(`${what}\n`);
 }

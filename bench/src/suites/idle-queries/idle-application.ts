@@ -1,8 +1,6 @@
 import process from 'node:process';
-import type { JobStore } from '@holdfast/contract';
 import { Queue, startWorker } from '@holdfast/core';
-import { openMysqlStore } from '@holdfast/store-mysql';
-import { openPostgresStore } from '@holdfast/store-postgres';
+import { type Database, database } from '../../runner/databases.js';
 import { StatementCount, type Statements } from './count-statements.js';
 
 /*
@@ -10,10 +8,8 @@ import { StatementCount, type Statements } from './count-statements.js';
  * since the previous one.
  */
 
-export type Order = 'count' | 'close';
-export type Answer = Statements;
-
-const OPEN = { PostgreSQL: openPostgresStore, MariaDB: openMysqlStore } as const;
+export type Command = 'count' | 'close';
+export type Reply = Statements;
 
 const [, , kind, connectionString, schema] = process.argv;
 if (connectionString === undefined || schema === undefined || process.send === undefined)
@@ -22,7 +18,7 @@ if (connectionString === undefined || schema === undefined || process.send === u
   );
 const statements = new StatementCount();
 statements.begin();
-const store: JobStore = await OPEN[kind as keyof typeof OPEN]({ connectionString, schema });
+const store = await database(kind as Database['kind'], connectionString).open(schema);
 const queue = new Queue<Record<'noop', null>>('idle', { store });
 let done = () => {};
 const isDone = new Promise<void>((resolve) => {
@@ -32,7 +28,7 @@ const worker = startWorker({ store, queue: 'idle', concurrency: 1, handler: asyn
 await queue.enqueue('noop', null);
 // Another process may have claimed the job.
 await Promise.race([isDone, new Promise((resolve) => setTimeout(resolve, 1000))]);
-process.on('message', (order: Order) => {
+process.on('message', (order: Command) => {
   if (order === 'count') process.send?.(statements.take());
   else void close();
 });

@@ -1,84 +1,48 @@
-import process from 'node:process';
 import { setTimeout as pause } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
-import { mariadb, postgres } from '../../runner/databases.js';
-import { runFacts } from '../log/results.js';
-import { markdownTable, runLine } from '../log/table.js';
-import type { Answer } from './idle-application.js';
+import { chosenDatabases, DATABASE_OPTIONS } from '../../runner/databases.js';
+import { markdownTable } from '../../runner/markdown-table.js';
+import { positiveNumber } from '../../runner/options.js';
+import { defineSuite } from '../../runner/suite.js';
+import type { Statements } from './count-statements.js';
 import { MeasuredApplication } from './measured-application.js';
 import { STATEMENT_KINDS } from './statement-kinds.js';
 
-const HELP = `Counts what stores on databases ask while nothing happens: statements a minute of all application processes, each with a worker
-that has done a job and has nothing to do. All run at once, in schemas of their own.
-
-  --processes <n,n>  so many processes of one application (default 1,4)
-  --seconds <n>      they are counted for so long (default 60)
-  --settle <n>       seconds before that: polls become rarer for some seconds after the last job (default 20)
-  --postgres <url>   default: HOLDFAST_TEST_POSTGRES_URL, else postgres://postgres@127.0.0.1:5432/test; none: left out
-  --mysql <url>      default: HOLDFAST_TEST_MYSQL_URL, else mysql://root@127.0.0.1:3306/; none: left out
-  --help             this text
-`;
-
-// pnpm hands the `--` of `npm run bench:idle-queries -- …` on.
-const given = process.argv.slice(2).filter((argument) => argument !== '--');
-const { values: options } = parseArgs({
-  args: given,
+export const suite = defineSuite({
+  summary: 'Statements per minute that idle SQL stores send to their database.',
   options: {
-    processes: { type: 'string', default: '1,4' },
-    seconds: { type: 'string', default: '60' },
-    settle: { type: 'string', default: '20' },
-    postgres: {
-      type: 'string',
-      default: process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test',
-    },
-    mysql: { type: 'string', default: process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/' },
-    help: { type: 'boolean', default: false },
+    processes: { default: '1,4', help: 'process counts to measure, separated by commas' },
+    seconds: { default: 60, help: 'how long to count' },
+    settle: { default: 20, help: 'seconds to wait first, while polling slows down' },
+    ...DATABASE_OPTIONS,
+  },
+  async run(options, { save }) {
+    const sizes = options.processes.split(',').map((text) => positiveNumber('processes', text));
+    const applications = chosenDatabases(options).flatMap((server) =>
+      sizes.map((processes) => new MeasuredApplication(server, processes)),
+    );
+    const each = <Result>(action: (application: MeasuredApplication) => Promise<Result>) =>
+      Promise.all(applications.map(action));
+    try {
+      await each((application) => application.open());
+      await pause(options.settle * 1000);
+      await each((application) => application.count());
+      await pause(options.seconds * 1000);
+      const counts = await each((application) => application.count());
+      const labels = await each(async ({ database, processes }) => `${await database.version()} × ${processes}`);
+      save({ seconds: options.seconds, labels, counts });
+      return report(labels, counts, options.seconds);
+    } finally {
+      await each((application) => application.close());
+    }
   },
 });
 
-if (options.help) process.stdout.write(HELP);
-else await measure(Number(options.seconds), Number(options.settle));
-
-async function measure(seconds: number, settle: number): Promise<void> {
-  const databases = [
-    ...(options.postgres === 'none' ? [] : [postgres(options.postgres)]),
-    ...(options.mysql === 'none' ? [] : [mariadb(options.mysql)]),
-  ];
-  const applications = databases.flatMap((database) =>
-    options.processes.split(',').map((processes) => new MeasuredApplication(database, Number(processes))),
+function report(labels: readonly string[], counts: readonly Statements[], seconds: number): string[] {
+  const perMinute = (count = 0) => String(Math.round((count * 60) / seconds));
+  const kinds = STATEMENT_KINDS.filter((kind) => counts.some((statements) => statements[kind]));
+  const rows = kinds.map((kind) => [kind, ...counts.map((statements) => perMinute(statements[kind]))]);
+  const totals = counts.map((statements) =>
+    perMinute(Object.values(statements).reduce((sum, count) => sum + count, 0)),
   );
-  try {
-    await Promise.all(applications.map((application) => application.open()));
-    await pause(settle * 1000);
-    await Promise.all(applications.map((application) => application.count()));
-    await pause(seconds * 1000);
-    const counts = await Promise.all(applications.map((application) => application.count()));
-    await print(applications, counts, 60 / seconds);
-  } finally {
-    await Promise.all(applications.map((application) => application.close()));
-  }
-}
-
-async function print(
-  applications: readonly MeasuredApplication[],
-  counts: readonly Answer[],
-  perMinute: number,
-): Promise<void> {
-  const head = await Promise.all(
-    applications.map(
-      async ({ database, processes }) =>
-        `${await database.version()}, ${processes} ${processes === 1 ? 'process' : 'processes'}`,
-    ),
-  );
-  const figure = (count = 0) => String(Math.round(count * perMinute));
-  const rows = STATEMENT_KINDS.map((kind) => [kind, ...counts.map((statements) => figure(statements[kind]))]);
-  const sums = counts.map((statements) =>
-    figure(STATEMENT_KINDS.reduce((sum, kind) => sum + (statements[kind] ?? 0), 0)),
-  );
-  const shown = rows.filter(([, ...figures]) => figures.some((count) => count !== '0'));
-  console.log(
-    runLine(runFacts(['npm run bench:idle-queries', ...(given.length === 0 ? [] : ['--', ...given])].join(' '))),
-  );
-  console.log('');
-  for (const line of markdownTable(['statements a minute', ...head], [...shown, ['all', ...sums]])) console.log(line);
+  return markdownTable(['statements per minute', ...labels], [...rows, ['total', ...totals]]);
 }

@@ -5,7 +5,7 @@ import type { Peer, PeerName } from '../../load/peer.js';
 export type Round = Readonly<Partial<Record<PeerName, Metrics>>>;
 
 /** A performance target, compared with the median over all rounds. */
-export interface Goal {
+export interface Target {
   readonly title: string;
   readonly atLeast?: number;
   readonly atMost?: number;
@@ -30,6 +30,6 @@ export interface BenchCase {
   readonly jobs: number;
   /** Added to the duration of every fsync (see shim/slow-sync.c). */
   readonly syncDelayMs?: number;
-  readonly goals: readonly Goal[];
+  readonly targets: readonly Target[];
   run(run: BenchRun): Promise<Metrics>;
 }

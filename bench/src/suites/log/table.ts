@@ -1,26 +1,18 @@
 import { METRICS, type MetricName } from '../../load/metrics.js';
 import { PEERS, type PeerName } from '../../load/peer.js';
-import type { BenchResults, CaseResult, GoalResult, PeerResult, RunFacts } from './results.js';
+import { markdownTable } from '../../runner/markdown-table.js';
+import type { CaseResult, PeerResult, TargetResult } from './results.js';
 
 const PEER_TITLES: Record<PeerName, string> = { holdfast: 'Holdfast', bare: 'bare lower bound', sqlite: 'SQLite' };
 
 /** Formats the measurements and the targets as Markdown tables that are also readable in a terminal. */
-export function resultTable(results: BenchResults): string {
-  const measured = results.cases.flatMap(measuredRows);
-  const goals = results.cases.flatMap((result) => result.goals.map(goalRow));
+export function resultTables(cases: readonly CaseResult[]): string[] {
+  const targets = cases.flatMap((result) => result.targets.map(targetRow));
   return [
-    `${runLine(results)} · SQLite: ${results.sqlite ?? 'none'} · medians of ${results.rounds} rounds`,
+    ...markdownTable(['case', 'peer', 'median (range)'], cases.flatMap(measuredRows)),
     '',
-    ...markdownTable(['case', 'of', 'median (range)'], measured),
-    '',
-    ...markdownTable(['goal', 'wanted', 'found', 'reached'], goals),
-  ].join('\n');
-}
-
-/** What was run, and on what, in one line. */
-export function runLine({ command, commit, at, node, machine }: RunFacts): string {
-  const on = `${machine.cores} × ${machine.cpu}, ${machine.memoryGiB} GiB, kernel ${machine.kernel}`;
-  return `${command} · commit ${commit} · ${at.slice(0, 10)} · Node ${node} · ${on}`;
+    ...markdownTable(['figure', 'target', 'measured', 'reached'], targets),
+  ];
 }
 
 function measuredRows(result: CaseResult): string[][] {
@@ -35,30 +27,23 @@ function describe(figures: PeerResult): string {
   return names
     .map((name) => {
       const { title, format } = METRICS[name];
-      const { median, least, most } = figures[name]!;
-      return `${format(median)} ${title} (${format(least)} – ${format(most)})`;
+      const { median, min, max } = figures[name]!;
+      return `${format(median)} ${title} (${format(min)} – ${format(max)})`;
     })
     .join(' · ');
 }
 
-function goalRow({ title, atLeast, atMost, figure, reached }: GoalResult): string[] {
+function targetRow({ title, atLeast, atMost, figure, reached }: TargetResult): string[] {
   const wanted = atLeast === undefined ? `≤ ${round(atMost)}` : `≥ ${round(atLeast)}`;
   if (figure === undefined) return [title, wanted, 'not measured', '–'];
   return [
     title,
     wanted,
-    `${round(figure.median)} (${round(figure.least)} – ${round(figure.most)})`,
+    `${round(figure.median)} (${round(figure.min)} – ${round(figure.max)})`,
     reached ? 'yes' : 'no',
   ];
 }
 
 function round(value: number | undefined): string {
   return value === undefined ? '' : String(Number(value.toFixed(2)));
-}
-
-export function markdownTable(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  const all = [head, ...rows];
-  const widths = head.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));
-  const line = (row: readonly string[]) => `| ${row.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`;
-  return [line(head), `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`, ...rows.map(line)];
 }

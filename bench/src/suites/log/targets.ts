@@ -1,9 +1,9 @@
 import type { MetricName } from '../../load/metrics.js';
 import type { PeerName } from '../../load/peer.js';
-import type { Goal, Round } from './bench-case.js';
+import type { Round, Target } from './bench-case.js';
 
 /** The ratio of Holdfast's metric to a peer's. */
-export function times(metric: MetricName, peer: PeerName): Goal['figure'] {
+export function times(metric: MetricName, peer: PeerName): Target['figure'] {
   return ({ holdfast, ...others }: Round) => {
     const own = holdfast?.[metric];
     const other = (others as Round)[peer]?.[metric];
@@ -12,7 +12,7 @@ export function times(metric: MetricName, peer: PeerName): Goal['figure'] {
 }
 
 /** One of Holdfast's metrics, optionally divided by another. */
-export function own(metric: MetricName, divisor?: MetricName): Goal['figure'] {
+export function own(metric: MetricName, divisor?: MetricName): Target['figure'] {
   return ({ holdfast }: Round) => {
     const figure = holdfast?.[metric];
     const by = divisor === undefined ? 1 : holdfast?.[divisor];

@@ -5,7 +5,7 @@ import { postgresCommand } from './servers/postgres-server.js';
 import { redisCommand } from './servers/redis-server.js';
 import { sqliteFor } from './sqlite-build.js';
 
-export interface Presence {
+export interface Availability {
   readonly present: readonly Entrant[];
   readonly missing: readonly Missing[];
   /** The path of a better-sqlite3 build that the Node version under test can load. */
@@ -13,7 +13,11 @@ export interface Presence {
 }
 
 /** Splits the queues into those that can run on this machine and those that cannot, with a reason for each. */
-export function findPresent(entrants: readonly Entrant[], node: string, postgresUrl: string | undefined): Presence {
+export function findAvailable(
+  entrants: readonly Entrant[],
+  node: string,
+  postgresUrl: string | undefined,
+): Availability {
   const sqlite = entrants.some((entrant) => entrant.sqlite) ? sqliteFor(node) : undefined;
   const reasonOf = ({ server, sqlite: needsSqlite }: Entrant): string | undefined => {
     if (needsSqlite) return sqlite?.reason;

@@ -1,14 +1,8 @@
 import process from 'node:process';
+import type { RunFacts } from '../../runner/run-facts.js';
 import type { Entrant } from './entrant.js';
 import { POSTGRES_REFERENCE, REFERENCE } from './entrants.js';
-import {
-  type ComparisonResults,
-  describeComparison,
-  type Missing,
-  type Problem,
-  type RunRecord,
-  summariseWorkload,
-} from './results.js';
+import { type ComparisonResults, type Missing, type Problem, type RunRecord, summariseWorkload } from './results.js';
 import { type RunPlan, runOnce } from './run-once.js';
 import { planTurns } from './turns.js';
 import type { Workload } from './workload.js';
@@ -20,14 +14,14 @@ export interface Comparison {
   readonly rounds: number;
   /** Settings common to all runs. */
   readonly shared: Omit<RunPlan, 'entrant' | 'workload'>;
-  readonly head: Pick<ComparisonResults, 'command' | 'node' | 'scale' | 'roundsWanted'>;
+  readonly head: RunFacts & Pick<ComparisonResults, 'scale' | 'roundsWanted'>;
   /** Called after each round with the results so far, so that an interrupted run keeps them. */
-  ended(results: ComparisonResults): void;
+  onRound(results: ComparisonResults): void;
 }
 
 /** Runs every workload for every queue in each round, interleaved so that machine noise affects all of them alike. */
 export async function compare(comparison: Comparison): Promise<ComparisonResults> {
-  const { workloads, entrants, rounds, ended } = comparison;
+  const { workloads, entrants, rounds, onRound } = comparison;
   const found: Found = { records: [], problems: [], versions: new Map() };
   let results = describe(comparison, found, 0);
   for (let round = 1; round <= rounds; round++) {
@@ -41,7 +35,7 @@ export async function compare(comparison: Comparison): Promise<ComparisonResults
       }
     }
     results = describe(comparison, found, round);
-    ended(results);
+    onRound(results);
   }
   return results;
 }
@@ -77,7 +71,6 @@ function describe({ workloads, entrants, missing, head }: Comparison, found: Fou
   const references = { log: REFERENCE, postgres: POSTGRES_REFERENCE };
   return {
     ...head,
-    ...describeComparison(),
     rounds,
     entrants: entrants.map(({ name, title, afterPowerCut, settings }) => {
       const version = found.versions.get(name);

@@ -21,7 +21,7 @@ export interface JobCounts {
 }
 
 /** Empty storage that belongs to one run. */
-export interface Place {
+export interface QueueStorage {
   readonly directory: string;
   readonly server?: ServerAddress;
 }

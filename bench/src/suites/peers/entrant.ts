@@ -1,4 +1,4 @@
-import type { ComparedQueue, Place } from './compared-queue.js';
+import type { ComparedQueue, QueueStorage } from './compared-queue.js';
 
 export type RedisDurability = 'no' | 'everysec' | 'always';
 
@@ -30,5 +30,5 @@ export interface Entrant {
   readonly drainJobs: number;
   /** Defaults to `ATTEMPTS_MAX`. Set to 1 for a queue without retries. */
   readonly attemptsMax?: number;
-  open(place: Place): Promise<ComparedQueue>;
+  open(place: QueueStorage): Promise<ComparedQueue>;
 }

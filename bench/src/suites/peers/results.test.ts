@@ -30,20 +30,20 @@ describe('summariseWorkload', () => {
 
   it('reports the median and range of all runs', () => {
     expect(results.own?.runs).toBe(3);
-    expect(results.own?.figures.jobsPerSecond).toEqual({ median: 50, least: 5, most: 100 });
+    expect(results.own?.figures.jobsPerSecond).toEqual({ median: 50, min: 5, max: 100 });
     expect(results.other?.runs).toBe(2);
     expect(Object.keys(results)).not.toContain('absent');
   });
 
   it('computes ratios from adjacent runs in the same round', () => {
-    expect(results.other?.timesLog.jobsPerSecond).toEqual({ median: 5, least: 5, most: 5 });
-    expect(results.other?.timesLog.p99Ms).toEqual({ median: 4, least: 4, most: 4 });
+    expect(results.other?.timesLog.jobsPerSecond).toEqual({ median: 5, min: 5, max: 5 });
+    expect(results.other?.timesLog.p99Ms).toEqual({ median: 4, min: 4, max: 4 });
     expect(results['own-postgres']?.timesLog.jobsPerSecond?.median).toBe(5);
     expect(results.own?.timesLog).toEqual({});
   });
 
   it('compares only PostgreSQL queues with the PostgreSQL store', () => {
-    expect(results.other?.timesPostgres?.jobsPerSecond).toEqual({ median: 2, least: 2, most: 2 });
+    expect(results.other?.timesPostgres?.jobsPerSecond).toEqual({ median: 2, min: 2, max: 2 });
     expect(results['own-postgres']?.timesPostgres).toEqual({});
     expect(results.own).not.toHaveProperty('timesPostgres');
   });

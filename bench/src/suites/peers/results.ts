@@ -1,4 +1,5 @@
-import { currentCommit, type Machine, type Spread, spreadOf, thisMachine } from '../log/results.js';
+import type { RunFacts } from '../../runner/run-facts.js';
+import { type Spread, spreadOf } from '../../runner/statistics.js';
 import type { Entrant, Setting } from './entrant.js';
 import { FIGURES, type FigureName, type Figures, timesBetter } from './figures.js';
 import { nearestTurn, type Turn } from './turns.js';
@@ -52,12 +53,7 @@ export interface Problem {
   readonly message: string;
 }
 
-export interface ComparisonResults {
-  readonly command: string;
-  readonly at: string;
-  readonly commit: string;
-  readonly machine: Machine;
-  readonly node: string;
+export interface ComparisonResults extends RunFacts {
   readonly scale: number;
   /** The number of completed rounds. */
   readonly rounds: number;
@@ -116,9 +112,4 @@ function spreads(valuesOf: (figure: FigureName) => readonly number[]): Spreads {
       return values.length === 0 ? [] : [[name, spreadOf(values)]];
     }),
   );
-}
-
-/** What is known of the run as a whole. */
-export function describeComparison(): Pick<ComparisonResults, 'at' | 'commit' | 'machine'> {
-  return { at: new Date().toISOString(), commit: currentCommit(), machine: thisMachine() };
 }

@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { SQLITE_VARIABLE } from '../../load/peers/sqlite-driver.js';
 import type { ServerAddress } from './compared-queue.js';
 import type { Entrant } from './entrant.js';
-import type { RunAnswer, RunOrder } from './run-workload.js';
+import type { RunRequest, RunResult } from './run-workload.js';
 import { startBeanstalkd } from './servers/beanstalk-server.js';
 import type { PostgresServer } from './servers/postgres-server.js';
 import { startRedis } from './servers/redis-server.js';
-import { endsWithThisProcess } from './servers/server-process.js';
+import { killOnExit } from './servers/server-process.js';
 
 const SECONDS_MAX = 300;
 const script = fileURLToPath(new URL('./run-workload.js', import.meta.url));
@@ -28,7 +28,7 @@ export interface RunPlan {
 }
 
 /** Runs one workload in a new process, with its own directory and server or database, and removes them afterwards. */
-export async function runOnce(plan: RunPlan): Promise<RunAnswer> {
+export async function runOnce(plan: RunPlan): Promise<RunResult> {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-peers-'));
   try {
     const server = await openServer(plan, directory);
@@ -66,9 +66,9 @@ async function openServer({ entrant, postgres }: RunPlan, directory: string): Pr
   }
 }
 
-async function runProcess(plan: RunPlan, directory: string, server: ServerAddress | undefined): Promise<RunAnswer> {
+async function runProcess(plan: RunPlan, directory: string, server: ServerAddress | undefined): Promise<RunResult> {
   const { entrant, workload, scale, node, sqlite } = plan;
-  const order: RunOrder = {
+  const order: RunRequest = {
     entrant: entrant.name,
     workload,
     scale,
@@ -81,23 +81,23 @@ async function runProcess(plan: RunPlan, directory: string, server: ServerAddres
     killSignal: 'SIGKILL',
     env: { ...process.env, ...(sqlite === undefined ? {} : { [SQLITE_VARIABLE]: sqlite }) },
   });
-  endsWithThisProcess(run);
-  let printed = '';
-  let complaints = '';
+  killOnExit(run);
+  let stdout = '';
+  let stderr = '';
   run.stdout.on('data', (bytes: Buffer) => {
-    printed += bytes.toString();
+    stdout += bytes.toString();
   });
   run.stderr.on('data', (bytes: Buffer) => {
-    complaints = (complaints + bytes.toString()).slice(-4000);
+    stderr = (stderr + bytes.toString()).slice(-4000);
   });
   const [code, signal] = await once(run, 'close');
-  if (code === 0) return JSON.parse(printed.trim().split('\n').at(-1)!) as RunAnswer;
-  throw new Error(signal === null ? reasonIn(complaints) : `The run was killed after ${SECONDS_MAX} s.`);
+  if (code === 0) return JSON.parse(stdout.trim().split('\n').at(-1)!) as RunResult;
+  throw new Error(signal === null ? reasonIn(stderr) : `The run was killed after ${SECONDS_MAX} s.`);
 }
 
 /** Picks the most informative line from a failed process's stderr. */
-function reasonIn(complaints: string): string {
-  const lines = complaints.split('\n').map((line) => line.trim());
+function reasonIn(stderr: string): string {
+  const lines = stderr.split('\n').map((line) => line.trim());
   return (
     lines.find((line) => /^(Uncaught )?\w*Error\b/.test(line)) ??
     lines.filter((line) => line !== '').at(-1) ??

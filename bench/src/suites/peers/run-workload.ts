@@ -6,7 +6,7 @@ import type { Figures } from './figures.js';
 import { WORKLOADS } from './workloads.js';
 
 /** The process's only argument, as JSON. */
-export interface RunOrder {
+export interface RunRequest {
   readonly entrant: string;
   readonly workload: string;
   readonly scale: number;
@@ -15,12 +15,12 @@ export interface RunOrder {
 }
 
 /** The process's output, as JSON. */
-export interface RunAnswer {
+export interface RunResult {
   readonly version: string;
   readonly figures: Figures;
 }
 
-const order = JSON.parse(process.argv[2] ?? '{}') as RunOrder;
+const order = JSON.parse(process.argv[2] ?? '{}') as RunRequest;
 const entrant = ENTRANTS.find(({ name }) => name === order.entrant);
 const workload = WORKLOADS.find(({ name }) => name === order.workload);
 if (entrant === undefined || workload === undefined) throw new Error('Usage: run-workload <request as JSON>');
@@ -30,6 +30,6 @@ const place = { directory, ...(server === undefined ? {} : { server }) };
 const queue = await entrant.open(place);
 const figures = await workload.run({ queue, entrant, scale, ...(server === undefined ? {} : { server }) });
 await queue.close();
-writeSync(1, `${JSON.stringify({ version: queue.version, figures } satisfies RunAnswer)}\n`);
+writeSync(1, `${JSON.stringify({ version: queue.version, figures } satisfies RunResult)}\n`);
 // Some peers leave a timer or a connection open, which would keep the process alive.
 process.exit(0);

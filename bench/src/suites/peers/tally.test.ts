@@ -4,7 +4,7 @@ import { parseStat } from '../../runner/process-usage.js';
 import { timesBetter } from './figures.js';
 import { isNodeAtLeast } from './queues/node-version.js';
 import { Tally } from './tally.js';
-import { attemptsWanted, failsForGood } from './workloads/mix.js';
+import { attemptsWanted, failsPermanently } from './workloads/mix.js';
 
 describe('Tally', () => {
   it('counts attempts and detects a lost or duplicated order', () => {
@@ -24,12 +24,12 @@ describe('the mixed workload', () => {
 
   it('has eight jobs in a hundred that fail once and two that always fail', () => {
     expect(hundred.reduce((sum, number) => sum + attemptsWanted(number, 3), 0)).toBe(90 + 8 * 2 + 2 * 3);
-    expect(hundred.filter((number) => failsForGood(number, 3))).toEqual([98, 99]);
+    expect(hundred.filter((number) => failsPermanently(number, 3))).toEqual([98, 99]);
   });
 
   it('fails all ten on a queue without retries', () => {
     expect(hundred.every((number) => attemptsWanted(number, 1) === 1)).toBe(true);
-    expect(hundred.filter((number) => failsForGood(number, 1))).toHaveLength(10);
+    expect(hundred.filter((number) => failsPermanently(number, 1))).toHaveLength(10);
   });
 });
 

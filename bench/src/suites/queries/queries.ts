@@ -9,12 +9,12 @@ export const COMMON_NAME = 'send';
 export const RARE_NAME = 'rare';
 
 /** @param deep The id of the middle job. */
-type Look = (store: JobStore, deep: string) => Promise<unknown>;
+type Query = (store: JobStore, deep: string) => Promise<unknown>;
 
 const PAGE = { limit: 50 };
 
 /** The queries that the dashboard and workers run. */
-export const LOOKS: Readonly<Record<string, Look>> = {
+export const QUERIES: Readonly<Record<string, Query>> = {
   'first page of all jobs': (store) => store.browse({}, PAGE),
   'middle page of all jobs': (store, cursor) => store.browse({}, { ...PAGE, cursor }),
   'first page of a queue': (store) => store.browse({ queue: MANY }, PAGE),

@@ -1,120 +1,92 @@
-import process from 'node:process';
-import { parseArgs } from 'node:util';
+import { chosenDatabases, DATABASE_OPTIONS, type Database, withStore } from '../../runner/databases.js';
+import { markdownTable } from '../../runner/markdown-table.js';
 import { median } from '../../runner/statistics.js';
-import { runFacts } from '../log/results.js';
-import { markdownTable, runLine } from '../log/table.js';
-import { fill, type LookedStore, onMysql, onPostgres } from './fill.js';
-import { COMMON_NAME, FEW, LOOKS, MANY, RARE_NAME } from './queries.js';
+import { defineSuite, progress } from '../../runner/suite.js';
+import { fill } from './fill.js';
+import { COMMON_NAME, FEW, MANY, QUERIES, RARE_NAME } from './queries.js';
 
-const HELP = `Measures what operators and workers ask stores on databases for, beside very many ready jobs: milliseconds, the median of some
-rounds. Each twice: with the statistics of the server as they were when the store was empty, and with new ones. In schemas of their own.
+/** One job in this many goes to the small queue. */
+const SMALL_QUEUE_RATIO = 1000;
 
-  --jobs <n>        ready jobs, one in a thousand of them in a queue of its own (default 1000000)
-  --names <n>       queues of a store beside it, for the list of all queues (default 100000)
-  --rounds <n>      of each read (default 9)
-  --postgres <url>  default: HOLDFAST_TEST_POSTGRES_URL, else postgres://postgres@127.0.0.1:5432/test; none: left out
-  --mysql <url>     default: HOLDFAST_TEST_MYSQL_URL, else mysql://root@127.0.0.1:3306/; none: left out
-  --help            this text
-`;
+/** The median duration of a query in milliseconds, before and after the planner's statistics are refreshed. */
+interface Timing {
+  readonly query: string;
+  readonly staleMs: number;
+  readonly freshMs: number;
+}
 
-// pnpm hands the `--` of `npm run bench:looks -- …` on.
-const given = process.argv.slice(2).filter((argument) => argument !== '--');
-const { values: options } = parseArgs({
-  args: given,
+type Queries = readonly (readonly [name: string, run: () => Promise<unknown>])[];
+
+export const suite = defineSuite({
+  summary: 'Latency of dashboard queries and claims on large SQL stores, with stale and fresh statistics.',
   options: {
-    jobs: { type: 'string', default: '1000000' },
-    names: { type: 'string', default: '100000' },
-    rounds: { type: 'string', default: '9' },
-    postgres: {
-      type: 'string',
-      default: process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test',
-    },
-    mysql: { type: 'string', default: process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/' },
-    help: { type: 'boolean', default: false },
+    jobs: { default: 1_000_000, help: 'ready jobs in the store' },
+    names: { default: 100_000, help: 'queues in a second store, for listing all queues' },
+    rounds: { default: 9, help: 'runs of each query' },
+    ...DATABASE_OPTIONS,
+  },
+  async run({ jobs, names, rounds, ...urls }, { save }) {
+    const servers: Record<string, Timing[]> = {};
+    for (const server of chosenDatabases(urls)) {
+      const version = await server.version();
+      progress(version);
+      servers[version] = [
+        ...(await withManyJobs(server, jobs, rounds)),
+        ...(await withManyQueues(server, names, rounds)),
+      ];
+      save({ servers });
+    }
+    return Object.entries(servers).flatMap(([version, timings]) => [
+      ...markdownTable(
+        [version, 'stale statistics, ms', 'fresh statistics, ms'],
+        timings.map(({ query, staleMs, freshMs }) => [query, staleMs.toFixed(1), freshMs.toFixed(1)]),
+      ),
+      '',
+    ]);
   },
 });
 
-const [jobs, names, rounds] = [Number(options.jobs), Number(options.names), Number(options.rounds)];
-const SMALL_PART = 1000;
-const ALL_QUEUES = 'the list of all queues, of many';
-
-if (options.help) process.stdout.write(HELP);
-else await measure();
-
-/** One column of the table. */
-interface Column {
-  readonly head: string;
-  readonly figures: Readonly<Record<string, number>>;
+function withManyJobs(server: Database, jobs: number, rounds: number): Promise<Timing[]> {
+  return withStore(server, async (store, schema) => {
+    await fill(store, 1, () => ({ queue: MANY, name: COMMON_NAME }));
+    await server.analyze(schema);
+    const middle = await fill(store, jobs - 1, (index) => ({
+      queue: index % SMALL_QUEUE_RATIO === 1 ? FEW : MANY,
+      name: COMMON_NAME,
+    }));
+    await fill(store, 1, () => ({ queue: MANY, name: RARE_NAME }));
+    const queries: Queries = Object.entries(QUERIES).map(([name, run]) => [name, () => run(store, middle?.id ?? '')]);
+    return beforeAndAfter(() => server.analyze(schema), queries, rounds);
+  });
 }
 
-async function measure(): Promise<void> {
-  const columns: Column[] = [];
-  const schema = `hf_looks_${process.pid}`;
-  if (options.postgres !== 'none') columns.push(...(await measureOn(() => onPostgres(options.postgres, schema))));
-  if (options.mysql !== 'none') columns.push(...(await measureOn(() => onMysql(options.mysql, schema))));
-  console.log(runLine(runFacts(['npm run bench:looks', ...(given.length === 0 ? [] : ['--', ...given])].join(' '))));
-  console.log('');
-  const rows = [...Object.keys(LOOKS), ALL_QUEUES].map((look) => [
-    look,
-    ...columns.map(({ figures }) => (figures[look] ?? Number.NaN).toFixed(1)),
-  ]);
-  for (const line of markdownTable(['milliseconds', ...columns.map(({ head }) => head)], rows)) console.log(line);
+function withManyQueues(server: Database, queues: number, rounds: number): Promise<Timing[]> {
+  return withStore(server, async (store, schema) => {
+    await fill(store, queues, (index) => ({ queue: `queue-${index}`, name: COMMON_NAME }));
+    const name = `listing ${queues.toLocaleString('en-US')} queues`;
+    return beforeAndAfter(() => server.analyze(schema), [[name, () => store.queues()]], rounds);
+  });
 }
 
-async function measureOn(open: () => Promise<LookedStore>): Promise<Column[]> {
-  const [besideJobs, listing] = [await withStore(open, besideManyJobs), await withStore(open, ofManyQueues)];
-  return besideJobs.map(({ head, figures }, at) => ({ head, figures: { ...figures, [ALL_QUEUES]: listing[at]! } }));
-}
-
-async function besideManyJobs(looked: LookedStore): Promise<Column[]> {
-  const { store, database, analyze } = looked;
-  await fill(store, 1, () => ({ queue: MANY, name: COMMON_NAME }));
+async function beforeAndAfter(analyze: () => Promise<void>, queries: Queries, rounds: number): Promise<Timing[]> {
+  const timeAll = async () => {
+    const medians: number[] = [];
+    for (const [, run] of queries) medians.push(await medianMs(run, rounds));
+    return medians;
+  };
+  const stale = await timeAll();
   await analyze();
-  const middle = await fill(store, jobs - 1, (index) => ({
-    queue: index % SMALL_PART === 1 ? FEW : MANY,
-    name: COMMON_NAME,
-  }));
-  await fill(store, 1, () => ({ queue: MANY, name: RARE_NAME }));
-  const version = await database.version();
-  const deep = middle?.id ?? '';
-  const before = { head: `${version}, old statistics`, figures: await figuresOf(looked, deep) };
-  await analyze();
-  return [before, { head: `${version}, new ones`, figures: await figuresOf(looked, deep) }];
+  const fresh = await timeAll();
+  return queries.map(([query], index) => ({ query, staleMs: stale[index]!, freshMs: fresh[index]! }));
 }
 
-async function figuresOf({ store }: LookedStore, deep: string): Promise<Record<string, number>> {
-  const figures: Record<string, number> = {};
-  for (const [name, look] of Object.entries(LOOKS)) figures[name] = await timed(() => look(store, deep));
-  return figures;
-}
-
-/** With the statistics of before, and with new ones. */
-async function ofManyQueues({ store, analyze }: LookedStore): Promise<number[]> {
-  await fill(store, names, (index) => ({ queue: `queue-${index}`, name: COMMON_NAME }));
-  const before = await timed(() => store.queues());
-  await analyze();
-  return [before, await timed(() => store.queues())];
-}
-
-/** After one that warms up. */
-async function timed(look: () => Promise<unknown>): Promise<number> {
-  const took: number[] = [];
-  for (let round = 0; round <= rounds; round++) {
-    const startedAtMs = performance.now();
-    await look();
-    if (round > 0) took.push(performance.now() - startedAtMs);
+async function medianMs(run: () => Promise<unknown>, rounds: number): Promise<number> {
+  await run(); // Warm-up.
+  const durations: number[] = [];
+  for (let round = 0; round < rounds; round++) {
+    const startMs = performance.now();
+    await run();
+    durations.push(performance.now() - startMs);
   }
-  return median(took);
-}
-
-async function withStore<Answer>(
-  open: () => Promise<LookedStore>,
-  work: (looked: LookedStore) => Promise<Answer>,
-): Promise<Answer> {
-  const looked = await open();
-  try {
-    return await work(looked);
-  } finally {
-    await looked.close();
-  }
+  return median(durations);
 }

@@ -21,9 +21,9 @@ const CLAIMED = 100;
 const ROUNDS = 40;
 const PAYLOAD = JSON.stringify({ text: 'p'.repeat(89) });
 
-const [, , act, directory, other] = process.argv;
+const [, , action, directory, other] = process.argv;
 if (directory === undefined || other === undefined) throw new Error('Usage: store-figures fill|open <directory> <…>');
-const figures = act === 'fill' ? await fill(directory, Number(other)) : await open(directory, other);
+const figures = action === 'fill' ? await fill(directory, Number(other)) : await open(directory, other);
 process.stdout.write(`${JSON.stringify(figures)}\n`);
 
 async function fill(into: string, jobs: number): Promise<FillFigures> {

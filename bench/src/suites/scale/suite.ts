@@ -1,61 +1,48 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { runScript } from '../../runner/child.js';
+import { markdownTable } from '../../runner/markdown-table.js';
+import { defineSuite, progress } from '../../runner/suite.js';
 import type { FillFigures, OpenFigures } from './store-figures.js';
 import type { TableFigures } from './table-figures.js';
-
-const HELP = `Measures what very many live jobs cost, beside ten thousand of them.
-
-  --jobs <n>         live jobs (default 10,000,000: about 2 GB of disk and 1.5 GB of memory)
-  --schedules        only: the wheel of scheduled jobs beside the heap that it took the place of
-  --directory <dir>  where the stores are made (default: the system's folder for temporary files)
-  --help             this text
-`;
 
 const FEW = 10_000;
 const MIB = 2 ** 20;
 
-// pnpm hands the `--` of `npm run bench:scale -- …` on.
-const args = process.argv.slice(2).filter((argument) => argument !== '--');
-const { values: options } = parseArgs({
-  args,
-  options: {
-    jobs: { type: 'string', default: '10000000' },
-    schedules: { type: 'boolean', default: false },
-    directory: { type: 'string', default: tmpdir() },
-    help: { type: 'boolean', default: false },
+export const suite = defineSuite({
+  summary: 'Memory, open time and claim time of a very large log store.',
+  options: { jobs: { default: 10_000_000, help: 'live jobs; 10 million need 2 GB of disk and 1.5 GB of memory' } },
+  async run({ jobs }, { save, temporaryDirectory }) {
+    const figures = measure(jobs, temporaryDirectory());
+    save({ jobs, ...figures });
+    return report(jobs, figures);
   },
 });
 
-if (options.help) process.stdout.write(HELP);
-else if (options.schedules) process.stdout.write(output('schedule-figures', options.jobs));
-else measure(Number(options.jobs), mkdtempSync(join(options.directory, 'holdfast-scale-')));
-
-function measure(many: number, directory: string): void {
-  const [few, lots] = [join(directory, 'few'), join(directory, 'many')];
-  try {
-    const [fewTable, table, expiring] = [[FEW], [many], [many, 'expiring']].map((given) =>
-      run<TableFigures>('table-figures', ...given.map(String)),
-    ) as [TableFigures, TableFigures, TableFigures];
-    const keyed = run<TableFigures>('table-figures', String(Math.ceil(many / 10)), 'keyed');
-    run<FillFigures>('store-figures', 'fill', few, String(FEW));
-    const filled = run<FillFigures>('store-figures', 'fill', lots, String(many));
-    const opened = run<OpenFigures>('store-figures', 'open', lots, few);
-    print(many, [fewTable, table, expiring, keyed], filled, opened);
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+interface Figures extends Record<'fewTable' | 'table' | 'expiring' | 'keyed', TableFigures> {
+  readonly filled: FillFigures;
+  readonly opened: OpenFigures;
 }
 
-function print(
-  many: number,
-  [fewTable, table, expiring, keyed]: readonly [TableFigures, TableFigures, TableFigures, TableFigures],
-  filled: FillFigures,
-  opened: OpenFigures,
-): void {
+/** Each measurement has its own process, so that its memory use is its own. */
+function measure(jobs: number, directory: string): Figures {
+  const [small, large] = [join(directory, 'small'), join(directory, 'large')];
+  run('store-figures', 'fill', small, FEW);
+  return {
+    fewTable: run('table-figures', FEW),
+    table: run('table-figures', jobs),
+    expiring: run('table-figures', jobs, 'expiring'),
+    keyed: run('table-figures', Math.ceil(jobs / 10), 'keyed'),
+    filled: run('store-figures', 'fill', large, jobs),
+    opened: run('store-figures', 'open', large, small),
+  };
+}
+
+function run<Result>(script: string, ...args: (string | number)[]): Result {
+  progress(`${script} ${args.join(' ')}`);
+  return runScript(new URL(`./${script}.js`, import.meta.url), args);
+}
+
+function report(many: number, { fewTable, table, expiring, keyed, filled, opened }: Figures): string[] {
   const count = many.toLocaleString('en-US');
   const lines: [string, string][] = [
     ['index memory per job', `${table.bytesPerJob.toFixed(1)} bytes`],
@@ -70,21 +57,7 @@ function print(
     ['inserting a scheduled job', pair(fewTable.scheduleMicros, table.scheduleMicros)],
     ['promoting a due job', pair(fewTable.fireMicros, table.fireMicros)],
   ];
-  process.stdout.write(`| figure | ${count} jobs, where two: beside ${FEW.toLocaleString('en-US')} |\n| --- | --- |\n`);
-  for (const [name, value] of lines) process.stdout.write(`| ${name} | ${value} |\n`);
-}
-
-function run<Figures>(script: string, ...given: string[]): Figures {
-  return JSON.parse(output(script, ...given)) as Figures;
-}
-
-function output(script: string, ...given: string[]): string {
-  process.stderr.write(`${script} ${given.join(' ')}\n`);
-  const file = fileURLToPath(new URL(`../../scale/${script}.js`, import.meta.url));
-  return execFileSync(process.execPath, ['--expose-gc', '--enable-source-maps', file, ...given], {
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  return markdownTable(['figure', `${count} jobs`], lines);
 }
 
 function mib(bytes: number): string {

@@ -10,12 +10,6 @@ export interface JobCosts {
   readonly walBytes: number;
 }
 
-interface Reading {
-  readonly application: number;
-  readonly server: number | undefined;
-  readonly walBytes: number;
-}
-
 /** Measures the CPU time and write-ahead log that PostgreSQL uses, including any work for other clients. */
 export class CostMeter {
   readonly #client: pg.Client;
@@ -33,16 +27,17 @@ export class CostMeter {
     return meter;
   }
 
-  async measure(jobs: number, act: () => Promise<void>): Promise<JobCosts> {
+  /** Returns the function to call when the jobs are done. */
+  async start(jobs: number): Promise<() => Promise<JobCosts>> {
     const before = await this.#read();
-    await act();
-    const after = await this.#read();
-    const aJob = (from: number, to: number) => (to - from) / jobs;
-    const { server } = before;
-    return {
-      application: aJob(before.application, after.application),
-      server: server === undefined || after.server === undefined ? undefined : aJob(server, after.server),
-      walBytes: aJob(before.walBytes, after.walBytes),
+    return async () => {
+      const after = await this.#read();
+      const isServerKnown = before.server !== undefined && after.server !== undefined;
+      return {
+        application: (after.application - before.application) / jobs,
+        server: isServerKnown ? (after.server - before.server) / jobs : undefined,
+        walBytes: (after.walBytes - before.walBytes) / jobs,
+      };
     };
   }
 
@@ -50,7 +45,7 @@ export class CostMeter {
     return this.#client.end();
   }
 
-  async #read(): Promise<Reading> {
+  async #read(): Promise<JobCosts> {
     const text = "select pg_current_wal_insert_lsn() - '0/0' as bytes";
     const { rows } = await this.#client.query<{ bytes: string }>(text);
     const { user, system } = process.cpuUsage();
@@ -71,7 +66,7 @@ function parentOf(backend: number): number | undefined {
 
 /** Retries, because the reading fails if a backend exits during it. */
 function settledMicroseconds(pid: number): number | undefined {
-  for (let look = 0; look < 10; look++) {
+  for (let attempt = 0; attempt < 10; attempt++) {
     const microseconds = serverMicroseconds(pid);
     if (microseconds !== undefined) return microseconds;
   }

@@ -1,144 +1,95 @@
-import process from 'node:process';
-import { parseArgs } from 'node:util';
-import mysql from 'mysql2/promise';
-import pg from 'pg';
-import { alteredPeer } from '../../postgres/altered-peer.js';
-import { graphileWorkerPeer } from '../../postgres/graphile-worker-peer.js';
-import { holdfastMysqlPeer, holdfastPeer } from '../../postgres/holdfast-peer.js';
-import type { SqlPeer } from '../../postgres/peer.js';
-import { pgBossPeer } from '../../postgres/pg-boss-peer.js';
+import type { JobStore } from '@holdfast/contract';
+import { makeOrder } from '../../load/order.js';
+import { chosenDatabases, DATABASE_OPTIONS, type Database, withStore } from '../../runner/databases.js';
+import { markdownTable } from '../../runner/markdown-table.js';
 import { median } from '../../runner/statistics.js';
+import { defineSuite, progress } from '../../runner/suite.js';
 import { CostMeter, type JobCosts } from './job-costs.js';
 
-const HELP = `Measures queues on one PostgreSQL side by side, or the store on MySQL and MariaDB: jobs a second that are enqueued in bulk, and that
-are worked off.
+const QUEUE = 'bench';
+const CLAIM_LOOPS = 4;
+const CLAIM_JOBS = 500;
 
-  --mysql         the store on MySQL and MariaDB instead
-  --url <url>     the database (default: HOLDFAST_TEST_POSTGRES_URL, else postgres://postgres@127.0.0.1:5432/test;
-                  with --mysql: HOLDFAST_TEST_MYSQL_URL, else mysql://root@127.0.0.1:3306/)
-  --jobs <n>      of each round (default 20000)
-  --batch <n>     jobs of one enqueue (default 1000)
-  --rounds <n>    the queues take turns; the medians are shown (default 3)
-  --costs         also what a job costs: processor time of the application and the server, write-ahead log (PostgreSQL only)
-  --alter <sql>   also the PostgreSQL store with its tables changed, in turn with the others: 'alter table ready drop constraint ready_pkey'
-  --help          this text
-`;
-
-interface Setting {
-  readonly url: string;
-  readonly peers: readonly SqlPeer[];
-  drop(url: string, schema: string): Promise<void>;
+interface Sample {
+  readonly server: string;
+  readonly operation: string;
+  readonly jobsPerSecond: number;
+  /** Measured only on PostgreSQL. */
+  readonly costs: JobCosts | undefined;
 }
 
-const POSTGRES: Setting = {
-  url: process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test',
-  peers: [holdfastPeer, pgBossPeer, graphileWorkerPeer],
-  async drop(connectionString, schema) {
-    const client = new pg.Client({ connectionString });
-    await client.connect();
-    await client.query(`drop schema if exists ${schema} cascade`);
-    await client.end();
-  },
-};
-
-const MYSQL: Setting = {
-  url: process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/',
-  peers: [holdfastMysqlPeer],
-  async drop(uri, schema) {
-    const connection = await mysql.createConnection({ uri });
-    await connection.query(`drop database if exists ${schema}`);
-    await connection.end();
-  },
-};
-
-interface Rates {
-  readonly enqueue: number[];
-  readonly work: number[];
-  readonly costs: { readonly enqueue: JobCosts[]; readonly work: JobCosts[] };
-}
-
-// pnpm hands the `--` of `npm run bench:postgres -- …` on.
-const { values: options } = parseArgs({
-  args: process.argv.slice(2).filter((argument) => argument !== '--'),
+export const suite = defineSuite({
+  summary: 'Bulk enqueue and drain rates of the SQL stores, and the cost of a job.',
   options: {
-    mysql: { type: 'boolean', default: false },
-    url: { type: 'string' },
-    jobs: { type: 'string', default: '20000' },
-    batch: { type: 'string', default: '1000' },
-    rounds: { type: 'string', default: '3' },
-    costs: { type: 'boolean', default: false },
-    alter: { type: 'string' },
-    help: { type: 'boolean', default: false },
+    jobs: { default: 20_000, help: 'jobs per round' },
+    batch: { default: 1000, help: 'jobs per enqueue call' },
+    rounds: { default: 3, help: 'rounds to run' },
+    ...DATABASE_OPTIONS,
+  },
+  async run(options, { save }) {
+    const samples: Sample[] = [];
+    for (let round = 1; round <= options.rounds; round++) {
+      progress(`round ${round} of ${options.rounds}`);
+      for (const server of chosenDatabases(options)) {
+        samples.push(...(await withStore(server, (store) => measure(server, store, options.jobs, options.batch))));
+      }
+      save({ samples });
+    }
+    return report(samples);
   },
 });
 
-if (options.help) process.stdout.write(HELP);
-else {
-  const setting = options.mysql ? MYSQL : { ...POSTGRES, peers: [...POSTGRES.peers, ...altered()] };
-  const given = options.url === undefined ? setting : { ...setting, url: options.url };
-  await measure(given, Number(options.jobs), Number(options.batch), Number(options.rounds));
-}
-
-function altered(): SqlPeer[] {
-  return options.alter === undefined ? [] : [alteredPeer(options.alter)];
-}
-
-async function measure(setting: Setting, jobs: number, batch: number, rounds: number): Promise<void> {
-  const { peers } = setting;
-  const rates = new Map<string, Rates>(
-    peers.map(({ name }) => [name, { enqueue: [], work: [], costs: { enqueue: [], work: [] } }]),
-  );
-  for (let round = 0; round < rounds; round++) {
-    for (const peer of peers) await measureOne(peer, setting, jobs, batch, rates.get(peer.name)!);
-  }
-  console.log(`Node ${process.version}, ${jobs} jobs, ${batch} an enqueue, medians of ${rounds} rounds, jobs a second`);
-  for (const [name, { enqueue, work, costs }] of rates) {
-    console.log(`${name.padEnd(16)} enqueue ${rate(enqueue)}   claim and ack ${rate(work)}`);
-    for (const [what, ofRounds] of Object.entries(costs)) if (ofRounds.length > 0) printCosts(what, ofRounds);
-  }
-}
-
-/** In a schema of its own, which is dropped afterwards. */
-async function measureOne(
-  peer: SqlPeer,
-  { url, drop }: Setting,
-  jobs: number,
-  batch: number,
-  rates: Rates,
-): Promise<void> {
-  const schema = `hf_bench_${process.pid}_${peer.name.toLowerCase().replace(/\W/g, '_')}`;
-  const opened = await peer.open(url, schema);
-  const meter = options.costs && !options.mysql ? await CostMeter.connect(url) : undefined;
-  const measured = async (what: 'enqueue' | 'work', act: () => Promise<void>) => {
-    const timed = async () => void rates[what].push(await perSecond(jobs, act));
-    if (meter === undefined) await timed();
-    else rates.costs[what].push(await meter.measure(jobs, timed));
+async function measure(database: Database, store: JobStore, jobs: number, batch: number): Promise<Sample[]> {
+  const server = await database.version();
+  const meter = database.kind === 'postgres' ? await CostMeter.connect(database.url) : undefined;
+  const sample = async (operation: string, work: () => Promise<void>): Promise<Sample> => {
+    const stopMeter = await meter?.start(jobs);
+    const startMs = performance.now();
+    await work();
+    const jobsPerSecond = (jobs * 1000) / (performance.now() - startMs);
+    return { server, operation, jobsPerSecond, costs: await stopMeter?.() };
   };
   try {
-    await measured('enqueue', () => opened.enqueue(jobs, batch));
-    await measured('work', () => opened.work(jobs));
+    return [
+      await sample('enqueue', () => enqueue(store, jobs, batch)),
+      await sample('claim + ack', () => drain(store)),
+    ];
   } finally {
     await meter?.close();
-    await opened.close();
-    await drop(url, schema);
   }
 }
 
-async function perSecond(jobs: number, act: () => Promise<void>): Promise<number> {
-  const startedAtMs = performance.now();
-  await act();
-  return (jobs * 1000) / (performance.now() - startedAtMs);
+async function enqueue(store: JobStore, jobs: number, batch: number): Promise<void> {
+  const job = { queue: QUEUE, name: 'noop', payload: JSON.stringify(makeOrder(0)) };
+  for (let left = jobs; left > 0; left -= batch) {
+    await store.enqueue(Array.from({ length: Math.min(batch, left) }, () => ({ ...job })));
+  }
 }
 
-function rate(values: readonly number[]): string {
-  return Math.round(median(values)).toLocaleString('en-US').padStart(8);
-}
-
-function printCosts(what: string, costs: readonly JobCosts[]): void {
-  const middle = (read: (costs: JobCosts) => number | undefined, digits: number) => {
-    const known = costs.map(read).filter((value) => value !== undefined);
-    return known.length === 0 ? '?' : median(known).toFixed(digits);
+async function drain(store: JobStore): Promise<void> {
+  const claim = () => store.claim({ queues: [QUEUE], limit: CLAIM_JOBS, leaseMs: 60_000, worker: 'bench' });
+  const loop = async () => {
+    for (let jobs = await claim(); jobs.length > 0; jobs = await claim()) {
+      await store.ack(jobs.map(({ id, token }) => ({ id, token })));
+    }
   };
-  const processor = `${middle(({ application }) => application, 1)} + ${middle(({ server }) => server, 1)} µs of application + server`;
-  console.log(`  a job, ${what}: ${processor}, ${middle(({ walBytes }) => walBytes, 0)} bytes of write-ahead log`);
+  await Promise.all(Array.from({ length: CLAIM_LOOPS }, loop));
+}
+
+function report(samples: readonly Sample[]): string[] {
+  const labelOf = ({ server, operation }: Sample) => `${server}, ${operation}`;
+  const rows = [...new Set(samples.map(labelOf))].map((label) => {
+    const cell = (read: (sample: Sample) => number | undefined, digits: number) => {
+      const values = samples.flatMap((sample) => (labelOf(sample) === label ? (read(sample) ?? []) : []));
+      return values.length === 0 ? '–' : median(values).toLocaleString('en-US', { maximumFractionDigits: digits });
+    };
+    return [
+      label,
+      cell(({ jobsPerSecond }) => jobsPerSecond, 0),
+      cell(({ costs }) => costs?.application, 1),
+      cell(({ costs }) => costs?.server, 1),
+      cell(({ costs }) => costs?.walBytes, 0),
+    ];
+  });
+  return markdownTable(['median', 'jobs/s', 'application µs/job', 'server µs/job', 'WAL bytes/job'], rows);
 }

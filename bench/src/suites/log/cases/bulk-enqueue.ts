@@ -8,7 +8,7 @@ export const bulkEnqueue: BenchCase = {
   title: 'enqueueMany, 1,000 a call',
   peers: ['holdfast', 'bare', 'sqlite'],
   jobs: 200_000,
-  goals: [{ title: 'bulk of 1,000 / SQLite', atLeast: 3, figure: times('jobsPerSecond', 'sqlite') }],
+  targets: [{ title: 'bulk of 1,000 / SQLite', atLeast: 3, figure: times('jobsPerSecond', 'sqlite') }],
   async run({ open, jobs }) {
     const peer = await open();
     const metrics = await throughput(jobs, (count) => enqueueInBulk(peer, count));

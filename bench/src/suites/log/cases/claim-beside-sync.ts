@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
-import { waits } from '../../../load/measure.js';
+import { latencyPercentiles } from '../../../load/measure.js';
 import { makeOrder, type Order } from '../../../load/order.js';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../targets.js';
@@ -12,7 +12,7 @@ export const claimBesideSync: BenchCase = {
   peers: ['holdfast'],
   jobs: 3000,
   syncDelayMs: 5,
-  goals: [{ title: 'fsync + 5 ms: claim → handler p50, ms', atMost: 1, figure: own('p50Ms') }],
+  targets: [{ title: 'fsync + 5 ms: claim → handler p50, ms', atMost: 1, figure: own('p50Ms') }],
   async run({ directory, jobs }) {
     const store = await openLogStore({ directory: join(directory, 'log') });
     const waiting = new Queue<Record<string, Order>>('waiting', { store });
@@ -49,7 +49,7 @@ export const claimBesideSync: BenchCase = {
     await stream.stop();
     await worker.close();
     await store.close();
-    return waits(latenciesMs.slice(jobs / 10));
+    return latencyPercentiles(latenciesMs.slice(jobs / 10));
   },
 };
 

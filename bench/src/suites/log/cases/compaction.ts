@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type LogStore, openLogStore, Queue, startWorker } from '@holdfast/core';
-import { waits } from '../../../load/measure.js';
+import { latencyPercentiles } from '../../../load/measure.js';
 import { makeOrder, type Order } from '../../../load/order.js';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../targets.js';
@@ -11,7 +11,7 @@ const SAMPLES_MAX = 40_000;
 const SAMPLES_MIN = 500;
 /** Compaction is repeated, up to this many times, until there are enough samples. */
 const COMPACTIONS_MAX = 10;
-const PER_LOOK = 20;
+const GROUP_SIZE = 20;
 
 type Orders = Queue<Record<string, Order>>;
 
@@ -21,7 +21,7 @@ export const compaction: BenchCase = {
   title: 'enqueue, one at a time, while segments are compacted',
   peers: ['holdfast'],
   jobs: 3_000_000,
-  goals: [{ title: 'during compaction: p99 / baseline p99', atMost: 2, figure: own('p99Ms', 'otherP99Ms') }],
+  targets: [{ title: 'during compaction: p99 / baseline p99', atMost: 2, figure: own('p99Ms', 'otherP99Ms') }],
   async run({ directory, jobs }) {
     const store = await openLogStore({ directory: join(directory, 'log') });
     const kept: Orders = new Queue('kept', { store });
@@ -36,9 +36,9 @@ export const compaction: BenchCase = {
       during.push(...(await sample(kept, SAMPLES_MAX, isCompacting)));
       while (await isCompacting()) await pause(100);
     }
-    const without = waits(await sample(kept, during.length, async () => true));
+    const without = latencyPercentiles(await sample(kept, during.length, async () => true));
     await store.close();
-    return { ...waits(during), otherP50Ms: without.p50Ms, otherP99Ms: without.p99Ms };
+    return { ...latencyPercentiles(during), otherP50Ms: without.p50Ms, otherP99Ms: without.p99Ms };
   },
 };
 
@@ -51,16 +51,16 @@ async function fill(kept: Orders, done: Orders, jobs: number): Promise<void> {
 }
 
 /** Samples enqueue latency in groups. A group is discarded if the condition no longer holds after it. */
-async function sample(queue: Orders, count: number, goesOn: () => Promise<boolean>): Promise<number[]> {
+async function sample(queue: Orders, count: number, shouldContinue: () => Promise<boolean>): Promise<number[]> {
   const latenciesMs: number[] = [];
   while (latenciesMs.length < count) {
     const some: number[] = [];
-    for (let number = 0; number < PER_LOOK; number++) {
+    for (let number = 0; number < GROUP_SIZE; number++) {
       const startMs = performance.now();
       await queue.enqueue('p', makeOrder(number));
       some.push(performance.now() - startMs);
     }
-    if (!(await goesOn())) break;
+    if (!(await shouldContinue())) break;
     latenciesMs.push(...some);
   }
   return latenciesMs;

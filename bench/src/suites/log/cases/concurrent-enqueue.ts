@@ -8,7 +8,7 @@ export const concurrentEnqueue: BenchCase = {
   title: 'enqueue, 1,000 in flight',
   peers: ['holdfast', 'bare', 'sqlite'],
   jobs: 200_000,
-  goals: [
+  targets: [
     { title: '1,000 in flight / bare', atLeast: 0.8, figure: times('jobsPerSecond', 'bare') },
     {
       title: '1,000 in flight / SQLite',

@@ -12,7 +12,7 @@ const LONG_LIVED_JOBS = 100_000;
 const YEAR_MS = 365 * 24 * 3_600_000;
 const IN_FLIGHT = 300;
 const BACKLOG_MAX = 3000;
-const LOOK_MS = 100;
+const POLL_MS = 100;
 
 interface Load {
   readonly jobs: number;
@@ -34,7 +34,7 @@ function diskUnder(name: string, load: Load): BenchCase {
     title: 'size of the log under full load',
     peers: ['holdfast'],
     jobs: load.jobs,
-    goals: [{ title: `${name}: log / (2 × live + 2 segments)`, atMost: 1, figure: own('diskOfBound') }],
+    targets: [{ title: `${name}: log / (2 × live + 2 segments)`, atMost: 1, figure: own('diskOfBound') }],
     async run({ directory, jobs }) {
       const store = await openLogStore({ directory: join(directory, 'log'), segmentBytes: SEGMENT_BYTES });
       const later = new Queue('later', { store });
@@ -45,7 +45,7 @@ function diskUnder(name: string, load: Load): BenchCase {
       const startMs = performance.now();
       const ended = applyLoad(store, { ...load, jobs }).then(() => true);
       let diskOfBound = 0;
-      while (!(await Promise.race([ended, pause(LOOK_MS, false)]))) {
+      while (!(await Promise.race([ended, pause(POLL_MS, false)]))) {
         const { bytes, segments } = await store.storage();
         const live = segments.reduce((sum, { liveBytes = 0 }) => sum + liveBytes, 0);
         diskOfBound = Math.max(diskOfBound, bytes / (2 * live + 2 * SEGMENT_BYTES));

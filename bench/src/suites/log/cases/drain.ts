@@ -13,7 +13,7 @@ export const drain: BenchCase = {
   title: 'claim + ack, no-op handler, concurrency 100',
   peers: ['holdfast', 'sqlite'],
   jobs: 100_000,
-  goals: [{ title: 'drain / SQLite', atLeast: 3, figure: times('jobsPerSecond', 'sqlite') }],
+  targets: [{ title: 'drain / SQLite', atLeast: 3, figure: times('jobsPerSecond', 'sqlite') }],
   run: measureDrain,
 };
 
@@ -24,7 +24,7 @@ export const drainOnSlowDisk: BenchCase = {
   peers: ['holdfast', 'sqlite'],
   jobs: 50_000,
   syncDelayMs: 1,
-  goals: [{ title: 'drain, fsync + 1 ms / SQLite', atLeast: 6, figure: times('jobsPerSecond', 'sqlite') }],
+  targets: [{ title: 'drain, fsync + 1 ms / SQLite', atLeast: 6, figure: times('jobsPerSecond', 'sqlite') }],
   run: measureDrain,
 };
 

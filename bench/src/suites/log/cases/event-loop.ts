@@ -11,7 +11,7 @@ export const eventLoop: BenchCase = {
   title: 'event-loop delay, 1,000 enqueues in flight',
   peers: ['holdfast', 'sqlite'],
   jobs: 300_000,
-  goals: [{ title: 'event-loop delay p99 under full load, ms', atMost: 10, figure: own('eventLoopP99Ms') }],
+  targets: [{ title: 'event-loop delay p99 under full load, ms', atMost: 10, figure: own('eventLoopP99Ms') }],
   async run({ open, jobs }) {
     const peer = await open();
     const delay = monitorEventLoopDelay({ resolution: 1 });

@@ -17,7 +17,7 @@ export const idle: BenchCase = {
   title: 'an idle store and worker',
   peers: ['holdfast'],
   jobs: 5000,
-  goals: [{ title: 'idle: CPU ms per second', atMost: 1, figure: own('cpuMsPerSecond') }],
+  targets: [{ title: 'idle: CPU ms per second', atMost: 1, figure: own('cpuMsPerSecond') }],
   async run({ open, jobs }) {
     const peer = await open();
     await enqueueInBulk(peer, jobs);

@@ -42,5 +42,5 @@ function inFlight(
     await store.close();
     return metrics;
   };
-  return { name, title, peers: ['holdfast'], jobs: 200_000, goals: [], run };
+  return { name, title, peers: ['holdfast'], jobs: 200_000, targets: [], run };
 }

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { enqueueInFlight, waits } from '../../../load/measure.js';
+import { enqueueInFlight, latencyPercentiles } from '../../../load/measure.js';
 import { makeOrder } from '../../../load/order.js';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../targets.js';
@@ -16,7 +16,7 @@ export const lightLoad: BenchCase = {
   title: 'enqueue → handler, 200 jobs/s',
   peers: ['holdfast', 'sqlite'],
   jobs: 1000,
-  goals: [
+  targets: [
     { title: 'enqueue → handler p50, ms', atMost: 0.5, figure: own('p50Ms') },
     { title: 'enqueue → handler p99, ms', atMost: 1.2, figure: own('p99Ms') },
   ],
@@ -45,6 +45,6 @@ export const lightLoad: BenchCase = {
     }
     await worker.close();
     await peer.close();
-    return waits(latenciesMs.slice(Math.floor(latenciesMs.length * WARM_UP)));
+    return latencyPercentiles(latenciesMs.slice(Math.floor(latenciesMs.length * WARM_UP)));
   },
 };

@@ -10,7 +10,7 @@ import { median } from '../../../runner/statistics.js';
 import type { BenchCase } from '../bench-case.js';
 import { own } from '../targets.js';
 
-const PIECE_BYTES = 512 * 1024;
+const CHUNK_BYTES = 512 * 1024;
 const OPENS = 3;
 const QUEUES = ['mail', 'orders', 'thumbnails'];
 const NAMES = ['place', 'send-receipt', 'refund', 'archive'];
@@ -21,7 +21,7 @@ export const recovery: BenchCase = {
   title: 'open a log of many jobs',
   peers: ['holdfast'],
   jobs: 500_000,
-  goals: [
+  targets: [
     {
       title: 'recovery / bare read + CRC',
       atLeast: 1 / 3,
@@ -43,7 +43,7 @@ export const recoveryOfBacklog: BenchCase = {
   title: 'open a log of millions of waiting jobs',
   peers: ['holdfast'],
   jobs: 5_000_000,
-  goals: [
+  targets: [
     {
       title: 'recovery of a backlog / bare read + CRC',
       atLeast: 1 / 3,
@@ -89,7 +89,7 @@ export const RECOVERY_BY_KIND: readonly BenchCase[] = [
     200_000,
     mixed(({ orderId }) => ({ requestId: orderId })),
   ),
-  recoveryOf('dead', 'dead jobs that have logged a line', 100_000, failedNight),
+  recoveryOf('dead', 'dead jobs that have logged a line', 100_000, failAll),
 ];
 
 function recoveryOf(name: string, what: string, size: number, fill: Fill): BenchCase {
@@ -99,7 +99,7 @@ function recoveryOf(name: string, what: string, size: number, fill: Fill): Bench
     title: `open a log of ${what}`,
     peers: ['holdfast'],
     jobs: size,
-    goals: [{ title: `recovery (${name}) / bare read + CRC`, atLeast: 1 / 3, figure }],
+    targets: [{ title: `recovery (${name}) / bare read + CRC`, atLeast: 1 / 3, figure }],
     async run({ directory, jobs }) {
       const log = join(directory, 'log');
       const store = await openLogStore({ directory: log });
@@ -122,7 +122,7 @@ function mixed(optionsOf?: OptionsOf): Fill {
 }
 
 /** Fails every job with the same kind of error but a distinct message. */
-async function failedNight(store: LogStore, jobs: number): Promise<void> {
+async function failAll(store: LogStore, jobs: number): Promise<void> {
   const queue = new Queue('mail', { store });
   await enqueueInFlight({ enqueue: (order) => queue.enqueue('send', order, { maxAttempts: 1 }) }, jobs);
   let failed = 0;
@@ -181,12 +181,12 @@ function timed<Result>(work: () => Result): { readonly result: Result; readonly 
 
 /** Returns the number of bytes read. */
 function readAndSum(log: string): number {
-  const piece = new Uint8Array(PIECE_BYTES);
+  const chunk = new Uint8Array(CHUNK_BYTES);
   let bytes = 0;
   for (const name of readdirSync(log).filter((entry) => entry.endsWith('.segment'))) {
     const file = openSync(join(log, name), 'r');
-    for (let read = readSync(file, piece); read > 0; read = readSync(file, piece)) {
-      crc32c(piece, 0, read);
+    for (let read = readSync(file, chunk); read > 0; read = readSync(file, chunk)) {
+      crc32c(chunk, 0, read);
       bytes += read;
     }
     closeSync(file);

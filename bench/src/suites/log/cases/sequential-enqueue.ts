@@ -1,4 +1,4 @@
-import { enqueueInTurn, throughput, waits } from '../../../load/measure.js';
+import { enqueueSequentially, latencyPercentiles, throughput } from '../../../load/measure.js';
 import type { BenchCase } from '../bench-case.js';
 import { times } from '../targets.js';
 
@@ -8,15 +8,15 @@ export const sequentialEnqueue: BenchCase = {
   title: 'enqueue, one at a time',
   peers: ['holdfast', 'bare', 'sqlite'],
   jobs: 5000,
-  goals: [{ title: 'single enqueue: p50 / bare', atMost: 1.3, figure: times('p50Ms', 'bare') }],
+  targets: [{ title: 'single enqueue: p50 / bare', atMost: 1.3, figure: times('p50Ms', 'bare') }],
   async run({ open, jobs }) {
     const peer = await open();
     const latenciesMs: number[] = [];
     const metrics = await throughput(jobs, async (count) => {
       latenciesMs.length = 0;
-      await enqueueInTurn(peer, count, latenciesMs);
+      await enqueueSequentially(peer, count, latenciesMs);
     });
     await peer.close();
-    return { ...metrics, ...waits(latenciesMs) };
+    return { ...metrics, ...latencyPercentiles(latenciesMs) };
   },
 };

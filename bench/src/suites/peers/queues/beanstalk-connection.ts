@@ -2,14 +2,14 @@ import { connect, type Socket } from 'node:net';
 
 const LINE_END = Buffer.from('\r\n');
 
-export interface BeanstalkAnswer {
+export interface BeanstalkReply {
   readonly words: readonly string[];
   /** Present for replies that declare a body length. */
   readonly body: Buffer | undefined;
 }
 
 interface Waiting {
-  resolve(answer: BeanstalkAnswer): void;
+  resolve(reply: BeanstalkReply): void;
   reject(error: Error): void;
 }
 
@@ -37,7 +37,7 @@ export class BeanstalkConnection {
     });
   }
 
-  send(command: string): Promise<BeanstalkAnswer> {
+  send(command: string): Promise<BeanstalkReply> {
     return new Promise((resolve, reject) => {
       if (this.#socket.destroyed) return reject(new Error('The connection to beanstalkd is closed.'));
       this.#waiting.push({ resolve, reject });
@@ -46,11 +46,11 @@ export class BeanstalkConnection {
   }
 
   /** Sends the commands in one write. */
-  sendAll(commands: readonly string[]): Promise<BeanstalkAnswer>[] {
+  sendAll(commands: readonly string[]): Promise<BeanstalkReply>[] {
     this.#socket.cork();
-    const answers = commands.map((command) => this.send(command));
+    const replies = commands.map((command) => this.send(command));
     this.#socket.uncork();
-    return answers;
+    return replies;
   }
 
   /** The server releases any jobs that this connection has reserved. */
@@ -61,12 +61,12 @@ export class BeanstalkConnection {
   #take(bytes: Buffer): void {
     this.#received = this.#received.length === 0 ? bytes : Buffer.concat([this.#received, bytes]);
     let at = 0;
-    for (let end = this.#answerEnd(at); end !== undefined; end = this.#answerEnd(at)) at = end;
+    for (let end = this.#replyEnd(at); end !== undefined; end = this.#replyEnd(at)) at = end;
     this.#received = this.#received.subarray(at);
   }
 
   /** Resolves the reply that starts at `at` and returns its end offset, or `undefined` if it is incomplete. */
-  #answerEnd(at: number): number | undefined {
+  #replyEnd(at: number): number | undefined {
     const lineEnd = this.#received.indexOf(LINE_END, at);
     if (lineEnd === -1) return undefined;
     const words = this.#received.toString('latin1', at, lineEnd).split(' ');

@@ -4,7 +4,7 @@ import type { PeerWorker } from '../../../load/peer.js';
 import { ATTEMPTS_MAX } from '../compared-queue.js';
 import type { Entrant } from '../entrant.js';
 import { beanstalkdCommand } from '../servers/beanstalk-server.js';
-import { type BeanstalkAnswer, BeanstalkConnection } from './beanstalk-connection.js';
+import { BeanstalkConnection, type BeanstalkReply } from './beanstalk-connection.js';
 import { directoryBytes } from './disk-bytes.js';
 
 const RESERVE = 'reserve\r\n';
@@ -49,8 +49,8 @@ export const beanstalkd: Entrant = {
         expectWord(await connection.send(putCommand(order)), 'INSERTED');
       },
       async enqueueMany(orders) {
-        const answers = await Promise.all(connection.sendAll(orders.map(putCommand)));
-        for (const answer of answers) expectWord(answer, 'INSERTED');
+        const replies = await Promise.all(connection.sendAll(orders.map(putCommand)));
+        for (const reply of replies) expectWord(reply, 'INSERTED');
       },
       work: (concurrency, handler) => new BeanstalkWorker(port, concurrency, handler),
       async counts() {
@@ -100,10 +100,7 @@ class BeanstalkWorker implements PeerWorker {
   }
 
   /** Returns `undefined` if the worker closes while waiting. */
-  async #job(
-    connection: BeanstalkConnection,
-    reserved: Promise<BeanstalkAnswer>,
-  ): Promise<BeanstalkAnswer | undefined> {
+  async #job(connection: BeanstalkConnection, reserved: Promise<BeanstalkReply>): Promise<BeanstalkReply | undefined> {
     this.#idle.add(connection);
     if (this.#closing) connection.close();
     try {
@@ -117,7 +114,7 @@ class BeanstalkWorker implements PeerWorker {
   }
 
   /** Runs the handler and returns the command that settles the job. */
-  async #run(connection: BeanstalkConnection, { words, body }: BeanstalkAnswer): Promise<string> {
+  async #run(connection: BeanstalkConnection, { words, body }: BeanstalkReply): Promise<string> {
     const id = words[1]!;
     try {
       await this.#handler(JSON.parse(body!.toString()));
@@ -134,7 +131,7 @@ function putCommand(order: Order): string {
   return `put ${PRIORITY} 0 ${TIME_TO_RUN_SECONDS} ${Buffer.byteLength(body)}\r\n${body}\r\n`;
 }
 
-function expectWord({ words }: BeanstalkAnswer, wanted: string): void {
+function expectWord({ words }: BeanstalkReply, wanted: string): void {
   if (words[0] !== wanted) throw new Error(`beanstalkd replied "${words.join(' ')}", but ${wanted} was expected.`);
 }
 

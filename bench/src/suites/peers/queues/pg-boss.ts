@@ -14,9 +14,9 @@ const COUNTS = `
   from pgboss.job
 `;
 const ACTIVE = `select count(*) as unfinished, 0 as failed from pgboss.job where state = 'active'`;
-const ACTIVE_LOOK_MS = 20;
+const ACTIVE_POLL_MS = 20;
 /** Retries send no notification, so they would wait up to 30 s by default. This is pg-boss's plain polling interval. */
-const RETRY_LOOK_SECONDS = 2;
+const RETRY_POLL_SECONDS = 2;
 const RETRIES = { retryLimit: ATTEMPTS_MAX - 1, retryDelay: 0 };
 
 export const pgBoss: Entrant = {
@@ -76,7 +76,7 @@ async function openVersion12(url: string): Promise<ComparedQueue> {
         burstWhenBatchFull: true,
         perJobResults: true,
         localConcurrency: 2,
-        notifyPollingIntervalSeconds: RETRY_LOOK_SECONDS,
+        notifyPollingIntervalSeconds: RETRY_POLL_SECONDS,
       } as const;
       const started = boss.work<Order, unknown, typeof options>(QUEUE, options, (jobs) =>
         Promise.all(
@@ -126,7 +126,7 @@ async function openVersion10(url: string): Promise<ComparedQueue> {
           await started;
           await boss.offWork(QUEUE);
           // offWork does not wait for the running batch.
-          while ((await shared.database.counts(ACTIVE)).unfinished > 0) await pause(ACTIVE_LOOK_MS);
+          while ((await shared.database.counts(ACTIVE)).unfinished > 0) await pause(ACTIVE_POLL_MS);
         },
       };
     },

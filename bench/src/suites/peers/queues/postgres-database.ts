@@ -32,8 +32,8 @@ export class PostgresDatabase {
     return Number(rows[0].bytes);
   }
 
-  async with<Answer>(act: (client: pg.Client) => Promise<Answer>): Promise<Answer> {
-    return act(this.#client);
+  async with<Reply>(action: (client: pg.Client) => Promise<Reply>): Promise<Reply> {
+    return action(this.#client);
   }
 
   async close(): Promise<void> {

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import type { ComparisonResults } from '../results.js';
-import { joinNodes } from './merge-runs.js';
-import { someResults } from './results-fixture.js';
+import { mergeRuns } from './merge-runs.js';
+import { resultsFixture } from './results-fixture.js';
 
 function run(node: string, at: string, names: readonly string[], jobsPerSecond: number): ComparisonResults {
-  const results = someResults(node, jobsPerSecond);
+  const results = resultsFixture(node, jobsPerSecond);
   const [workload] = results.workloads;
   return { ...results, at, workloads: names.map((name) => ({ ...workload!, name })) };
 }
 
 it('merges runs on the same Node version and keeps versions apart', () => {
-  const joined = joinNodes([
+  const joined = mergeRuns([
     run('v20.1.0', '2026-01-31T12:00:00.000Z', ['enqueue', 'drain'], 1000),
     run('v20.1.0', '2026-01-31T11:00:00.000Z', ['idle', 'enqueue'], 2000),
     run('v24.1.0', '2026-01-31T13:00:00.000Z', ['drain'], 3000),

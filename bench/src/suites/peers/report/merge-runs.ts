@@ -4,7 +4,7 @@ import type { ComparisonResults, WorkloadResult } from '../results.js';
  * Merges runs into one result per Node version, so that slow workloads can be measured separately. If a workload was
  * measured twice, the later run wins. The command and machine are those of the version's first run.
  */
-export function joinNodes(all: readonly ComparisonResults[]): ComparisonResults[] {
+export function mergeRuns(all: readonly ComparisonResults[]): ComparisonResults[] {
   const nodes = [...new Set(all.map(({ node }) => major(node)))];
   return nodes.map((node) => joinRuns(all.filter((results) => major(results.node) === node)));
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { comparisonPlot } from './plot.js';
-import { someResults } from './results-fixture.js';
+import { resultsFixture } from './results-fixture.js';
 
-const all = [someResults('v20.1.0', 1000), someResults('v24.1.0', 2000)];
+const all = [resultsFixture('v20.1.0', 1000), resultsFixture('v24.1.0', 2000)];
 
 it('draws a dot and a range for each queue and Node version within the image bounds', () => {
   const svg = comparisonPlot(all);

@@ -1,4 +1,4 @@
-import type { Spread } from '../../log/results.js';
+import type { Spread } from '../../../runner/statistics.js';
 import { FIGURES, type FigureName } from '../figures.js';
 import type { ComparisonResults, WorkloadResult } from '../results.js';
 import { major } from './merge-runs.js';
@@ -117,9 +117,9 @@ function rowText({ title, isOwn, marks }: Row, namesRight: number, y: number, at
   const drawn = marks.flatMap(({ spread, isFirstNode }) => {
     const markY = y + (isFirstNode ? -shift : shift);
     // The minimum can be zero, which a logarithmic scale cannot show.
-    const least = at(Math.max(spread.least, spread.median / 10));
+    const min = at(Math.max(spread.min, spread.median / 10));
     return [
-      `<line class="range" x1="${least}" x2="${at(spread.most)}" y1="${markY}" y2="${markY}"/>`,
+      `<line class="range" x1="${min}" x2="${at(spread.max)}" y1="${markY}" y2="${markY}"/>`,
       `<circle class="dot${isFirstNode ? '' : ' later'}" cx="${at(spread.median)}" cy="${markY}" r="3.5"/>`,
     ];
   });
@@ -131,7 +131,7 @@ function rowText({ title, isOwn, marks }: Row, namesRight: number, y: number, at
 /** Returns a scale whose ends are the powers of ten that enclose all values. */
 function logarithmic(rows: readonly Row[], left: number, right: number) {
   const values = rows.flatMap(({ marks }) =>
-    marks.flatMap(({ spread }) => [Math.max(spread.least, spread.median / 10), spread.most]),
+    marks.flatMap(({ spread }) => [Math.max(spread.min, spread.median / 10), spread.max]),
   );
   const from = Math.floor(Math.log10(Math.min(...values)));
   const to = Math.max(from + 1, Math.ceil(Math.log10(Math.max(...values))));

@@ -1,39 +1,32 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { publish, replaceSection } from './publish.js';
-import { someResults } from './results-fixture.js';
+import { resultsFixture } from './results-fixture.js';
 
-it('puts the last runs into the page and a picture beside it, again and again', () => {
+it("replaces the page's table with the oldest Node version's main run, and charts all versions", () => {
   const root = mkdtempSync(join(tmpdir(), 'holdfast-publish-'));
-  const directory = join(root, 'docs');
-  mkdirSync(join(directory, 'images'), { recursive: true });
-  const readme = join(root, 'README.md');
-  writeFileSync(readme, 'first\n\n<!-- bench:peers begin -->\n<!-- bench:peers end -->\n\nlast\n');
-  const page = join(directory, 'performance.md');
-  writeFileSync(page, 'before\n\n<!-- bench:peers begin -->\n<!-- bench:peers end -->\n\nafter\n');
-  writeFileSync(join(directory, 'peers-node20.json'), JSON.stringify(someResults('v20.1.0', 1000)));
-  expect(publish(directory, directory)).toEqual([page, join(directory, 'images', 'peers.svg'), readme]);
-  expect(readFileSync(readme, 'utf8')).toMatch(
-    /^first\n\n<!-- bench:peers begin -->\n\n- `npm run bench:peers`: [\s\S]+\nlast\n$/,
-  );
-  const first = readFileSync(page, 'utf8');
-  expect(first).toMatch(/^before\n\n<!-- bench:peers begin -->\n\n!\[.*\]\(images\/peers\.svg\)\n/);
-  expect(first).toMatch(/\n\n<!-- bench:peers end -->\n\nafter\n$/);
-  writeFileSync(join(directory, 'peers-node104.json'), JSON.stringify(someResults('v104.1.0', 1000)));
-  publish(directory, directory);
-  expect(readFileSync(page, 'utf8')).toContain('on Node 20');
-  expect(readFileSync(page, 'utf8').match(/peers\.svg/g)).toHaveLength(1);
-  const idle = { ...someResults('v20.1.0', 1000), command: 'npm run bench:peers -- --only idle', workloads: [] };
-  writeFileSync(join(directory, 'peers-node20-idle.json'), JSON.stringify(idle));
-  publish(directory, directory);
-  const [whole, aside] = readFileSync(page, 'utf8').match(/^- `.*`: Node/gm) ?? [];
-  expect(whole).toBe('- `npm run bench:peers`: Node');
-  expect(aside).toBe('- `npm run bench:peers -- --only idle`: Node');
-  rmSync(root, { recursive: true });
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const folder of ['images', 'internals']) mkdirSync(join(root, folder));
+  const page = join(root, 'internals', 'benchmarks.md');
+  const chart = join(root, 'images', 'peers.svg');
+  writeFileSync(page, 'before\n<!-- peers begin -->\nold\n<!-- peers end -->\nafter\n');
+  const save = (name: string, results: object) => writeFileSync(join(root, `${name}.json`), JSON.stringify(results));
+  save('peers-node104', resultsFixture('v104.1.0', 1000));
+  save('peers-node20-idle', { ...resultsFixture('v20.1.0', 1000), command: 'partial', workloads: [] });
+  save('peers-node20', resultsFixture('v20.1.0', 1000));
+
+  expect(publish(root, root)).toEqual([page, chart]);
+
+  const text = readFileSync(page, 'utf8');
+  expect(text).toMatch(/^before\n<!-- peers begin -->\n\n- `npm run bench -- peers`: Node v20\.1\.0/);
+  expect(text).toMatch(/\|\n\n<!-- peers end -->\nafter\n$/);
+  expect(readFileSync(chart, 'utf8')).toContain('dots: Node 20, rings: Node 104');
+  publish(root, root);
+  expect(readFileSync(page, 'utf8')).toBe(text);
 });
 
-it('refuses a page that has no place for the figures', () => {
-  expect(() => replaceSection('nothing here', 'figures')).toThrow('bench:peers begin');
+it('rejects a page without markers', () => {
+  expect(() => replaceSection('nothing here', 'figures')).toThrow('<!-- peers begin -->');
 });

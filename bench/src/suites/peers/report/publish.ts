@@ -1,50 +1,35 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { ComparisonResults } from '../results.js';
-import { joinNodes } from './merge-runs.js';
+import { mergeRuns } from './merge-runs.js';
 import { comparisonPlot } from './plot.js';
-import { readmeTable } from './summary-table.js';
-import { comparisonTables } from './tables.js';
+import { summaryTable } from './summary-table.js';
 
-const BEGIN = '<!-- bench:peers begin -->';
-const END = '<!-- bench:peers end -->';
+const BEGIN = '<!-- peers begin -->';
+const END = '<!-- peers end -->';
 
-/**
- * Puts what the last runs found, one or more of each Node, into the page and the picture beside it, and some of it into the README above.
- *
- * @returns the files it wrote
- */
+/** Writes the saved results into the benchmark page and its chart. Returns the paths of both. */
 export function publish(resultsDirectory: string, docsDirectory: string): string[] {
-  const all = readResults(resultsDirectory);
-  const page = join(docsDirectory, 'performance.md');
-  const picture = join(docsDirectory, 'images', 'peers.svg');
-  writeFileSync(picture, comparisonPlot(joinNodes(all)));
-  const image = '![Each workload with a dot for each queue](images/peers.svg)';
-  writeFileSync(page, replaceSection(readFileSync(page, 'utf8'), `${image}\n\n${comparisonTables(all)}`));
-  const readme = join(docsDirectory, '..', 'README.md');
-  writeFileSync(readme, replaceSection(readFileSync(readme, 'utf8'), readmeTable(joinNodes(all))));
-  return [page, picture, readme];
+  const results = mergeRuns(readResults(resultsDirectory));
+  const page = join(docsDirectory, 'internals', 'benchmarks.md');
+  const chart = join(docsDirectory, 'images', 'peers.svg');
+  writeFileSync(page, replaceSection(readFileSync(page, 'utf8'), summaryTable(results)));
+  writeFileSync(chart, comparisonPlot(results));
+  return [page, chart];
 }
 
-/** @throws Error when the page has no such section */
 export function replaceSection(page: string, text: string): string {
   const begin = page.indexOf(BEGIN);
   const end = page.indexOf(END);
-  if (begin === -1 || end < begin)
-    throw new Error(`The page has no lines ${BEGIN} and ${END} to put the figures between.`);
+  if (begin === -1 || end < begin) throw new Error(`The benchmark page must contain the lines ${BEGIN} and ${END}.`);
   return `${page.slice(0, begin + BEGIN.length)}\n\n${text}\n\n${page.slice(end)}`;
 }
 
-/** The oldest Node first, and of each the run of all workloads before those that have a name of their own. */
+/** Orders the files by Node version, with each version's main run before its partial runs. */
 function readResults(directory: string): ComparisonResults[] {
   const files = readdirSync(directory).filter((name) => /^peers-node\d+(-[a-z]+)?\.json$/.test(name));
-  if (files.length === 0) throw new Error(`There are no results in ${directory}. Run npm run bench:peers first.`);
+  if (files.length === 0) throw new Error(`No results in ${directory}. Run "npm run bench -- peers" first.`);
   return files
-    .sort((a, b) => nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }))
+    .sort((a, b) => basename(a, '.json').localeCompare(basename(b, '.json'), 'en', { numeric: true }))
     .map((name) => JSON.parse(readFileSync(join(directory, name), 'utf8')) as ComparisonResults);
-}
-
-/** `peers-node20` before `peers-node20-idle`, which the dot would not do. */
-function nameOf(file: string): string {
-  return file.replace(/\.json$/, '');
 }

@@ -1,21 +1,21 @@
 import type { ComparisonResults, EntrantResult } from '../results.js';
 
-const exactly = (value: number) => ({ median: value, least: value, most: value });
+const exactly = (value: number) => ({ median: value, min: value, max: value });
 
 /** A fixture for tests. */
-export function someResults(node: string, jobsPerSecond: number): ComparisonResults {
+export function resultsFixture(node: string, jobsPerSecond: number): ComparisonResults {
   const own: EntrantResult = {
     runs: 3,
-    figures: { jobsPerSecond: { median: 12_345, least: 11_000, most: 13_000 }, cpuMicroseconds: exactly(4.25) },
+    figures: { jobsPerSecond: { median: 12_345, min: 11_000, max: 13_000 }, cpuMicroseconds: exactly(4.25) },
     timesLog: {},
   };
   const other: EntrantResult = {
     runs: 3,
     figures: { jobsPerSecond: exactly(jobsPerSecond) },
-    timesLog: { jobsPerSecond: { median: 12_345 / jobsPerSecond, least: 9.5, most: 130.4 } },
+    timesLog: { jobsPerSecond: { median: 12_345 / jobsPerSecond, min: 9.5, max: 130.4 } },
   };
   return {
-    command: 'npm run bench:peers',
+    command: 'npm run bench -- peers',
     at: '2026-01-31T12:00:00.000Z',
     commit: 'abc1234',
     machine: { cpu: 'Some CPU', cores: 2, memoryGiB: 24, kernel: '6.1' },

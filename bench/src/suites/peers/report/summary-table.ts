@@ -1,4 +1,4 @@
-import { markdownTable } from '../../log/table.js';
+import { markdownTable } from '../../../runner/markdown-table.js';
 import { FIGURES, type FigureName } from '../figures.js';
 import type { ComparisonResults } from '../results.js';
 import { describeOne } from './tables.js';
@@ -9,17 +9,15 @@ interface Column {
   readonly figure: FigureName;
 }
 
-/** What somebody who chooses asks first. */
 const COLUMNS: readonly Column[] = [
   { title: 'enqueue, one at a time: jobs/s', workload: 'enqueue', figure: 'jobsPerSecond' },
   { title: '1,000 in flight: jobs/s', workload: 'enqueue-in-flight', figure: 'jobsPerSecond' },
   { title: '1,000 a call: jobs/s', workload: 'enqueue-bulk', figure: 'jobsPerSecond' },
-  { title: 'handled: jobs/s', workload: 'drain', figure: 'jobsPerSecond' },
+  { title: 'drain: jobs/s', workload: 'drain', figure: 'jobsPerSecond' },
   { title: 'enqueue → handler: p50 ms', workload: 'latency', figure: 'p50Ms' },
   { title: 'p99 ms', workload: 'latency', figure: 'p99Ms' },
 ];
 
-/** Those of the README's table of features; a table of one's own is one in SQLite, written plainly and written for speed. */
 const ROWS: readonly string[] = [
   'holdfast-log',
   'holdfast-postgres',
@@ -31,8 +29,8 @@ const ROWS: readonly string[] = [
   'sqlite-grouped',
 ];
 
-/** The part of the comparison that the README shows: of the oldest Node, with the best of each column marked, whoever it is. */
-export function readmeTable([results]: readonly ComparisonResults[]): string {
+/** Summarizes the first run for the manual: medians, with the best of each column in bold. */
+export function summaryTable([results]: readonly ComparisonResults[]): string {
   if (results === undefined) throw new RangeError('There are no results.');
   const entrants = ROWS.flatMap((name) => results.entrants.find((entrant) => entrant.name === name) ?? []);
   const columns = COLUMNS.map((column) =>
@@ -46,14 +44,8 @@ export function readmeTable([results]: readonly ComparisonResults[]): string {
     ...columns.map((column) => column[row]!),
     afterPowerCut,
   ]);
-  const head = ['', ...COLUMNS.map(({ title }) => title), 'after a power cut the disk has'];
-  return [
-    describeOne(results),
-    '',
-    ...markdownTable(head, rows),
-    '',
-    'Medians; the best of a column is bold. Every queue, workload and Node, with the spread of the rounds and how it is kept fair: [docs/internals/benchmarks.md](docs/performance.md#beside-the-queues-that-people-use).',
-  ].join('\n');
+  const head = ['', ...COLUMNS.map(({ title }) => title), 'survives a power failure'];
+  return [describeOne(results), '', ...markdownTable(head, rows)].join('\n');
 }
 
 function medianOf(results: ComparisonResults, { workload, figure }: Column, entrant: string): number | undefined {

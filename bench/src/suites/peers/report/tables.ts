@@ -1,14 +1,14 @@
-import type { Spread } from '../../log/results.js';
-import { markdownTable } from '../../log/table.js';
+import { markdownTable } from '../../../runner/markdown-table.js';
+import type { Spread } from '../../../runner/statistics.js';
 import { FIGURES, type FigureName } from '../figures.js';
 import type { ComparisonResults, EntrantResult, WorkloadResult } from '../results.js';
-import { joinNodes, major } from './merge-runs.js';
+import { major, mergeRuns } from './merge-runs.js';
 
 const NOTHING = '–';
 
 /** Formats runs as Markdown: the participants, then one table per workload with the Node versions side by side. */
 export function comparisonTables(runs: readonly ComparisonResults[]): string {
-  const all = joinNodes(runs);
+  const all = mergeRuns(runs);
   const titles = new Map(all.flatMap(({ workloads }) => workloads.map(({ name, title }) => [name, title])));
   if (all.length === 0) throw new RangeError('There are no results.');
   return [
@@ -20,13 +20,8 @@ export function comparisonTables(runs: readonly ComparisonResults[]): string {
   ].join('\n');
 }
 
-/** A table for a terminal, while the rounds go on. */
-export function summaryLines(results: ComparisonResults): string {
-  return comparisonTables([results]);
-}
-
 /** Describes the command and the machine of a run. */
-export function describeOne({ command, at, commit, machine, node, rounds, scale }: ComparisonResults): string {
+export function describeOne({ command, machine, node, rounds, scale }: ComparisonResults): string {
   const short = scale < 1 || rounds < 3 ? ' **This was a short run, so its figures are not reliable.**' : '';
   const { cores, cpu, memoryGiB, kernel } = machine;
   return (
@@ -107,12 +102,12 @@ function hasPostgresTimes({ timesPostgres }: EntrantResult): boolean {
 
 function spreadText(spread: Spread | undefined, format: (value: number) => string): string {
   if (spread === undefined) return NOTHING;
-  return `${format(spread.median)} (${format(spread.least)} – ${format(spread.most)})`;
+  return `${format(spread.median)} (${format(spread.min)} – ${format(spread.max)})`;
 }
 
 function timesText(spread: Spread | undefined): string {
   if (spread === undefined) return NOTHING;
-  return `× ${times(spread.median)} (${times(spread.least)} – ${times(spread.most)})`;
+  return `× ${times(spread.median)} (${times(spread.min)} – ${times(spread.max)})`;
 }
 
 function times(value: number): string {

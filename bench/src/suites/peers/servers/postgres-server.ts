@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { chownSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import pg from 'pg';
+import { queryPostgres } from '../../../runner/databases.js';
 import type { ServerAddress } from '../compared-queue.js';
 import { findCommand } from './find-command.js';
 import { freePort, startServer } from './server-process.js';
@@ -60,7 +60,7 @@ export async function startPostgres(directory: string): Promise<PostgresServer> 
 }
 
 /** Uses an existing server. Its CPU time is not counted, because it may have other clients. */
-export function foreignPostgres(url: string): PostgresServer {
+export function externalPostgres(url: string): PostgresServer {
   return serverAt(new URL(url), undefined, async () => {});
 }
 
@@ -70,30 +70,21 @@ function serverAt(url: URL, pid: number | undefined, end: () => Promise<void>): 
     end,
     async createDatabase() {
       const name = `holdfast_peers_${process.pid}_${++databases}`;
-      await run(url.href, `create database ${name}`);
+      await queryPostgres(url.href, `create database ${name}`);
       const own = new URL(url);
       own.pathname = `/${name}`;
       const place = { port: Number(url.port || 5432), url: own.href, ...(pid === undefined ? {} : { pid }) };
-      return { ...place, drop: () => run(url.href, `drop database ${name} with (force)`) };
+      return { ...place, drop: async () => void (await queryPostgres(url.href, `drop database ${name} with (force)`)) };
     },
   };
-}
-
-async function run(url: string, sql: string): Promise<void> {
-  const client = new pg.Client({ connectionString: url });
-  await client.connect();
-  try {
-    await client.query(sql);
-  } finally {
-    await client.end();
-  }
 }
 
 /** PostgreSQL accepts TCP connections before it is ready for queries. */
 async function untilReady(url: string): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await run(url, 'select 1');
+      await queryPostgres(url, 'select 1');
+      return;
     } catch (error) {
       const isStarting = (error as { code?: string }).code === '57P03';
       if (!isStarting || attempt === 1000) throw error;

@@ -4,7 +4,7 @@ import { connect, createServer } from 'node:net';
 import process from 'node:process';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const LOOK_MS = 20;
+const POLL_MS = 20;
 const START_MS_MAX = 30_000;
 const END_MS_MAX = 10_000;
 
@@ -31,7 +31,7 @@ process.on('exit', () => {
 });
 
 /** Kills the child when this process exits. */
-export function endsWithThisProcess(child: ChildProcess): void {
+export function killOnExit(child: ChildProcess): void {
   running.add(child);
   child.once('exit', () => running.delete(child));
 }
@@ -49,7 +49,7 @@ export async function startServer({
   endSignal,
 }: ServerStart): Promise<RunningServer> {
   const server = spawn(command, args, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'], ...user });
-  endsWithThisProcess(server);
+  killOnExit(server);
   const exited = once(server, 'exit');
   let written = '';
   const note = (bytes: Buffer) => {
@@ -63,16 +63,16 @@ export async function startServer({
       server.kill('SIGKILL');
       throw new Error(`${command} did not start. Its output was:\n${written}`);
     }
-    await pause(LOOK_MS);
+    await pause(POLL_MS);
   }
   return { pid: server.pid!, port, directory, end: () => endServer(server, exited, endSignal ?? 'SIGTERM') };
 }
 
 async function endServer(server: ChildProcess, exited: Promise<unknown>, signal: NodeJS.Signals): Promise<void> {
   server.kill(signal);
-  const patience = setTimeout(() => server.kill('SIGKILL'), END_MS_MAX);
+  const killTimer = setTimeout(() => server.kill('SIGKILL'), END_MS_MAX);
   await exited;
-  clearTimeout(patience);
+  clearTimeout(killTimer);
 }
 
 function isListening(port: number): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { waits } from '../../../load/measure.js';
+import { latencyPercentiles } from '../../../load/measure.js';
 import { makeOrder } from '../../../load/order.js';
 import type { ComparedQueue } from '../compared-queue.js';
 import { expectCounts, meterProcessor, perJob, type Workload, type WorkloadRun } from '../workload.js';
@@ -9,7 +9,7 @@ const SECONDS = 2;
 const IN_FLIGHT = 1000;
 const PER_CALL = 1000;
 
-export const enqueueInTurn: Workload = {
+export const enqueueSequentially: Workload = {
   name: 'enqueue',
   title: 'enqueue, one at a time',
   compared: ['jobsPerSecond'],
@@ -24,7 +24,7 @@ export const enqueueInTurn: Workload = {
       }
     };
     const figures = await measure(run, inTurn);
-    return { ...figures, ...waits(latenciesMs) };
+    return { ...figures, ...latencyPercentiles(latenciesMs) };
   },
 };
 

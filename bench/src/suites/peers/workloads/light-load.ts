@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { enqueueInFlight, waits } from '../../../load/measure.js';
+import { enqueueInFlight, latencyPercentiles } from '../../../load/measure.js';
 import { makeOrder } from '../../../load/order.js';
 import { numberOf, Tally } from '../tally.js';
 import { expectCounts, type Workload } from '../workload.js';
@@ -40,18 +40,18 @@ export const lightLoad: Workload = {
     });
     await enqueueInFlight(queue, WARM_UP_JOBS, WARM_UP_IN_FLIGHT);
     await warmedUp;
-    const answers: Promise<unknown>[] = [];
+    const replies: Promise<unknown>[] = [];
     const startMs = performance.now();
     for (let number = WARM_UP_JOBS; number < jobs; number++) {
       await pause(Math.max(0, startMs + ((number - WARM_UP_JOBS) * 1000) / PER_SECOND - performance.now()));
       enqueuedAtMs[number] = performance.now();
-      answers.push(queue.enqueue(makeOrder(number)));
+      replies.push(queue.enqueue(makeOrder(number)));
     }
-    await Promise.all(answers);
+    await Promise.all(replies);
     await ended;
     await worker.close();
     tally.expect(() => 1);
     await expectCounts(queue, 0);
-    return waits(latenciesMs);
+    return latencyPercentiles(latenciesMs);
   },
 };

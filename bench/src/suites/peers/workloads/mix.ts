@@ -39,7 +39,7 @@ export const mix: Workload = {
     await expectCounts(
       queue,
       0,
-      sum(jobs, (number) => (failsForGood(number, attemptsMax) ? 1 : 0)),
+      sum(jobs, (number) => (failsPermanently(number, attemptsMax) ? 1 : 0)),
     );
     return {
       jobsPerSecond: (jobs * 1000) / (allStartedMs - startMs),
@@ -66,7 +66,7 @@ export function attemptsWanted(number: number, attemptsMax: number): number {
   return Math.min(attemptsMax, kind < 98 ? 2 : attemptsMax);
 }
 
-export function failsForGood(number: number, attemptsMax: number): boolean {
+export function failsPermanently(number: number, attemptsMax: number): boolean {
   const kind = number % 100;
   return kind >= 98 || (kind >= 90 && attemptsMax === 1);
 }

@@ -1,0 +1,46 @@
+import { parseArgs } from 'node:util';
+import { UsageError } from './runner/options.js';
+import { runSuite } from './runner/run-suite.js';
+import type { Suite } from './runner/suite.js';
+
+/** Loaded on demand, so that a suite's process contains only the libraries that it measures. */
+const SUITES: Readonly<Record<string, () => Promise<{ readonly suite: Suite }>>> = {
+  log: () => import('./suites/log/suite.js'),
+  peers: () => import('./suites/peers/suite.js'),
+  scale: () => import('./suites/scale/suite.js'),
+  sql: () => import('./suites/sql/suite.js'),
+  queries: () => import('./suites/queries/suite.js'),
+  'idle-queries': () => import('./suites/idle-queries/suite.js'),
+  'postgres-deep': () => import('./suites/postgres-deep/suite.js'),
+  dashboard: () => import('./suites/dashboard/suite.js'),
+};
+
+// pnpm passes on the `--` of `npm run bench -- …`.
+const args = process.argv.slice(2).filter((argument) => argument !== '--');
+const [first] = parseArgs({ args, strict: false, tokens: true }).tokens;
+
+// Exiting normally runs the 'exit' listeners that stop child processes and remove temporary directories.
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(1));
+
+try {
+  if (first?.kind === 'positional') await run(first.value, args.slice(1));
+  else if (args.includes('--help')) await listSuites();
+  else await run('log', args);
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  console.error(error.message);
+  process.exitCode = 2;
+}
+
+async function run(name: string, suiteArgs: readonly string[]): Promise<void> {
+  if (!Object.hasOwn(SUITES, name)) {
+    throw new UsageError(`Unknown suite "${name}". Choose one of: ${Object.keys(SUITES).join(', ')}.`);
+  }
+  console.log(await runSuite(name, (await SUITES[name]!()).suite, suiteArgs));
+}
+
+async function listSuites(): Promise<void> {
+  console.log('Usage: npm run bench -- [suite] [options]\n\nSuites (the default is log):');
+  for (const [name, load] of Object.entries(SUITES)) console.log(`  ${name.padEnd(15)}${(await load()).suite.summary}`);
+  console.log("\nFor a suite's options, run: npm run bench -- <suite> --help");
+}
