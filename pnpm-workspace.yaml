@@ -7,16 +7,16 @@ packages:
   - bench
   - site
 
-# The examples name versions, as whoever copies them will: those of this workspace are linked.
+# The examples depend on plain versions so that they can be copied. Here those resolve to the workspace packages.
 linkWorkspacePackages: true
 
-# One version of each package that more than one workspace package uses.
+# Versions shared by several workspace packages.
 catalog:
   "@nestjs/common": 12.5.1
   "@nestjs/core": 12.5.1
   "@nestjs/platform-express": 12.5.1
   "@nestjs/platform-fastify": 12.5.0
-  "@nestjs/testing": 12.1.1 # released on its own rhythm: this is the newest, not 12.5
+  "@nestjs/testing": 12.1.1 # versioned separately from the other Nest packages
   "@types/node": 20.19.43
   "@types/supertest": 7.2.1
   drizzle-orm: 0.45.4
@@ -33,17 +33,17 @@ catalog:
   vitest: 4.1.12 # 5 needs Node 22.12
   zod: 4.6.7
 
-# pnpm refuses to install a package that has an install script and no decision here.
+# Every package with an install script must be listed here, or pnpm fails.
 allowBuilds:
   pnpm: true
-  # Built by whoever wants to measure beside it: see docs/internals/benchmarks.md.
+  # Only the benchmarks need it, and they build it themselves: see docs/internals/benchmarks.md.
   better-sqlite3: false
-  # Jest brings it for its watch mode, which no test uses.
+  # Only Jest's watch mode needs it.
   "@parcel/watcher": false
-  # BullMQ brings it; it is there built for most systems, and msgpackr does without it on the others.
+  # An optional addon of BullMQ, prebuilt for most systems.
   msgpackr-extract: false
-  # Its program comes as a package of its own for each platform; the script only starts it faster.
+  # The binary ships in a platform package; the script only speeds up its start.
   esbuild: false
 
-# The scripts install explicitly, so that pnpm never does it behind the back of a running command.
+# The scripts install explicitly, so pnpm must not install implicitly while a command runs.
 verifyDepsBeforeRun: false

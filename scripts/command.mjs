@@ -1,4 +1,4 @@
-// How the scripts start other programs: always in the repository's root, with the installed tools on PATH.
+// Starts other programs from the repository root, with the installed tools on PATH.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { setPriority } from 'node:os';
@@ -14,12 +14,12 @@ const binaries = join(root, 'node_modules', '.bin');
  * @typedef {object} Command
  * @property {string} file
  * @property {readonly string[]} args
- * @property {Readonly<Record<string, string>>} [env] Variables on top of this process's own.
- * @property {number} [niceness] How far it stands back when there is more to do than processors.
+ * @property {Readonly<Record<string, string>>} [env] Added to this process's environment.
+ * @property {number} [niceness] The Unix nice value.
  */
 
 /**
- * A program that `install` put into node_modules, of the root or of the package that declares it.
+ * A program from the node_modules of the root or of `packageFolder`.
  *
  * @param {string} name
  * @param {readonly string[]} args
@@ -31,7 +31,7 @@ export function localCommand(name, args, packageFolder = '.') {
 }
 
 /**
- * The pinned pnpm: the installed copy, or before the first install the one that npx fetches and keeps in npm's cache.
+ * The pinned pnpm version. Before the first install, npx downloads it.
  *
  * @param {readonly string[]} args
  * @returns {Command}
@@ -52,8 +52,7 @@ export function npmCommand(args) {
 }
 
 /**
- * Runs a command with this process's output and answers its exit code. A signal that stops this process stops the
- * command first, so that nothing keeps running behind a closed prompt.
+ * Runs a command with inherited output and returns its exit code. SIGINT and SIGTERM are forwarded to it.
  *
  * @param {Command} command
  * @returns {Promise<number>}
@@ -64,7 +63,7 @@ export async function runCommand(command) {
 }
 
 /**
- * Runs a command whose output is wanted only if it fails, or when it has ended.
+ * Runs a command and captures its output.
  *
  * @param {Command} command
  * @returns {Promise<{ readonly code: number, readonly output: string }>}
@@ -81,14 +80,14 @@ export async function readCommand(command) {
 }
 
 /**
- * Runs a command as `runCommand` does; beside others, what it prints is shown in one piece, when it has ended.
+ * Like `runCommand`, but a background step's output is buffered until it ends, so that steps do not interleave.
  *
  * @param {Command} command
- * @param {{ readonly isBeside: boolean }} surroundings
+ * @param {{ readonly inBackground: boolean }} context
  * @returns {Promise<number>}
  */
-export async function runCommandIn(command, { isBeside }) {
-  if (!isBeside) return runCommand(command);
+export async function runStepCommand(command, { inBackground }) {
+  if (!inBackground) return runCommand(command);
   const { code, output } = await readCommand(command);
   process.stdout.write(output);
   return code;
@@ -130,7 +129,7 @@ function start({ file, args, env = {}, niceness = 0 }, output) {
       ...env,
     },
   });
-  // Before it has started anything of its own, which inherits it.
+  // Set at once, so that the command's own child processes inherit the priority.
   if (niceness > 0 && child.pid !== undefined) setPriority(child.pid, niceness);
   return child;
 }

@@ -1,5 +1,5 @@
-// npm run demo: installs and builds what is missing, then runs the demo in this very process. With no process in
-// between, Ctrl-C and every other signal reach the demo itself, and its exit code is the exit code of this command.
+// npm run demo: installs and builds what is missing, then runs the demo in this process, so that it receives signals
+// directly and sets the exit code.
 import { build, install } from './workspace.mjs';
 
 stopWithParent();
@@ -10,8 +10,7 @@ for (const step of [install, () => build('--filter=@holdfast/demo')]) {
 await import('../apps/demo/dist/main.js');
 
 /**
- * npm starts this script through a shell. A SIGTERM to npm ends npm and the shell but is not handed on to us, so we
- * watch for the shell's end and take it for the same request.
+ * npm starts this script through a shell and does not forward SIGTERM to it. So treat the shell's exit as a SIGTERM.
  */
 function stopWithParent() {
   const parent = process.ppid;

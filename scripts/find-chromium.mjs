@@ -1,4 +1,4 @@
-// Which browser the browser tests run in. `node scripts/find-chromium.mjs` prints it.
+// Finds the browser for the browser tests. `node scripts/find-chromium.mjs` prints its path.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,7 +17,7 @@ import { localCommand, root, runCommand } from './command.mjs';
 const thisMachine = { platform: process.platform, env: process.env, exists: existsSync };
 
 /**
- * A Chromium or Chrome that is already there: the one that CHROMIUM names, else one in its usual place.
+ * Returns the browser that CHROMIUM points to, or else an installed Chromium or Chrome.
  *
  * @param {Machine} [machine]
  * @returns {string | undefined}
@@ -25,14 +25,14 @@ const thisMachine = { platform: process.platform, env: process.env, exists: exis
 export function installedChromium(machine = thisMachine) {
   const named = machine.env.CHROMIUM;
   if (named !== undefined && named !== '') {
-    if (!machine.exists(named)) throw new Error(`CHROMIUM names ${named}, which does not exist.`);
+    if (!machine.exists(named)) throw new Error(`CHROMIUM is set to ${named}, which does not exist.`);
     return named;
   }
   return usualPlaces(machine).find(machine.exists);
 }
 
 /**
- * As installedChromium, but fetches one where there is none.
+ * Like `installedChromium`, but installs a browser if there is none.
  *
  * @returns {Promise<string>}
  */
@@ -42,7 +42,7 @@ export async function findChromium() {
     playwrightChromium() ??
     (await downloadChromium()) ??
     (await installDebianChromium()) ??
-    refuse()
+    noBrowser()
   );
 }
 
@@ -62,12 +62,13 @@ function usualPlaces({ platform, env }) {
       folder === undefined ? [] : [win32.join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')],
     );
   }
-  const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+  // The headless shell starts faster and uses less CPU than the full browser.
+  const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
   const folders = (env.PATH ?? '').split(':').filter((folder) => folder !== '');
   return names.flatMap((name) => folders.map((folder) => posix.join(folder, name)));
 }
 
-/** The browser that Playwright downloaded earlier, if it did and if it starts on this machine. */
+/** Returns the browser that Playwright has downloaded, provided that it starts on this machine. */
 function playwrightChromium() {
   const require = createRequire(join(root, 'e2e', 'package.json'));
   const path = require('@playwright/test').chromium.executablePath();
@@ -75,7 +76,7 @@ function playwrightChromium() {
 }
 
 async function downloadChromium() {
-  console.log('No Chromium found: asking Playwright to download one.');
+  console.log('No Chromium found. Downloading one with Playwright.');
   await runCommand({
     ...localCommand('playwright', ['install', 'chromium'], 'e2e'),
     env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' },
@@ -85,17 +86,17 @@ async function downloadChromium() {
 
 async function installDebianChromium() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
-  console.log('Installing the Debian package chromium.');
+  console.log('Installing the Debian package chromium-headless-shell.');
   const quietly = { DEBIAN_FRONTEND: 'noninteractive' };
   await runCommand({ file: '/usr/bin/apt-get', args: ['update', '-qq'], env: quietly });
-  const packages = ['install', '-y', '-qq', '--no-install-recommends', 'chromium'];
+  const packages = ['install', '-y', '-qq', '--no-install-recommends', 'chromium-headless-shell'];
   await runCommand({ file: '/usr/bin/apt-get', args: packages, env: quietly });
   return installedChromium();
 }
 
 /**
- * A downloaded browser lacks the system libraries that a package would have brought along, so "it is there" is not
- * enough. Only Linux has that trouble, and on Windows `--version` opens a window.
+ * On Linux, a downloaded browser may lack system libraries. Other systems are not checked, because `--version` opens a
+ * window on Windows.
  *
  * @param {string} path
  */
@@ -104,10 +105,9 @@ function starts(path) {
 }
 
 /** @returns {never} */
-function refuse() {
+function noBrowser() {
   throw new Error(
-    'no Chromium or Chrome was found and none could be installed. Install Chromium or Google Chrome, or let the ' +
-      'environment variable CHROMIUM name the program file.',
+    'Cannot find or install Chromium. Install Chromium or Google Chrome, or set CHROMIUM to the browser executable.',
   );
 }
 

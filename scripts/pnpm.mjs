@@ -1,4 +1,4 @@
-// Runs the pnpm that package.json pins, on a machine that has nothing but Node and npm:
+// Runs the pinned pnpm version. Only Node and npm need to be installed.
 //   node scripts/pnpm.mjs install
 //   node scripts/pnpm.mjs --filter ./packages/core add some-package
 import { pnpmCommand, runCommand } from './command.mjs';

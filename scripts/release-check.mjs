@@ -1,4 +1,4 @@
-// What has to be so before a release is published. Prints what is not, and ends with 1.
+// Checks that a release can be published. Prints each problem and exits with code 1 if there are any.
 //   node scripts/release-check.mjs v0.2.0 https://github.com/owner/repository
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,24 +6,25 @@ import { root } from './command.mjs';
 
 /**
  * @typedef {object} Release
- * @property {string} tag The git tag that is released.
- * @property {string} repository The address of the repository that publishes.
- * @property {readonly { name: string, version: string, repository: string }[]} packages All that are published.
- * @property {readonly string[]} changesets Files that say what is not in a changelog yet.
+ * @property {string} tag The git tag being released.
+ * @property {string} repository The URL of the repository that publishes.
+ * @property {readonly { name: string, version: string, repository: string }[]} packages The published packages.
+ * @property {readonly string[]} changesets Changeset files that have not been applied.
  */
 
 /**
  * @param {Release} release
- * @returns {string[]} What is wrong, and what to do.
+ * @returns {string[]}
  */
 export function releaseProblems({ tag, repository, packages, changesets }) {
   const problems = changesets.map(
-    (file) => `${file} is in no changelog yet: run \`npm run changeset version\` and commit`,
+    (file) => `${file} has not been applied: run \`npm run changeset version\` and commit`,
   );
   for (const { name, version, repository: named } of packages) {
     if (tag !== `v${version}`) problems.push(`${name} has the version ${version}, but the tag is ${tag}`);
-    // npm compares them when it is shown where a package was built, and refuses.
-    if (named !== `git+${repository}.git`) problems.push(`${name} names ${named}, but is published from ${repository}`);
+    // npm rejects a package whose repository differs from its provenance.
+    if (named !== `git+${repository}.git`)
+      problems.push(`${name} declares the repository ${named}, but is published from ${repository}`);
   }
   return problems;
 }

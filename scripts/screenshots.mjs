@@ -1,5 +1,5 @@
-// The pictures of the dashboard in docs/images: `npm run screenshots` starts the demo on an empty directory, lets it have a
-// bad minute, and takes them. What it shows differs a little each time, as the shop's customers do.
+// npm run screenshots: runs the demo for a minute with a failing webhook receiver, then saves screenshots of the
+// dashboard to docs/images.
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -13,13 +13,13 @@ const IMAGES = join(root, 'docs', 'images');
 const BUSY_MS = 60_000;
 const SETTLED_MS = 2_500;
 const MOUNT = '/admin/queues';
-/** Where the shop is kept, as the pictures show it: a store always says the whole path, and that of this machine says nothing to a reader. */
+/** Replaces the temporary data directory in the screenshots. */
 const SHOWN_DIRECTORY = '/srv/shop';
 
 const pictures = [
   { name: 'overview-light', path: '/', theme: 'light' },
   { name: 'dead-letters-light', path: '/dead', theme: 'light', keys: ['j', 'Enter'] },
-  // Not one that failed: its stack would show where the shop is kept.
+  // A completed job, because a failed job's stack trace would show local paths.
   { name: 'job-dark', path: '/jobs?state=completed&queue=receipts', theme: 'dark', keys: ['j', 'Enter'] },
   { name: 'storage-dark', path: '/storage?span=5m', theme: 'dark' },
 ];
@@ -28,14 +28,14 @@ const data = await mkdtemp(join(tmpdir(), 'holdfast-screenshots-'));
 const demo = spawn(process.execPath, [join(root, 'apps', 'demo', 'dist', 'main.js')], {
   cwd: data,
   env: { ...process.env, PORT: '0', DEMO_DATA: data, DEMO_CUSTOMER: 'on', DEMO_SEED: '17', DEMO_SLOW_MS: '1500' },
-  // It logs each failure, and they are wanted here.
+  // The demo logs every failure, and this script causes failures on purpose.
   stdio: ['ignore', 'pipe', 'ignore'],
 });
 try {
-  const shop = await announced(demo);
-  await tell(shop, '/receiver/break', { answer: 'gone' });
+  const shop = await shopUrl(demo);
+  await post(shop, '/receiver/break', { answer: 'gone' });
   await pause(BUSY_MS / 3);
-  await tell(shop, '/receiver/break', {});
+  await post(shop, '/receiver/break', {});
   await pause((BUSY_MS / 3) * 2);
   await take(shop);
 } finally {
@@ -45,7 +45,7 @@ try {
   await rm(data, { recursive: true, force: true });
 }
 
-/** @typedef {{ fetch(): Promise<{ text(): Promise<string> }>, fulfill(answer: object): Promise<void> }} Route Of Playwright. */
+/** @typedef {{ fetch(): Promise<{ text(): Promise<string> }>, fulfill(response: object): Promise<void> }} Route */
 
 /** @param {string} shop */
 async function take(shop) {
@@ -69,8 +69,8 @@ async function take(shop) {
       reducedMotion: 'reduce',
     });
     await page.route('**/api/v1/storage', async (/** @type {Route} */ route) => {
-      const answer = await route.fetch();
-      await route.fulfill({ response: answer, body: (await answer.text()).replaceAll(data, SHOWN_DIRECTORY) });
+      const reply = await route.fetch();
+      await route.fulfill({ response: reply, body: (await reply.text()).replaceAll(data, SHOWN_DIRECTORY) });
     });
     await page.goto(`${shop}${MOUNT}${path}`);
     await page.getByRole('heading', { level: 1 }).waitFor();
@@ -87,20 +87,20 @@ async function take(shop) {
 }
 
 /** @param {string} shop @param {string} path @param {object} body */
-async function tell(shop, path, body) {
+async function post(shop, path, body) {
   const response = await fetch(`${shop}${path}`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', Origin: shop },
     body: JSON.stringify(body),
   });
-  if (!response.ok) throw new Error(`${path} was answered ${response.status}`);
+  if (!response.ok) throw new Error(`POST ${path} returned ${response.status}`);
 }
 
 /** @param {import('node:child_process').ChildProcess} child @returns {Promise<string>} */
-function announced(child) {
+function shopUrl(child) {
   return new Promise((resolve, reject) => {
     let output = '';
-    child.once('exit', (code) => reject(new Error(`The demo ended (${code}) while it started:\n${output}`)));
+    child.once('exit', (code) => reject(new Error(`The demo exited with code ${code} during startup:\n${output}`)));
     child.stdout?.setEncoding('utf8').on('data', (text) => {
       output += text;
       const url = /^ *Shop +(http:\S+)/m.exec(output)?.[1];

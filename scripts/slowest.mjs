@@ -1,4 +1,4 @@
-// node scripts/slowest.mjs [how many]: the slowest tests of the last run of each step.
+// node scripts/slowest.mjs [count]: lists the slowest tests of the last run.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fromPlaywright, slowest } from '../tools/test-run/test-results.mjs';

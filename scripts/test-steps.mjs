@@ -1,13 +1,13 @@
-// The steps of a test run. Each answers whether it passed; those that run tests answer with every test by name.
+// The steps of a test run. Each answers whether it passed; those that run tests reply with every test by name.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fromPlaywright } from '../tools/test-run/test-results.mjs';
-import { localCommand, root, runCommand, runCommandIn } from './command.mjs';
+import { localCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
-import { build, install, installAside } from './workspace.mjs';
+import { build, install, installOptional } from './workspace.mjs';
 
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
-/** @typedef {import('../tools/test-run/plan.mjs').Surroundings} Surroundings */
+/** @typedef {import('../tools/test-run/plan.mjs').StepContext} StepContext */
 /** @typedef {import('../tools/test-run/test-servers.mjs').TestServers} TestServers */
 
 /** They get a tenth of a processor beside tests that compute too, and all of it while those wait. */
@@ -27,37 +27,36 @@ export function testSteps(testArguments, servers, names = []) {
   return [
     { name: 'install', needs: [], run: () => passes(install) },
     // The first two wait for a registry and for servers, and the build leaves processors idle where packages need each other.
-    { name: 'servers', needs: ['install'], isBeside: true, run: () => servers.find() },
-    { name: 'prisma', needs: ['install'], after: ['servers'], isBeside: true, run: installPrisma },
-    { name: 'lint', needs: ['install'], isBeside: true, run: lint },
+    { name: 'servers', needs: ['install'], inBackground: true, run: () => servers.find() },
+    { name: 'prisma', needs: ['install'], after: ['servers'], inBackground: true, run: installPrisma },
+    { name: 'lint', needs: ['install'], inBackground: true, run: lint },
     { name: 'build', needs: ['install'], run: () => passes(() => build()) },
     { name: 'typecheck', needs: ['install', 'build'], after: ['lint'], run: () => passes(typecheck) },
     // The first two of these compute all the time; the two behind them mostly wait: for disks, for servers, and for processes.
     {
       name: 'mutants',
       needs: ['install', 'build'],
-      isBeside: true,
-      run: (surroundings) => runMutants(areSameLivesTested, surroundings),
+      inBackground: true,
+      run: (context) => runMutants(areSameLivesTested, context),
     },
     {
       name: 'simulation',
       needs: ['install', 'build'],
-      isBeside: true,
-      run: (surroundings) =>
-        runVitest('simulation', [`packages/core/${SIMULATION}`], servers, surroundings, COMPUTING_NICENESS),
+      inBackground: true,
+      run: (context) => runVitest('simulation', [`packages/core/${SIMULATION}`], servers, context, COMPUTING_NICENESS),
     },
     {
       name: 'crash',
       needs: ['install', 'build'],
       after: ['servers'],
-      isBeside: true,
-      run: (surroundings) => runVitest('crash', ['--root', 'e2e', ...testArguments], servers, surroundings),
+      inBackground: true,
+      run: (context) => runVitest('crash', ['--root', 'e2e', ...testArguments], servers, context),
     },
     {
       name: 'unit',
       needs: ['install', 'build'],
       after: ['servers', 'prisma'],
-      run: (surroundings) => runVitest('unit', unitArguments, servers, surroundings),
+      run: (context) => runVitest('unit', unitArguments, servers, context),
     },
     // A browser needs all that it can get.
     {
@@ -76,12 +75,12 @@ function typecheck() {
 }
 
 /**
- * @param {Surroundings} surroundings
+ * @param {StepContext} context
  * @returns {Promise<StepOutcome>}
  */
-async function lint(surroundings) {
-  const biome = await runCommandIn(localCommand('biome', ['check', '--error-on-warnings', '.']), surroundings);
-  const knip = await runCommandIn(localCommand('knip', []), surroundings);
+async function lint(context) {
+  const biome = await runStepCommand(localCommand('biome', ['check', '--error-on-warnings', '.']), context);
+  const knip = await runStepCommand(localCommand('knip', []), context);
   const complaining = [...(biome === 0 ? [] : ['biome']), ...(knip === 0 ? [] : ['knip'])];
   return complaining.length === 0 ? { passed: true } : { passed: false, note: complaining.join(' and ') };
 }
@@ -92,7 +91,7 @@ async function lint(surroundings) {
  * @returns {Promise<StepOutcome>}
  */
 async function installPrisma() {
-  const failure = await installAside('packages/store-tests/prisma');
+  const failure = await installOptional('packages/store-tests/prisma');
   return failure === undefined ? { passed: true } : { passed: true, note: `no Prisma: ${failure}` };
 }
 
@@ -100,21 +99,21 @@ async function installPrisma() {
  * @param {string} name
  * @param {readonly string[]} options
  * @param {TestServers} servers
- * @param {Surroundings} surroundings
+ * @param {StepContext} context
  * @param {number} [niceness]
  */
-function runVitest(name, options, servers, surroundings, niceness) {
+function runVitest(name, options, servers, context, niceness) {
   const reporter = join(root, 'tools', 'test-run', 'vitest-reporter.mjs');
   const file = emptyResultsFile(name);
   return testOutcome(
     file,
-    runCommandIn(
+    runStepCommand(
       {
         ...localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]),
         env: { ...servers.environment, TEST_RESULTS_FILE: file },
         ...(niceness === undefined ? {} : { niceness }),
       },
-      surroundings,
+      context,
     ),
     (results) => results,
   );
@@ -124,21 +123,21 @@ function runVitest(name, options, servers, surroundings, niceness) {
  * Each planted bug against the test that has to catch it.
  *
  * @param {boolean} areSameLivesTested Whether this run has all unit tests, with the seed that the mutants get.
- * @param {Surroundings} surroundings
+ * @param {StepContext} context
  */
-function runMutants(areSameLivesTested, surroundings) {
+function runMutants(areSameLivesTested, context) {
   const file = emptyResultsFile('mutants');
   const run = join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs');
   return testOutcome(
     file,
-    runCommandIn(
+    runStepCommand(
       {
         file: process.execPath,
         args: ['--enable-source-maps', run],
         env: { TEST_RESULTS_FILE: file, HOLDFAST_SAME_LIVES_TESTED: String(areSameLivesTested) },
         niceness: COMPUTING_NICENESS,
       },
-      surroundings,
+      context,
     ),
     (results) => results,
   );

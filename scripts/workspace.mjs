@@ -1,17 +1,16 @@
-// The two steps that everything else stands on, and what some tests need beside the workspace.
+// Installs and builds the workspace.
 import { localCommand, pnpmCommand, readCommand, runCommand } from './command.mjs';
 
 /**
- * Installs exactly what the lockfile says. pnpm checks a lockfile against the registry when a package is added; the
- * committed one is trusted, because that check asks the registry about every package, and without network it hangs.
- * So once node_modules matches the lockfile, this step works offline.
+ * Installs exactly what the lockfile specifies. The lockfile is trusted, because verifying it queries the registry for
+ * every package. As a result, this works offline once node_modules is up to date.
  */
 export function install() {
   return runCommand(pnpmCommand(['install', '--frozen-lockfile', '--trust-lockfile', '--prefer-offline']));
 }
 
 /**
- * Builds the packages that changed since their last build, each after those that it needs.
+ * Builds the packages that have changed, in dependency order.
  *
  * @param {string[]} options
  */
@@ -21,29 +20,28 @@ export function build(...options) {
 }
 
 /**
- * Installs packages that only some tests need, in a folder that has a lockfile of its own: whoever builds, or runs the demo, does not wait
- * for them. None of their install scripts runs. As above, it works offline once they are there.
+ * Installs test-only packages from a folder with its own lockfile, so that builds and the demo do not wait for them.
+ * Install scripts do not run.
  *
- * @param {string} folder From the root.
+ * @param {string} folder Relative to the repository root.
  * @param {object} [options]
- * @param {number} [options.silenceMs] After how long a registry that says nothing, or nothing more, is given up.
- * @param {Readonly<Record<string, string>>} [options.env] More of pnpm's settings.
- * @returns {Promise<string | undefined>} What kept it from it.
+ * @param {number} [options.silenceMs] The timeout for a registry request.
+ * @param {Readonly<Record<string, string>>} [options.env] Additional pnpm settings.
+ * @returns {Promise<string | undefined>} The reason, if the installation failed.
  */
-export async function installAside(folder, { silenceMs = 10_000, env = {} } = {}) {
+export async function installOptional(folder, { silenceMs = 10_000, env = {} } = {}) {
   const options = ['--frozen-lockfile', '--trust-lockfile', '--prefer-offline', '--ignore-scripts'];
-  // Such a registry is asked once more, and soon; pnpm alone would ask three times, and wait for minutes. It takes these settings from the
-  // environment, and passes over options of the same names.
-  const patience = {
+  // By default pnpm retries for minutes. It reads these settings only from the environment, not from options.
+  const retrySettings = {
     pnpm_config_fetch_timeout: `${silenceMs}`,
     pnpm_config_fetch_retries: '1',
     pnpm_config_fetch_retry_mintimeout: '1000',
   };
   const { code, output } = await readCommand({
     ...pnpmCommand(['--dir', folder, 'install', '--ignore-workspace', ...options]),
-    env: { ...patience, ...env },
+    env: { ...retrySettings, ...env },
   });
   if (code === 0) return undefined;
-  const complaint = output.split('\n').find((line) => /ERR|error/i.test(line)) ?? output.trim();
-  return `its packages could not be installed in ${folder} (${complaint.trim()})`;
+  const errorLine = output.split('\n').find((line) => /ERR|error/i.test(line)) ?? output.trim();
+  return `cannot install the packages in ${folder} (${errorLine.trim()})`;
 }

@@ -20,14 +20,14 @@ jobs:
       matrix:
         node: [20, 22, 24]
     steps:
-      # By commit, because a tag can be moved to another one.
+      # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: ${{ matrix.node }}
       - run: .ci/run
         env:
-          # From the programs in the runner's image. If they are missing the run fails, instead of skipping its tests.
+          # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
@@ -50,10 +50,10 @@ jobs:
         env:
           MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
         ports: ["3307:3306"]
-        # Over TCP, because the server that sets up the data directory already answers on the socket.
+        # Over TCP, because the server that sets up the data directory already accepts socket connections.
         options: --health-cmd "mysqladmin ping --host=127.0.0.1" --health-interval 5s --health-retries 30
     env:
-      # A server that is named and does not answer fails the run, instead of skipping its tests.
+      # With this set, an unreachable server fails the run instead of skipping tests.
       HOLDFAST_TEST_MYSQL_URL: mysql://root@127.0.0.1:3307/
       HOLDFAST_SEED: "20261129"
     steps:

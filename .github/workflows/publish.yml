@@ -1,8 +1,9 @@
-# Publishes what a tag names. npm is told by GitHub itself who publishes (trusted publishing): there is no token to keep or to lose, and each
-# package carries a statement of the commit and the run that it was built by (provenance).
+# Publishes the packages when a version tag is pushed. It uses npm's trusted publishing, so there is no token, and each
+# package gets a provenance statement.
 #
-# To be set up once, on npmjs.com, for each published package: Settings, Trusted publisher, GitHub Actions, this repository, publish.yml, environment npm.
-# A package has to exist for that. So the very first release is published from a terminal: see CONTRIBUTING.md.
+# One-time setup on npmjs.com, for each package: Settings > Trusted publisher > GitHub Actions, with this repository,
+# the workflow publish.yml and the environment npm. The package must already exist, so the first release is published
+# by hand: see CONTRIBUTING.md.
 name: Publish
 on:
   push:
@@ -19,13 +20,13 @@ jobs:
   publish:
     runs-on: ubuntu-latest
     timeout-minutes: 70
-    # Whoever may release is asked here.
+    # The environment can require approval.
     environment: npm
     permissions:
       contents: read
       id-token: write
     steps:
-      # By commit, because a tag can be moved to another one.
+      # Pinned to commits, because tags can be moved.
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
@@ -37,8 +38,7 @@ jobs:
           TAG: ${{ github.ref_name }}
       - run: .ci/run
         env:
-          # From the programs in the runner's image. If they are missing the run fails, instead of skipping its tests.
+          # Uses the runner's PostgreSQL programs, and fails instead of skipping tests if they are missing.
           HOLDFAST_TEST_POSTGRES: throwaway
-      # In the order in which they need each other; what is on npm already is passed over, so that a run that was cut off can be repeated.
-      # pnpm turns workspace:^ into versions, and exchanges the identity of this job for the right to publish.
+      # pnpm publishes in dependency order and skips versions that are already on npm, so a failed run can be repeated.
       - run: node scripts/pnpm.mjs publish --recursive --access public --provenance --no-git-checks

@@ -1,13 +1,13 @@
 import process from 'node:process';
 import { defineConfig } from 'vitest/config';
 import { MUTANTS } from './test/mutants/all-mutants.js';
-import { plantedBug } from './test/mutants/planted-bug.js';
+import { mutantPlugin } from './test/mutants/planted-bug.js';
 
-/** HOLDFAST_MUTANT=name shows all tests that one of the planted bugs fails: see docs/internals/testing.md. */
+/** HOLDFAST_MUTANT=name runs the tests against that mutant, to show which of them catch it. */
 const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);
 
 export default defineConfig({
-  plugins: [plantedBug(() => mutant)],
+  plugins: [mutantPlugin(() => mutant)],
   test: {
     name: 'core',
     isolate: false,

@@ -5,14 +5,14 @@ function machine(platform: NodeJS.Platform, env: Record<string, string>, files: 
   return { platform, env, exists: (path: string) => files.includes(path) };
 }
 
-it('takes the browser that CHROMIUM names before any other', () => {
+it('prefers the browser that CHROMIUM points to', () => {
   const both = machine('linux', { CHROMIUM: '/opt/mine', PATH: '/usr/bin' }, ['/opt/mine', '/usr/bin/chromium']);
   expect(installedChromium(both)).toBe('/opt/mine');
 });
 
-it('does not go behind a wrong CHROMIUM to another browser', () => {
+it('does not fall back to another browser when CHROMIUM is wrong', () => {
   const wrong = machine('linux', { CHROMIUM: '/opt/gone', PATH: '/usr/bin' }, ['/usr/bin/chromium']);
-  expect(() => installedChromium(wrong)).toThrow('CHROMIUM names /opt/gone, which does not exist.');
+  expect(() => installedChromium(wrong)).toThrow('CHROMIUM is set to /opt/gone, which does not exist.');
 });
 
 it.each([
@@ -23,10 +23,10 @@ it.each([
     { 'PROGRAMFILES(X86)': 'C:\\Program Files (x86)' },
     'C:\\Program Files (x86)\\Google\\Chrome\\Application\\chrome.exe',
   ],
-] as const)('looks in the usual places of %s', (platform, env, path) => {
+] as const)('searches the usual locations on %s', (platform, env, path) => {
   expect(installedChromium(machine(platform, env, [path]))).toBe(path);
 });
 
-it('knows when there is none', () => {
+it('returns undefined when no browser is installed', () => {
   expect(installedChromium(machine('linux', {}, []))).toBeUndefined();
 });

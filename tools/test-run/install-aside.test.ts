@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { installAside } from '../../scripts/workspace.mjs';
+import { installOptional } from '../../scripts/workspace.mjs';
 
 const LOCKFILE = `lockfileVersion: '9.0'
 importers:
@@ -21,7 +21,7 @@ snapshots:
   nowhere@1.0.0: {}
 `;
 
-/** A folder whose one package is in no store. */
+/** Creates a project whose only dependency is not cached. */
 function folderToInstall(): string {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-aside-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -31,25 +31,25 @@ function folderToInstall(): string {
   return folder;
 }
 
-/** Takes every request, and never answers one. */
-async function silentRegistry(): Promise<{ readonly url: string; readonly asked: readonly (string | undefined)[] }> {
-  const asked: (string | undefined)[] = [];
-  const server = createServer(({ url }) => void asked.push(url));
+/** A registry that accepts requests and never responds. */
+async function silentRegistry(): Promise<{ readonly url: string; readonly requests: readonly (string | undefined)[] }> {
+  const requests: (string | undefined)[] = [];
+  const server = createServer(({ url }) => void requests.push(url));
   onTestFinished(() => {
     server.closeAllConnections();
     server.close();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, asked };
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, requests };
 }
 
-// Left to itself, pnpm waits for longer than this test may take.
-it('gives up a registry that takes a request and says nothing, after one more try', { timeout: 60_000 }, async () => {
+// With its default settings, pnpm would exceed this test's timeout.
+it('gives up on an unresponsive registry after one retry', { timeout: 60_000 }, async () => {
   const folder = folderToInstall();
   const registry = await silentRegistry();
   const env = { pnpm_config_registry: registry.url, pnpm_config_store_dir: join(folder, 'store') };
-  const failure = await installAside(folder, { silenceMs: 500, env });
-  expect(failure).toContain(`its packages could not be installed in ${folder}`);
+  const failure = await installOptional(folder, { silenceMs: 500, env });
+  expect(failure).toContain(`cannot install the packages in ${folder}`);
   expect(failure).toContain('operation timed out');
-  expect(registry.asked).toEqual(Array(2).fill('/nowhere/-/nowhere-1.0.0.tgz'));
+  expect(registry.requests).toEqual(Array(2).fill('/nowhere/-/nowhere-1.0.0.tgz'));
 });

@@ -1,20 +1,20 @@
-// Which steps run, and what becomes of those behind a failed one.
+// Runs the steps of a test run in dependency order.
 
 /**
  * @typedef {object} Step
  * @property {string} name
- * @property {readonly string[]} needs Steps without which this one would only repeat their failure.
- * @property {readonly string[]} [after] Steps that this one waits for, however they end.
- * @property {boolean} [isBeside] The steps behind this one need not wait for it: it mostly waits itself, or fills what they leave of the processors.
- * @property {(surroundings: Surroundings) => Promise<StepOutcome>} run
+ * @property {readonly string[]} needs Steps that must pass first.
+ * @property {readonly string[]} [after] Steps that must finish first, whether or not they pass.
+ * @property {boolean} [inBackground] Whether later steps can start while this one is running.
+ * @property {(context: StepContext) => Promise<StepOutcome>} run
  *
- * @typedef {object} Surroundings
- * @property {boolean} isBeside Whether other steps run meanwhile, with output of their own.
+ * @typedef {object} StepContext
+ * @property {boolean} inBackground Whether other steps are running, and printing, at the same time.
  *
  * @typedef {object} StepOutcome
  * @property {boolean} passed
- * @property {string} [note] What the table should say about it.
- * @property {import('./test-results.mjs').TestResult[]} [tests] The tests that it ran, where it runs tests.
+ * @property {string} [note] Shown in the summary table.
+ * @property {import('./test-results.mjs').TestResult[]} [tests]
  *
  * @typedef {object} StepResult
  * @property {string} name
@@ -25,8 +25,8 @@
  */
 
 /**
- * Runs the steps in order, those that say so beside the ones behind them. A step whose need failed is not run and says so; every other step
- * runs, whatever failed before it, so that one run shows all there is to mend.
+ * Runs the steps in order. A failure skips only the steps that need the failed one, so that a single run reports every
+ * problem.
  *
  * @param {readonly Step[]} steps
  * @param {() => number} nowMs
@@ -34,52 +34,52 @@
  */
 export async function runSteps(steps, nowMs) {
   /** @type {Map<string, Promise<StepResult>>} */
-  const begun = new Map();
+  const started = new Map();
   for (const step of steps) {
-    const isBeside = step.isBeside === true && step !== steps.at(-1);
-    const result = finish(step, { isBeside }, begun, nowMs);
-    begun.set(step.name, result);
-    if (!isBeside) await result;
+    const inBackground = step.inBackground === true && step !== steps.at(-1);
+    const result = finish(step, { inBackground }, started, nowMs);
+    started.set(step.name, result);
+    if (!inBackground) await result;
   }
-  return Promise.all(begun.values());
+  return Promise.all(started.values());
 }
 
 /**
  * @param {Step} step
- * @param {Surroundings} surroundings
- * @param {ReadonlyMap<string, Promise<StepResult>>} begun
+ * @param {StepContext} context
+ * @param {ReadonlyMap<string, Promise<StepResult>>} started
  * @param {() => number} nowMs
  * @returns {Promise<StepResult>}
  */
-async function finish(step, surroundings, begun, nowMs) {
-  const needed = await Promise.all(step.needs.map((name) => begun.get(name)));
+async function finish(step, context, started, nowMs) {
+  const needed = await Promise.all(step.needs.map((name) => started.get(name)));
   const blocker = needed.find((result) => result !== undefined && result.status !== 'passed');
   if (blocker !== undefined) {
     const cause = blocker.status === 'failed' ? `${blocker.name} failed` : (blocker.note ?? blocker.name);
     return { name: step.name, status: 'not run', seconds: 0, note: cause };
   }
-  await Promise.all((step.after ?? []).map((name) => begun.get(name)));
+  await Promise.all((step.after ?? []).map((name) => started.get(name)));
   const startMs = nowMs();
-  const { passed, ...outcome } = await runStep(step, surroundings);
+  const { passed, ...outcome } = await runStep(step, context);
   const seconds = (nowMs() - startMs) / 1000;
   return { name: step.name, status: passed ? 'passed' : 'failed', seconds, ...outcome };
 }
 
 /**
  * @param {Step} step
- * @param {Surroundings} surroundings
+ * @param {StepContext} context
  * @returns {Promise<StepOutcome>}
  */
-async function runStep(step, surroundings) {
+async function runStep(step, context) {
   try {
-    return await step.run(surroundings);
+    return await step.run(context);
   } catch (error) {
     return { passed: false, note: error instanceof Error ? error.message : String(error) };
   }
 }
 
 /**
- * Reads a command line of step names, followed by arguments for the steps that run tests. No names means all steps.
+ * Splits a command line into step names and arguments for the test runners. Without names, all steps are chosen.
  *
  * @param {readonly string[]} words
  * @param {readonly string[]} known

@@ -18,7 +18,7 @@ describe('runSteps', () => {
       [name, status, note].filter((part) => part).join(': '),
     );
 
-  it('goes on behind a failure with every step that does not need it', async () => {
+  it('continues after a failure with the steps that do not need the failed one', async () => {
     expect(await statuses([step('build', [], true), step('lint', [], false), step('unit', ['build'], true)])).toEqual([
       'build: passed',
       'lint: failed',
@@ -26,37 +26,37 @@ describe('runSteps', () => {
     ]);
   });
 
-  it('names the first cause for each step that could not run, however far behind it stands', async () => {
+  it('reports the root cause for each step that could not run', async () => {
     expect(
       await statuses([step('install', [], false), step('build', ['install'], true), step('unit', ['build'], true)]),
     ).toEqual(['install: failed', 'build: not run: install failed', 'unit: not run: install failed']);
   });
 
-  it('takes an error for a failure and keeps its message', async () => {
+  it('treats a thrown error as a failure and keeps its message', async () => {
     expect(await statuses([step('browser', [], new Error('no Chromium')), step('lint', [], true)])).toEqual([
       'browser: failed: no Chromium',
       'lint: passed',
     ]);
   });
 
-  it('runs a step whose need was not asked for', async () => {
+  it('runs a step whose dependency was not selected', async () => {
     expect(await statuses([step('unit', ['build'], true)])).toEqual(['unit: passed']);
   });
 
-  describe('with a step beside others', () => {
-    /** Steps that say when they begin and end; the first ends when it is told to. */
-    function besideOthers() {
-      const said: string[] = [];
+  describe('with a background step', () => {
+    /** Steps that record when they start and finish. The slow one finishes when `end` is called. */
+    function backgroundSteps() {
+      const events: string[] = [];
       let end = (_outcome: { passed: boolean }) => {};
       const slow: Step = {
         name: 'slow',
         needs: [],
-        isBeside: true,
+        inBackground: true,
         run: () => {
-          said.push('slow begins');
+          events.push('slow begins');
           return new Promise((resolve) => {
             end = (outcome) => {
-              said.push('slow ends');
+              events.push('slow ends');
               resolve(outcome);
             };
           });
@@ -66,16 +66,16 @@ describe('runSteps', () => {
         name,
         needs: [],
         run: async () => {
-          said.push(name);
+          events.push(name);
           return { passed: true };
         },
         ...more,
       });
-      return { said, slow, quick, end: (outcome: { passed: boolean }) => end(outcome) };
+      return { events, slow, quick, end: (outcome: { passed: boolean }) => end(outcome) };
     }
 
-    it('does not wait for it, but does not end without it, and keeps the order of the results', async () => {
-      const { said, slow, quick, end } = besideOthers();
+    it('starts later steps at once, waits for it at the end, and keeps the results in order', async () => {
+      const { events, slow, quick, end } = backgroundSteps();
       const last = quick('last', {
         run: async () => {
           end({ passed: true });
@@ -83,46 +83,46 @@ describe('runSteps', () => {
         },
       });
       const results = await runSteps([slow, quick('quick'), last], () => 0);
-      expect(said).toEqual(['slow begins', 'quick', 'slow ends']);
+      expect(events).toEqual(['slow begins', 'quick', 'slow ends']);
       expect(results.map(({ name }) => name)).toEqual(['slow', 'quick', 'last']);
     });
 
-    it('tells a step whether others run meanwhile, which the last one has to itself', async () => {
-      const told: boolean[] = [];
+    it('runs it in the foreground if it is the last step', async () => {
+      const flags: boolean[] = [];
       const beside: Step = {
         name: 'beside',
         needs: [],
-        isBeside: true,
-        run: async ({ isBeside }) => {
-          told.push(isBeside);
+        inBackground: true,
+        run: async ({ inBackground }) => {
+          flags.push(inBackground);
           return { passed: true };
         },
       };
-      await runSteps([beside, besideOthers().quick('quick')], () => 0);
+      await runSteps([beside, backgroundSteps().quick('quick')], () => 0);
       await runSteps([beside], () => 0);
-      expect(told).toEqual([true, false]);
+      expect(flags).toEqual([true, false]);
     });
 
-    it('waits for it where a step needs it, and leaves that one out when it failed', async () => {
-      const { said, slow, quick, end } = besideOthers();
+    it('waits for it before a step that needs it, and skips that step if it fails', async () => {
+      const { events, slow, quick, end } = backgroundSteps();
       const results = runSteps([slow, quick('quick'), quick('user', { needs: ['slow'] })], () => 0);
-      await vi.waitFor(() => expect(said).toEqual(['slow begins', 'quick']));
+      await vi.waitFor(() => expect(events).toEqual(['slow begins', 'quick']));
       end({ passed: false });
       expect((await results).map(({ name, status }) => `${name}: ${status}`)).toEqual([
         'slow: failed',
         'quick: passed',
         'user: not run',
       ]);
-      expect(said).toEqual(['slow begins', 'quick', 'slow ends']);
+      expect(events).toEqual(['slow begins', 'quick', 'slow ends']);
     });
 
-    it('waits for it where a step comes after it, which runs however it ended', async () => {
-      const { said, slow, quick, end } = besideOthers();
+    it('waits for it before a step that comes after it, and runs that step even if it fails', async () => {
+      const { events, slow, quick, end } = backgroundSteps();
       const results = runSteps([slow, quick('quick'), quick('later', { after: ['slow'] })], () => 0);
-      await vi.waitFor(() => expect(said).toEqual(['slow begins', 'quick']));
+      await vi.waitFor(() => expect(events).toEqual(['slow begins', 'quick']));
       end({ passed: false });
       expect((await results).map(({ status }) => status)).toEqual(['failed', 'passed', 'passed']);
-      expect(said).toEqual(['slow begins', 'quick', 'slow ends', 'later']);
+      expect(events).toEqual(['slow begins', 'quick', 'slow ends', 'later']);
     });
   });
 
@@ -136,11 +136,11 @@ describe('runSteps', () => {
 describe('chooseSteps', () => {
   const known = ['install', 'build', 'unit'];
 
-  it('takes no words for all steps', () => {
+  it('chooses all steps by default', () => {
     expect(chooseSteps([], known)).toEqual({ names: known, testArguments: [] });
   });
 
-  it('hands on everything from the first word that names no step', () => {
+  it('passes on everything from the first word that is not a step name', () => {
     expect(chooseSteps(['build', 'unit', 'packages/core', '-t', 'unit'], known)).toEqual({
       names: ['build', 'unit'],
       testArguments: ['packages/core', '-t', 'unit'],

@@ -5,22 +5,22 @@ const repository = 'https://github.com/owner/holdfast';
 const core = { name: '@holdfast/core', version: '1.2.3', repository: `git+${repository}.git` };
 const release = { tag: 'v1.2.3', repository, packages: [core], changesets: [] };
 
-it('lets a release go that is whole', () => {
+it('accepts a complete release', () => {
   expect(releaseProblems(release)).toEqual([]);
 });
 
-it('holds one back whose tag is not the version', () => {
+it('rejects a tag that differs from the version', () => {
   expect(releaseProblems({ ...release, tag: 'v1.2.4' })).toEqual([
     '@holdfast/core has the version 1.2.3, but the tag is v1.2.4',
   ]);
 });
 
-it('holds one back that names another repository than the one that publishes it', () => {
+it('rejects a package that declares another repository', () => {
   expect(releaseProblems({ ...release, repository: 'https://github.com/fork/holdfast' })).toHaveLength(1);
 });
 
-it('holds one back while a change is in no changelog', () => {
+it('rejects a release with unapplied changesets', () => {
   expect(releaseProblems({ ...release, changesets: ['new-thing.md'] })).toEqual([
-    'new-thing.md is in no changelog yet: run `npm run changeset version` and commit',
+    'new-thing.md has not been applied: run `npm run changeset version` and commit',
   ]);
 });

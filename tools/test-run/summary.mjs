@@ -1,4 +1,4 @@
-// The words that a run ends with.
+// Formats the summary of a test run.
 
 /**
  * @typedef {import('./plan.mjs').StepResult} StepResult
@@ -6,8 +6,8 @@
  */
 
 /**
- * What failed, by name. A step that failed without a failed test to show for it (a build, a runner that died) counts
- * as one failure of its own, and so does a skip that gives no reason: a run with a problem never says "0 failed".
+ * Lists the failures. A step that failed without a failing test (a build error, a crashed runner) counts as one, and so
+ * does a skip without a reason, so that a broken run never reports "0 failed".
  *
  * @param {readonly StepResult[]} results
  * @returns {string[]}
@@ -25,7 +25,7 @@ export function failures(results) {
 }
 
 /**
- * The counts come last. A run that only builds or checks has none, unless it failed.
+ * The last line has the test counts. A successful run without tests omits it.
  *
  * @param {readonly StepResult[]} results
  * @returns {string}

@@ -6,7 +6,7 @@ import { failed, skipped } from './test-results.mjs';
 const passed = { name: 'core › heap', outcome: 'passed' } as const;
 
 describe('formatSummary', () => {
-  it('shows each step, names skips and failures, and ends with the counts alone on a line', () => {
+  it('shows each step, lists skips and failures, and ends with the counts', () => {
     const results: StepResult[] = [
       { name: 'build', status: 'passed', seconds: 12.34 },
       {
@@ -32,7 +32,7 @@ Failed:
 1 passed, 1 failed, 1 skipped`);
   });
 
-  it('says no more than the table and the counts when all is well', () => {
+  it('shows only the table and the counts when everything passes', () => {
     expect(formatSummary([{ name: 'unit', status: 'passed', seconds: 1, tests: [passed] }])).toBe(`
 Step  Status  Seconds  Result
 unit  passed      1.0  1 passed, 0 failed, 0 skipped
@@ -40,7 +40,7 @@ unit  passed      1.0  1 passed, 0 failed, 0 skipped
 1 passed, 0 failed, 0 skipped`);
   });
 
-  it('counts no tests where no step ran any, unless it failed', () => {
+  it('omits the counts when no tests ran and nothing failed', () => {
     expect(formatSummary([{ name: 'build', status: 'passed', seconds: 1 }])).toBe(`
 Step   Status  Seconds  Result
 build  passed      1.0`);
@@ -53,19 +53,19 @@ build  passed      1.0`);
 });
 
 describe('failures', () => {
-  it('has none when all is well', () => {
+  it('is empty when everything passes', () => {
     const tests = [passed, skipped('core › lock', 'needs two users')];
     expect(failures([{ name: 'unit', status: 'passed', seconds: 1, tests }])).toEqual([]);
   });
 
-  it('takes a skip without a reason for a failure', () => {
+  it('counts a skip without a reason', () => {
     const tests = [passed, skipped('core › lock', '  ')];
     expect(failures([{ name: 'unit', status: 'passed', seconds: 1, tests }])).toEqual([
       'core › lock (skipped without a reason)',
     ]);
   });
 
-  it('counts a step that failed with no failed test to show, such as a build or a runner that died', () => {
+  it('counts a step that failed without a failing test', () => {
     expect(
       failures([
         { name: 'build', status: 'failed', seconds: 1, note: 'exit code 2' },
@@ -74,7 +74,7 @@ describe('failures', () => {
     ).toEqual(['the step build: exit code 2', 'the step unit']);
   });
 
-  it('does not count a step twice that its failed tests explain', () => {
+  it('does not count a step in addition to its failing tests', () => {
     expect(failures([{ name: 'unit', status: 'failed', seconds: 1, tests: [failed('core › heap')] }])).toEqual([
       'core › heap',
     ]);

@@ -1,11 +1,11 @@
-// One shape for the result of a test, whichever runner ran it.
+// A test result format shared by Vitest and Playwright.
 
 /**
  * @typedef {object} TestResult
- * @property {string} name Project, file and titles: enough to find the test.
+ * @property {string} name The project, file and titles.
  * @property {'passed' | 'failed' | 'skipped'} outcome
- * @property {string} [reason] Why it was skipped.
- * @property {number} [seconds] How long it took, where it ran.
+ * @property {string} [reason] Why the test was skipped.
+ * @property {number} [seconds]
  */
 
 /**
@@ -91,11 +91,9 @@ export function skipped(name, reason) {
 }
 
 /**
- * The tests that took longest, first the slowest.
- *
  * @param {readonly TestResult[]} tests
  * @param {number} count
- * @returns {{ readonly name: string, readonly seconds: number }[]}
+ * @returns {{ readonly name: string, readonly seconds: number }[]} Slowest first.
  */
 export function slowest(tests, count) {
   return tests

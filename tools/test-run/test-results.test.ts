@@ -9,15 +9,15 @@ function reportOf(test: PlaywrightTest, errors: { message?: string }[] = []) {
 it.each([
   ['expected', 'passed'],
   ['unexpected', 'failed'],
-  // A test that passed only when tried again is a bug that has not been found yet.
+  // A test that passes only on a retry hides a bug.
   ['flaky', 'failed'],
-] as const)('takes a test that Playwright calls %s for %s', (status, outcome) => {
+] as const)('maps the Playwright status %s to %s', (status, outcome) => {
   expect(fromPlaywright(reportOf({ status, annotations: [] }))).toMatchObject([
     { name: 'browser › dead.spec.ts › dead jobs › redrives', outcome },
   ]);
 });
 
-it('names the project that ran it', () => {
+it('includes the project in the name', () => {
   expect(fromPlaywright(reportOf({ status: 'expected', annotations: [], projectName: 'postgres' }))[0]?.name).toBe(
     'browser › postgres › dead.spec.ts › dead jobs › redrives',
   );
@@ -28,23 +28,23 @@ it('keeps the reason of a skip', () => {
   expect(fromPlaywright(reportOf({ status: 'skipped', annotations }))[0]?.reason).toBe('no clipboard here');
 });
 
-it('leaves a skip without a reason without one', () => {
+it('does not invent a reason for a skip', () => {
   expect(fromPlaywright(reportOf({ status: 'skipped', annotations: [{ type: 'skip' }] }))).toEqual([
     { name: 'browser › dead.spec.ts › dead jobs › redrives', outcome: 'skipped' },
   ]);
 });
 
-it('takes an error outside of any test for a failure, by its first line', () => {
+it('reports an error outside any test as a failure', () => {
   const report = { suites: [], errors: [{ message: 'Error: no tests found\n  at load' }] };
   expect(fromPlaywright(report)).toEqual([{ name: 'browser › Error: no tests found', outcome: 'failed' }]);
 });
 
-it('says how long a test of Playwright took', () => {
+it('reports the duration of a Playwright test', () => {
   const [result] = fromPlaywright(reportOf({ status: 'expected', annotations: [], results: [{ duration: 2500 }] }));
   expect(result?.seconds).toBe(2.5);
 });
 
-it('finds the slowest tests, and passes over those that did not run', () => {
+it('finds the slowest tests and ignores those that did not run', () => {
   const tests = [1, 30, 2, undefined].map((seconds, index) => ({
     name: `test ${index}`,
     outcome: 'passed' as const,

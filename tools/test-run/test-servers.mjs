@@ -1,20 +1,19 @@
-// Which database servers the tests of a run are given: those that the environment names, else local ones that answer; and where there is no
-// PostgreSQL, a throwaway one, until the run ends.
+// Finds the database servers for a test run: those set in the environment, or else local ones. If there is no
+// PostgreSQL, it starts a temporary server.
 import { NoThrowawayPostgresError, ThrowawayPostgres } from './throwaway-postgres/server.mjs';
 
-/** Variables of the environment. */
 const POSTGRES_URL = 'HOLDFAST_TEST_POSTGRES_URL';
 const POSTGRES_CHOICE = 'HOLDFAST_TEST_POSTGRES';
 const POSTGRES_PROGRAMS = 'HOLDFAST_TEST_POSTGRES_PROGRAMS';
 const MYSQL_URL = 'HOLDFAST_TEST_MYSQL_URL';
 
-/** The same as in the tests, which look for themselves where no run has looked for them. */
+/** The tests use the same defaults when they run without these scripts. */
 const LOCAL_POSTGRES = 'postgres://postgres@127.0.0.1:5432/test';
 const LOCAL_MYSQL = 'mysql://root@127.0.0.1:3306/';
 const CONNECT_TIMEOUT_MS = 2000;
 
 /**
- * @typedef {object} Look
+ * @typedef {object} SearchOptions
  * @property {Readonly<Record<string, string | undefined>>} [env]
  * @property {string} [localPostgres]
  * @property {string} [localMysql]
@@ -27,13 +26,13 @@ export class TestServers {
   /** @type {Readonly<Record<string, string>>} */
   #environment = {};
 
-  /** What the runners of tests are told on top of the environment. */
+  /** Environment variables for the test runners. */
   get environment() {
     return this.#environment;
   }
 
   /**
-   * @param {Look} [look]
+   * @param {SearchOptions} [options]
    * @returns {Promise<import('./plan.mjs').StepOutcome>}
    */
   async find({ env = process.env, localPostgres = LOCAL_POSTGRES, localMysql = LOCAL_MYSQL } = {}) {
@@ -50,22 +49,21 @@ export class TestServers {
   /**
    * @param {Readonly<Record<string, string | undefined>>} env
    * @param {string} local
-   * @returns {Promise<string>} What was found, in words.
+   * @returns {Promise<string>} A description for the summary.
    */
   async #findPostgres(env, local) {
     const isForced = isThrowawayForced(env);
-    const answering = isForced
+    const server = isForced
       ? undefined
-      : await answeringServer(env[POSTGRES_URL], local, postgresVersion, POSTGRES_URL);
-    if (answering !== undefined) return `PostgreSQL ${answering.version} at ${placeOf(answering.url)}`;
+      : await reachableServer(env[POSTGRES_URL], local, postgresVersion, POSTGRES_URL);
+    if (server !== undefined) return `PostgreSQL ${server.version} at ${hostOf(server.url)}`;
     const missing = await this.#startThrowaway();
     if (missing === undefined) return `PostgreSQL ${this.#throwaway?.version} started for this run`;
-    if (isForced)
-      throw new Error(`${POSTGRES_CHOICE} asks for a throwaway PostgreSQL, but none can be started: ${missing}`);
-    return `no PostgreSQL: none answers at ${placeOf(local)}, ${POSTGRES_URL} names none, and none can be started: ${missing}`;
+    if (isForced) throw new Error(`${POSTGRES_CHOICE}=throwaway is set, but PostgreSQL cannot be started: ${missing}`);
+    return `no PostgreSQL: nothing listens at ${hostOf(local)}, ${POSTGRES_URL} is not set, and it cannot be started: ${missing}`;
   }
 
-  /** @returns {Promise<string | undefined>} Why there is none. */
+  /** @returns {Promise<string | undefined>} The reason, if no server could be started. */
   async #startThrowaway() {
     try {
       this.#throwaway = await ThrowawayPostgres.start();
@@ -83,41 +81,43 @@ function isThrowawayForced(env) {
   const choice = env[POSTGRES_CHOICE];
   if (choice === undefined || choice === '') return false;
   if (choice !== 'throwaway') {
-    throw new Error(`${POSTGRES_CHOICE} is ${choice}; it can be "throwaway". ${POSTGRES_URL} is what names a server.`);
+    throw new Error(
+      `${POSTGRES_CHOICE} must be "throwaway", but is "${choice}". To use an existing server, set ${POSTGRES_URL}.`,
+    );
   }
   if (env[POSTGRES_URL] === undefined) return true;
-  throw new Error(`${POSTGRES_CHOICE}=throwaway and ${POSTGRES_URL} name two servers for one run. Unset one of them.`);
+  throw new Error(`${POSTGRES_CHOICE} and ${POSTGRES_URL} are both set. Unset one of them.`);
 }
 
 /**
- * Names the kind that nothing will be tried on, too: one run has one server of the two.
+ * A run uses either MySQL or MariaDB, so the description also says which one is not tested.
  *
  * @param {Readonly<Record<string, string | undefined>>} env
  * @param {string} local
  */
 async function findMysql(env, local) {
-  const answering = await answeringServer(env[MYSQL_URL], local, mysqlVersion, MYSQL_URL);
-  if (answering === undefined) {
-    return `no MySQL and no MariaDB: none answers at ${placeOf(local)}, and ${MYSQL_URL} names none`;
+  const server = await reachableServer(env[MYSQL_URL], local, mysqlVersion, MYSQL_URL);
+  if (server === undefined) {
+    return `no MySQL or MariaDB: nothing listens at ${hostOf(local)}, and ${MYSQL_URL} is not set`;
   }
-  const [kind, other] = answering.version.includes('MariaDB') ? ['MariaDB', 'MySQL'] : ['MySQL', 'MariaDB'];
-  return `${kind} ${answering.version} at ${placeOf(answering.url)}; no ${other}: ${MYSQL_URL} can name one instead`;
+  const [kind, other] = server.version.includes('MariaDB') ? ['MariaDB', 'MySQL'] : ['MySQL', 'MariaDB'];
+  return `${kind} ${server.version} at ${hostOf(server.url)}; to test ${other} instead, set ${MYSQL_URL}`;
 }
 
 /**
  * @param {string | undefined} named
  * @param {string} local
- * @param {(url: string) => Promise<string>} askVersion
+ * @param {(url: string) => Promise<string>} queryVersion
  * @param {string} variable
  * @returns {Promise<{ readonly url: string, readonly version: string } | undefined>}
  */
-async function answeringServer(named, local, askVersion, variable) {
+async function reachableServer(named, local, queryVersion, variable) {
   const url = named ?? local;
   try {
-    return { url, version: await askVersion(url) };
+    return { url, version: await queryVersion(url) };
   } catch (error) {
     if (named === undefined) return undefined;
-    throw new Error(`${variable} names a server that does not answer: ${error}`, { cause: error });
+    throw new Error(`Cannot connect to the server in ${variable}: ${error}`, { cause: error });
   }
 }
 
@@ -147,10 +147,10 @@ async function mysqlVersion(url) {
 }
 
 /**
- * Without what is secret.
+ * Returns the host and port, without credentials.
  *
  * @param {string} url
  */
-function placeOf(url) {
+function hostOf(url) {
   return new URL(url).host;
 }

@@ -14,12 +14,11 @@ import { NoThrowawayPostgresError, ThrowawayPostgres } from './throwaway-postgre
 
 const SLOW = { timeout: 120_000 };
 const WITHIN = { timeout: 30_000, interval: 50 };
-/** Where nobody listens. */
+/** Nothing listens on this port. */
 const NO_POSTGRES = 'postgres://postgres@127.0.0.1:1/test';
 const NOTHING_LOCAL = { localPostgres: NO_POSTGRES, localMysql: 'mysql://root@127.0.0.1:1/' };
 
 const installed = installedPrograms();
-/** The reason of a skip. */
 const noPrograms = 'missing' in installed ? `no PostgreSQL can be started: ${installed.missing}` : undefined;
 
 function emptyFolder(): string {
@@ -29,7 +28,7 @@ function emptyFolder(): string {
 }
 
 async function directoryOf(url: string): Promise<string> {
-  return dirname(String(await ask(url, 'show data_directory')));
+  return dirname(String(await query(url, 'show data_directory')));
 }
 
 function testServers(): TestServers {
@@ -38,7 +37,7 @@ function testServers(): TestServers {
   return servers;
 }
 
-async function ask(url: string, text: string): Promise<unknown> {
+async function query(url: string, text: string): Promise<unknown> {
   const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: 2000 });
   try {
     await client.connect();
@@ -48,56 +47,58 @@ async function ask(url: string, text: string): Promise<unknown> {
   }
 }
 
-describe('what the environment says', () => {
-  it('is refused when it is no choice, or two', async () => {
+describe('the environment variables', () => {
+  it('are rejected if they are invalid or conflict', async () => {
     const find = (env: Record<string, string>) => testServers().find({ env, ...NOTHING_LOCAL });
-    await expect(find({ HOLDFAST_TEST_POSTGRES: 'docker' })).rejects.toThrow('HOLDFAST_TEST_POSTGRES is docker');
+    await expect(find({ HOLDFAST_TEST_POSTGRES: 'docker' })).rejects.toThrow(
+      'HOLDFAST_TEST_POSTGRES must be "throwaway", but is "docker"',
+    );
     const two = { HOLDFAST_TEST_POSTGRES: 'throwaway', HOLDFAST_TEST_POSTGRES_URL: NO_POSTGRES };
     await expect(find(two)).rejects.toThrow('Unset one of them');
   });
 
-  it('is not passed over when the server that it names does not answer', async () => {
+  it('are not ignored when their server is unreachable', async () => {
     const found = testServers().find({ env: { HOLDFAST_TEST_POSTGRES_URL: NO_POSTGRES }, ...NOTHING_LOCAL });
-    await expect(found).rejects.toThrow(/HOLDFAST_TEST_POSTGRES_URL names a server that does not answer.*ECONNREFUSED/);
+    await expect(found).rejects.toThrow(/Cannot connect to the server in HOLDFAST_TEST_POSTGRES_URL.*ECONNREFUSED/);
   });
 });
 
 describe('a throwaway server', () => {
   it(
-    'is started where none answers, keeps the rules of the contract, and is gone after the run',
+    'starts if no server is running, passes conformance tests, and is removed after the run',
     SLOW,
     async ({ skip }) => {
       skip(noPrograms !== undefined, noPrograms);
       const servers = testServers();
       const { note } = await servers.find({ env: {}, ...NOTHING_LOCAL });
       expect(note).toMatch(
-        /^PostgreSQL \d.* started for this run; no MySQL and no MariaDB: none answers at 127\.0\.0\.1:1/,
+        /^PostgreSQL \d.* started for this run; no MySQL or MariaDB: nothing listens at 127\.0\.0\.1:1/,
       );
       const { HOLDFAST_TEST_POSTGRES_URL: url = '', HOLDFAST_TEST_POSTGRES_PROGRAMS: programs = '' } =
         servers.environment;
-      expect(await ask(url, 'show fsync')).toBe('on');
+      expect(await query(url, 'show fsync')).toBe('on');
       expect(existsSync(join(programs, 'initdb'))).toBe(true);
 
-      // What it does when a run asks for it by name, with the tests as the runner of the unit step gets to them.
+      // Runs part of the conformance suite with the environment that the unit step would get.
       const results = conformance({ ...servers.environment }, '(dedupe|the order of jobs|redrive) ');
       expect(results.length).toBeGreaterThan(10);
       expect(results.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
-      expect(results[0]?.name).toContain(`PostgreSQL ${await ask(url, 'show server_version')}`);
+      expect(results[0]?.name).toContain(`PostgreSQL ${await query(url, 'show server_version')}`);
 
       const directory = await directoryOf(url);
       await servers.close();
-      await expect(ask(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
+      await expect(query(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
       expect(existsSync(directory)).toBe(false);
     },
   );
 
-  it('is taken instead of one that answers when the environment says so', SLOW, async ({ skip }) => {
+  it('starts when HOLDFAST_TEST_POSTGRES asks for it', SLOW, async ({ skip }) => {
     skip(noPrograms !== undefined, noPrograms);
     const { note } = await testServers().find({ ...NOTHING_LOCAL, env: { HOLDFAST_TEST_POSTGRES: 'throwaway' } });
     expect(note).toMatch(/^PostgreSQL \d.* started for this run/);
   });
 
-  it('ends with a run that is killed', SLOW, async ({ skip }) => {
+  it('stops when the test run is killed', SLOW, async ({ skip }) => {
     skip(noPrograms !== undefined, noPrograms);
     const hold = join(import.meta.dirname, 'throwaway-postgres', 'hold.mjs');
     const run = spawn(process.execPath, [hold], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -106,10 +107,10 @@ describe('a throwaway server', () => {
     const directory = await directoryOf(url);
     run.kill('SIGKILL');
     await vi.waitFor(() => expect(existsSync(directory)).toBe(false), WITHIN);
-    await expect(ask(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
+    await expect(query(url, 'select 1')).rejects.toThrow('ECONNREFUSED');
   });
 
-  it('takes its programs from the PATH, else from where pg_config says, else from the newest version of Debian', () => {
+  it('finds its programs in PATH, then through pg_config, then in the newest Debian version', () => {
     const [debian, client] = [emptyFolder(), emptyFolder()];
     const [old, newest] = [join(debian, '9.6', 'bin'), join(debian, '17', 'bin')];
     for (const folder of [old, newest]) {
@@ -123,14 +124,14 @@ describe('a throwaway server', () => {
     expect(installedPrograms({ path: client + delimiter + newest, debian })).toEqual({ folder: newest });
   });
 
-  it('says how to install its programs where the machine has none', async () => {
+  it('explains how to install PostgreSQL if it is missing', async () => {
     const path = emptyFolder();
     const started = ThrowawayPostgres.start(installedPrograms({ path, debian: join(path, 'absent') }));
     await expect(started).rejects.toThrow(NoThrowawayPostgresError);
     await expect(started).rejects.toThrow('apt-get install postgresql');
   });
 
-  it('is refused with a reason, and leaves nothing behind, where its programs do not run', async () => {
+  it('fails with a reason and leaves no files if its programs cannot run', async () => {
     const folder = emptyFolder();
     vi.stubEnv('TMPDIR', folder);
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -141,7 +142,7 @@ describe('a throwaway server', () => {
   });
 });
 
-/** Runs rules of the conformance suite of the store in a runner of its own. */
+/** Runs the matching conformance tests in a separate Vitest process. */
 function conformance(environment: Readonly<Record<string, string>>, names: string): TestResult[] {
   const file = join(emptyFolder(), 'results.json');
   const reporter = `--reporter=${join(import.meta.dirname, 'vitest-reporter.mjs')}`;

@@ -14,7 +14,7 @@ it.each(steps)('$name waits only for steps that stand before it', ({ name, needs
   expect(before).toEqual(expect.arrayContaining([...needs, ...after]));
 });
 
-it.each(['unit', 'crash', 'browser'])('%s waits for the servers that it is told of', (name) => {
+it.each(['unit', 'crash', 'browser'])('%s waits for the servers that it is flags of', (name) => {
   expect(steps.find((step) => step.name === name)?.after).toContain('servers');
 });
 

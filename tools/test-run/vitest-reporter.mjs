@@ -1,5 +1,4 @@
-// Writes what Vitest ran to the file that TEST_RESULTS_FILE names. Vitest's own JSON reporter leaves out the note of
-// `context.skip(note)`, and the note is the reason that every skip owes.
+// Writes Vitest's results to TEST_RESULTS_FILE. Vitest's own JSON reporter omits the reason given to `context.skip()`.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { failed, skipped } from './test-results.mjs';
@@ -31,13 +30,13 @@ function resultsOf(module) {
   const place = `${module.project.name} › ${relative(process.cwd(), module.moduleId)}`;
   const chosen = module.project.config.testNamePattern;
   return [
-    // A file that could not be loaded, and a suite whose hook failed, has no failed test of its own.
+    // A file that fails to load, or a suite whose hook fails, has no failed test to report.
     ...(module.errors().length > 0 ? [failed(place)] : []),
     ...[...module.children.allSuites()]
       .filter((suite) => suite.errors().length > 0)
       .map((suite) => failed(`${place} › ${suite.fullName}`)),
     ...[...module.children.allTests()]
-      // What was left out by its name was not skipped: nobody asked for it.
+      // Tests that a name filter excluded do not count as skipped.
       .filter((test) => chosen === undefined || test.result().state !== 'skipped' || chosen.test(nameToMatch(test)))
       .map((test) => resultOf(test, place)),
   ];
@@ -64,6 +63,6 @@ function resultOf(test, place) {
     return { name, outcome: 'passed', seconds: (test.diagnostic()?.duration ?? 0) / 1000 };
   }
   if (result.state === 'skipped') return skipped(name, result.note);
-  // "pending" is a test that never got to run, because the run was cut short.
+  // A pending test never ran, because the run was interrupted.
   return failed(name);
 }

@@ -8,11 +8,11 @@ const root = join(import.meta.dirname, '..', '..');
 const ignored = join(root, '.test-results');
 mkdirSync(ignored, { recursive: true });
 const folder = mkdtempSync(join(ignored, 'reporter-'));
-// Keeps Vitest from taking the configuration of the folders above.
+// Stops Vitest from using the repository's configuration.
 writeFileSync(join(folder, 'vitest.config.js'), 'export default {};\n');
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs a test file of its own through Vitest and answers what the reporter wrote, each name from its file on. */
+/** Runs the source as a test file and returns the reporter's results, with names starting at the file name. */
 function report(source: string, ...options: string[]): TestResult[] {
   const results = join(folder, 'results.json');
   const imports = "import { beforeAll, describe, expect, it } from 'vitest';\n";
@@ -26,7 +26,7 @@ function report(source: string, ...options: string[]): TestResult[] {
   return written.map((result) => ({ ...result, name: result.name.slice(result.name.indexOf('sample.test.ts')) }));
 }
 
-it('tells passed, failed and skipped tests apart, and keeps the reason of a skip', () => {
+it('distinguishes passed, failed and skipped tests, and keeps the reason for a skip', () => {
   const source = `
     describe('heap', () => {
       it('passes', () => {});
@@ -45,7 +45,7 @@ it('tells passed, failed and skipped tests apart, and keeps the reason of a skip
   ]);
 });
 
-it('leaves out the tests that a name on the command line did not choose', () => {
+it('omits tests that a name filter excluded', () => {
   const source = `
     describe('heap', () => { it('pops', () => {}); it('pushes', () => {}); });
     it.skip('pops later', () => {});`;
@@ -55,17 +55,17 @@ it('leaves out the tests that a name on the command line did not choose', () => 
   ]);
 });
 
-it('takes a file that cannot be loaded for a failure', () => {
+it('reports a file that fails to load as a failure', () => {
   expect(report(`throw new Error('no');`)).toEqual([{ name: 'sample.test.ts', outcome: 'failed' }]);
 });
 
-it('takes a suite whose hook failed for a failure, beside its tests that never ran', () => {
+it('reports a suite whose hook fails as one failure', () => {
   const source = `describe('heap', () => { beforeAll(() => { throw new Error('no'); }); it('pops', () => {}); });`;
   const failures = report(source).filter(({ outcome }) => outcome === 'failed');
   expect(failures).toEqual([{ name: 'sample.test.ts › heap', outcome: 'failed' }]);
 });
 
-it('counts an error outside of any test', () => {
+it('counts an error outside any test', () => {
   const source = `it('passes', () => { Promise.reject(new Error('nobody waits')); });`;
   expect(report(source).map(({ outcome }) => outcome)).toEqual(['passed', 'failed']);
 });

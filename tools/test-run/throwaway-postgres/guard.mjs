@@ -1,7 +1,6 @@
-// A PostgreSQL server for one test run, in a process of its own that ends the server with the run, however the run ends: it waits for the end
-// of its standard input, which the system closes also behind a process that was killed.
-//   node guard.mjs <folder of the programs>
-// Answers one line of JSON: where the server is, or why there is none.
+// Runs a temporary PostgreSQL server until standard input closes, which happens even if the parent is killed. Prints
+// one line of JSON with the server's URL or the reason for the failure.
+//   node guard.mjs <folder of the PostgreSQL programs>
 import { execFile } from 'node:child_process';
 import { chown, mkdtemp, readFile, rm } from 'node:fs/promises';
 import net from 'node:net';
@@ -11,10 +10,10 @@ import { promisify } from 'node:util';
 import pg from 'pg';
 
 /**
- * @typedef {{ readonly uid?: number, readonly gid?: number }} Identity Who runs the server.
+ * @typedef {{ readonly uid?: number, readonly gid?: number }} Identity The user that runs the server.
  *
  * @typedef {object} Place
- * @property {string} directory Holds all that the server writes, and is removed at its end.
+ * @property {string} directory Contains everything that the server writes, and is removed afterwards.
  * @property {string} programs
  * @property {string} data
  * @property {Identity} identity
@@ -28,7 +27,7 @@ const runIsOver = new Promise((resolve) => {
   process.stdin.resume().once('close', resolve);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => resolve());
 });
-// Nobody may be left to hear the answer.
+// The parent may have exited already.
 process.stdout.on('error', () => {});
 
 await serve(process.argv[2] ?? '');
@@ -42,7 +41,7 @@ async function serve(programs) {
     (error) => reasonOf(error, join(directory, 'data', 'server.log')),
   );
   await rm(directory, { recursive: true, force: true });
-  if (failed !== undefined) answer({ failed });
+  if (failed !== undefined) reply({ failed });
 }
 
 /**
@@ -52,16 +51,16 @@ async function serve(programs) {
 async function serveIn(directory, programs) {
   const place = await prepare(directory, programs);
   try {
-    answer(await start(place));
+    reply(await start(place));
     await runIsOver;
   } finally {
-    // What it holds is thrown away: it needs not write any of it.
+    // The data is discarded, so a clean shutdown is unnecessary.
     await run(place, 'pg_ctl', '-w', '-m', 'immediate', 'stop').catch(() => {});
   }
 }
 
 /** @param {object} line */
-function answer(line) {
+function reply(line) {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 }
 
@@ -93,7 +92,7 @@ async function start(place) {
 }
 
 /**
- * The server refuses to run as root: then it runs as somebody who may do nothing else.
+ * PostgreSQL cannot run as root, so root runs it as an unprivileged user.
  *
  * @returns {Promise<Identity>}
  */
@@ -104,7 +103,7 @@ async function serverIdentity() {
     const [, , uid, gid] = users.find(([user]) => user === name) ?? [];
     if (uid !== undefined && gid !== undefined) return { uid: Number(uid), gid: Number(gid) };
   }
-  throw new Error(`PostgreSQL refuses to run as root, and this machine has no user ${USERS.join(' or ')}`);
+  throw new Error(`PostgreSQL cannot run as root, and there is no user ${USERS.join(' or ')} to run it as`);
 }
 
 /**
@@ -126,8 +125,8 @@ async function run({ programs, data, directory, identity }, program, ...programA
  */
 async function reasonOf(error, log) {
   const { message, stderr = '' } = /** @type {Error & { stderr?: string }} */ (error);
-  const said = await readFile(log, 'utf8').catch(() => '');
-  return [message, stderr, said]
+  const logText = await readFile(log, 'utf8').catch(() => '');
+  return [message, stderr, logText]
     .map((text) => text.trim())
     .join('\n')
     .trim();

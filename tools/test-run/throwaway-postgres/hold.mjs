@@ -1,4 +1,4 @@
-// Starts a server as a test run does, says where it is, and never ends: for the test that kills it.
+// Starts a temporary server, prints its URL and waits to be killed by a test.
 import { ThrowawayPostgres } from './server.mjs';
 
 const { url } = await ThrowawayPostgres.start();

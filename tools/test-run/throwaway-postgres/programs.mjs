@@ -1,17 +1,17 @@
-// Where the programs of a PostgreSQL server are installed on this machine.
+// Finds the PostgreSQL server programs.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 
-/** Debian and Ubuntu keep them outside of the PATH, in a folder for each version. */
+/** Debian and Ubuntu install them outside PATH, in one folder per version. */
 const DEBIAN = '/usr/lib/postgresql';
-/** A package of client programs may have the first two without the third. */
+/** A client-only package may have the first two without the third. */
 const PROGRAMS = ['initdb', 'pg_ctl', 'postgres'];
 const INSTALL =
   '`apt-get install postgresql`, `brew install postgresql` or `micromamba install -c conda-forge postgresql`';
 
 /**
- * The first folder that has all of them, or what to do where there is none.
+ * Returns the first folder that has all the programs, or installation advice.
  *
  * @returns {{ readonly folder: string } | { readonly missing: string }}
  */

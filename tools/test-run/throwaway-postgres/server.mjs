@@ -1,14 +1,14 @@
-// A PostgreSQL server from the installed programs, for machines where none is running.
+// A temporary PostgreSQL server, for machines that have it installed but not running.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { installedPrograms } from './programs.mjs';
 
-/** None can be had on this machine. The message says why. */
+/** PostgreSQL cannot be started on this machine. */
 export class NoThrowawayPostgresError extends Error {}
 
-/** The server, from its start until `close`, or until this process ends in any way. */
+/** Runs until `close` is called or this process exits. */
 export class ThrowawayPostgres {
   /** @type {import('node:child_process').ChildProcess} */
   #guard;
@@ -28,7 +28,7 @@ export class ThrowawayPostgres {
 
   /**
    * @param {import('node:child_process').ChildProcess} guard
-   * @param {{ readonly url: string, readonly version: string, readonly programs: string }} answer
+   * @param {{ readonly url: string, readonly version: string, readonly programs: string }} reply
    */
   constructor(guard, { url, version, programs }) {
     this.#guard = guard;
@@ -38,13 +38,13 @@ export class ThrowawayPostgres {
   }
 
   /**
-   * In a temporary directory, on a free port.
+   * Starts a server in a temporary directory, on a free port.
    *
    * @throws {NoThrowawayPostgresError}
    */
   static async start(programs = installedPrograms()) {
     if ('missing' in programs) throw new NoThrowawayPostgresError(programs.missing);
-    // In a group of its own: Ctrl-C is for the run, and reaches the server when the run has ended.
+    // A separate process group keeps Ctrl-C from stopping the server before the tests have finished.
     const guard = spawn(process.execPath, [join(import.meta.dirname, 'guard.mjs'), programs.folder], {
       stdio: ['pipe', 'pipe', 'inherit'],
       detached: true,
@@ -52,12 +52,12 @@ export class ThrowawayPostgres {
     });
     const lines = createInterface({ input: guard.stdout });
     const [line] = await Promise.race([once(lines, 'line'), once(guard, 'close').then(() => ['{}'])]);
-    const answer = JSON.parse(line);
-    if (answer.url !== undefined) return new ThrowawayPostgres(guard, answer);
-    throw new NoThrowawayPostgresError(answer.failed ?? 'its process ended without a word');
+    const reply = JSON.parse(line);
+    if (reply.url !== undefined) return new ThrowawayPostgres(guard, reply);
+    throw new NoThrowawayPostgresError(reply.failed ?? 'the server process exited without any output');
   }
 
-  /** Answers when nothing is left of it. */
+  /** Resolves when the server has stopped and its files are removed. */
   async close() {
     if (this.#guard.exitCode !== null || this.#guard.signalCode !== null) return;
     const ended = once(this.#guard, 'exit');

@@ -14,7 +14,7 @@ import { publishedManifestFindings } from './rules/published-manifests.js';
 import { sizeFindings, staleSizeExceptions } from './rules/size.js';
 import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/wording.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { worldFindings } from './rules/world.js';
+import { nondeterminismFindings } from './rules/world.js';
 import { sizeExceptions } from './size-exceptions.js';
 import { isTest } from './source-file.js';
 
@@ -27,7 +27,7 @@ function fileAt(path: string): TextFile {
   return projectFiles([path]).find((file) => file.path === path) ?? { path, text: '' };
 }
 
-/** The dashboard is built into files; whatever its sources import is inside of them. */
+/** Everything that the dashboard's sources import is bundled into its build. */
 function bundledIn(folder: string): ReadonlySet<string> {
   if (folder !== 'apps/dashboard') return new Set();
   const testing = `${folder}/src/testing/`;
@@ -42,52 +42,52 @@ function expectNone(findings: readonly Finding[]): void {
   expect(findings.map(formatFinding).join('\n')).toBe('');
 }
 
-it('each package imports only what stands below it', () => {
+it('packages import only the packages below them', () => {
   expectNone(sources.flatMap((file) => packageImportFindings(file, dependenciesOf)));
 });
 
-it('inside core, each folder imports only what it may know', () => {
+it('the layers of core import only what their rules allow', () => {
   expectNone(sources.flatMap(coreLayerFindings));
 });
 
-it('time and chance come into core by argument', () => {
-  expectNone(sources.flatMap(worldFindings));
+it('core receives its clock and random source as arguments', () => {
+  expectNone(sources.flatMap(nondeterminismFindings));
 });
 
-it('the log has no word of the queue', () => {
+it('the log layer does not mention jobs', () => {
   expectNone(projectFiles(['']).flatMap(logWordFindings));
 });
 
-it('no file and no function outgrows its room', () => {
+it('files and functions stay within their size limits', () => {
   expectNone(sources.flatMap((file) => sizeFindings(file, sizeExceptions)));
 });
 
-it('every exception from the sizes is still needed', () => {
+it('every size exception is still needed', () => {
   expect(staleSizeExceptions(sources, sizeExceptions)).toEqual([]);
 });
 
-it('files are named after things', () => {
+it('no file or folder has a catch-all name', () => {
   expectNone(sources.flatMap(bucketNameFindings));
 });
 
-it('a face names what it exports', () => {
+it('`export *` does not cross folders', () => {
   expectNone(sources.flatMap(exportAllFindings));
 });
 
-it('nothing has the type any', () => {
+it('nothing uses the type any', () => {
   expectNone(sources.flatMap(anyTypeFindings));
 });
 
-it('links in the documentation lead somewhere', () => {
+it('links in the documentation point to existing files', () => {
   const paths = projectPaths();
   expectNone(projectFiles(['.md']).flatMap((file) => markdownLinkFindings(file, paths)));
 });
 
-it('links to headings in the documentation find them', () => {
+it('links to headings point to existing headings', () => {
   expectNone(markdownAnchorFindings(projectFiles(['.md'])));
 });
 
-it('every package.json of what is published is complete, and the others are private', () => {
+it('published packages have complete manifests, and the others are private', () => {
   const { fixed } = JSON.parse(fileAt('.changeset/config.json').text) as {
     readonly fixed: readonly (readonly string[])[];
   };
@@ -98,15 +98,15 @@ it('the root package declares what an installation from git needs', () => {
   expectNone(gitPackageFindings(JSON.parse(fileAt('package.json').text), members, catalog));
 });
 
-it('every dependency and peer of what is published has its row and its reason', () => {
+it('the dependency page lists every dependency and peer with a reason', () => {
   expectNone(dependencyPageFindings(fileAt(DEPENDENCY_PAGE), members, catalog, installedWith, bundledIn));
 });
 
-it('every dependency of what is published, and all that it brings along, says its licence', () => {
+it('every direct and transitive dependency declares a licence', () => {
   expectNone(unknownLicenceFindings(members, installedWith, bundledIn));
 });
 
-it('nothing that is published runs a script when it is installed', () => {
+it('no dependency runs an install script', () => {
   const running = members.filter(isPublished).flatMap(({ folder, manifest }) =>
     Object.entries(manifest.dependencies ?? {})
       .filter(([, range]) => !range.startsWith('workspace:'))
@@ -116,10 +116,10 @@ it('nothing that is published runs a script when it is installed', () => {
   expect(running.map(({ name }) => name)).toEqual([]);
 });
 
-it('the examples ask for versions that exist, those of this workspace', () => {
+it('the examples depend on the versions that this workspace uses', () => {
   expectNone(exampleManifestFindings(members, catalog));
 });
 
-it('workflows name the actions that they use by commit', () => {
+it('workflows pin their actions to commits', () => {
   expectNone(projectFiles(['.yml']).flatMap(workflowPinFindings));
 });

@@ -1,31 +1,32 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** A package as it lies in node_modules. */
+/** A package in node_modules. */
 export interface InstalledPackage {
   readonly name: string;
   readonly licence: string;
-  /** Of its own files. */
+  /** Excludes its dependencies. */
   readonly bytes: number;
   readonly runsOnInstall: boolean;
-  /** What it cannot do without. Packages for one kind of machine, which are optional, are not among them. */
+  /** Its required dependencies, excluding optional, platform-specific ones. */
   readonly needs: readonly string[];
 }
 
-/** A package does not say under which licence it is. */
 export const UNKNOWN_LICENCE = 'unknown';
 
 type Licence = string | { readonly type?: string };
 
 interface Licensed {
   readonly license?: Licence;
-  /** As it was before `license`; some packages still have it. */
+  /** The legacy form, which some packages still use. */
   readonly licenses?: readonly Licence[];
 }
 
 const root = join(import.meta.dirname, '..', '..', '..');
 
-/** A dependency of a package of this workspace, and behind it all that it brings along; empty where it is not installed. */
+/**
+ * Returns a workspace package's dependency followed by its transitive dependencies, or nothing if it is not installed.
+ */
 export function installedWith(folder: string, name: string): InstalledPackage[] {
   const found = new Map<string, InstalledPackage>();
   const visit = (from: string, wanted: string): void => {
@@ -56,13 +57,13 @@ function read(folder: string): InstalledPackage {
     name: manifest.name,
     licence: licenceOf(manifest),
     bytes: bytesOf(folder),
-    // npm builds what has such a file, also without a script.
+    // npm builds a package that has binding.gyp even without an install script.
     runsOnInstall: scripts.length > 0 || existsSync(join(folder, 'binding.gyp')),
     needs: Object.keys(manifest.dependencies ?? {}),
   };
 }
 
-/** What a package says of its licence, in each of the ways that npm has known. */
+/** Reads the licence from any of the forms that npm has supported. */
 export function licenceOf({ license, licenses = [] }: Licensed): string {
   const types = [license, ...licenses]
     .map((licence) => (typeof licence === 'object' ? licence.type : licence))

@@ -1,6 +1,6 @@
 import type { TextFile } from './project-files.js';
 
-/** What this project asks of a package.json. */
+/** The fields of package.json that the rules check. */
 export interface Manifest {
   readonly name: string;
   readonly version?: string;
@@ -21,7 +21,7 @@ export interface Manifest {
   readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
 }
 
-/** A package of this workspace. */
+/** A workspace package. */
 export interface Member {
   readonly folder: string;
   readonly manifest: Manifest;
@@ -37,7 +37,7 @@ export function isPublished({ folder, manifest }: Member): boolean {
   return manifest.private !== true && /^(packages|apps)\//.test(folder);
 }
 
-/** The versions that `catalog:` stands for, by package. */
+/** Returns the version that `catalog:` resolves to for each package. */
 export function catalogOf({ text }: TextFile): ReadonlyMap<string, string> {
   const section = /^catalog:\n((?: {2}.*\n)*)/m.exec(text)?.[1] ?? '';
   return new Map(

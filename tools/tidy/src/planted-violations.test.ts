@@ -12,10 +12,10 @@ import { publishedManifestFindings } from './rules/published-manifests.js';
 import { sizeFindings, staleSizeExceptions } from './rules/size.js';
 import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/wording.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { worldFindings } from './rules/world.js';
+import { nondeterminismFindings } from './rules/world.js';
 import { parseSourceFile } from './source-file.js';
 
-/** Each rule is shown one thing that breaks it and must point at exactly that line. */
+/** Each rule gets an example that violates it, and must report exactly that line. */
 function places(findings: readonly Finding[]): string[] {
   return findings.map(({ path, line }) => `${path}:${line}`);
 }
@@ -43,7 +43,7 @@ describe('imports between packages', () => {
     ['packages/testing/src/memory/memory-store.ts', `import { expect } from 'vitest';`],
     ['packages/nestjs/src/connection/open-store.ts', `import { memoryStore } from '@holdfast/testing';`],
     ['apps/demo/src/main.ts', `import { measure } from '@holdfast/bench';`],
-  ])('%s may not say %s', (path, line) => {
+  ])('rejects in %s: %s', (path, line) => {
     expect(places(findings(path, `// first line\n${line}\n`))).toEqual([`${path}:2`]);
   });
 
@@ -60,7 +60,7 @@ describe('imports between packages', () => {
     ['apps/dashboard/src/app.tsx', `import type { JobState } from '@holdfast/contract';`],
     ['apps/dashboard/src/app.tsx', `import { useQuery } from '@tanstack/react-query';`],
     ['e2e/playwright.config.ts', `import { installedChromium } from '../scripts/find-chromium.mjs';`],
-  ])('%s may say %s', (path, line) => {
+  ])('allows in %s: %s', (path, line) => {
     expect(findings(path, line)).toEqual([]);
   });
 });
@@ -82,7 +82,7 @@ describe('imports inside core', () => {
     ['queue/worker/worker.ts', `import { systemClock } from '../system-clock.js';`],
     ['log/segmented-log.ts', `import { NodeFileSystem } from './node-file-system.js';`],
     ['limits.ts', `import { JobState } from '@holdfast/contract';`],
-  ])('%s may not say %s', (path, line) => {
+  ])('rejects in %s: %s', (path, line) => {
     expect(findings(path, `\n\n${line}\n`)).toEqual([3]);
   });
 
@@ -93,33 +93,33 @@ describe('imports inside core', () => {
     ['host/engine-thread.ts', `import { NodeFileSystem } from '../log/node-file-system.js';`],
     ['log/index.ts', `export { NodeFileSystem } from './node-file-system.js';`],
     ['queue/worker/worker.test.ts', `import { openLogStore } from '../open-log-store.js';`],
-  ])('%s may say %s', (path, line) => {
+  ])('allows in %s: %s', (path, line) => {
     expect(findings(path, line)).toEqual([]);
   });
 });
 
-describe('time and chance', () => {
+describe('clocks and randomness', () => {
   const names = (path: string, text: string) =>
-    worldFindings(parseSourceFile(path, text)).map(({ line, message }) => `${line} ${message}`);
+    nondeterminismFindings(parseSourceFile(path, text)).map(({ line, message }) => `${line} ${message}`);
 
-  it('finds each use outside of the seams', () => {
+  it('finds direct uses outside the adapter files', () => {
     const text =
       'const a = Date.now();\nconst b = Math.random();\nconst c = performance.now();\nconst d = new Date();\n';
     expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([
-      '1 uses Date.now; take it by argument',
-      '2 uses Math.random; take it by argument',
-      '3 uses performance.now; take it by argument',
-      '4 uses new Date(); take it by argument',
+      '1 uses Date.now; pass it in as an argument',
+      '2 uses Math.random; pass it in as an argument',
+      '3 uses performance.now; pass it in as an argument',
+      '4 uses new Date(); pass it in as an argument',
     ]);
     expect(names('packages/core/src/system-clock.ts', text)).toEqual([]);
   });
 
-  it('lets a date be made of a number, but not in state/, which also has no timers', () => {
+  it('allows timers and dates built from numbers, except in state/', () => {
     const text = 'const a = new Date(nowMs);\nsetTimeout(wake, 5);\nconst b = Math.max(1, 2);\n';
     expect(names('packages/core/src/engine/leases/claims.ts', text)).toEqual([]);
     expect(names('packages/core/src/state/jobs/lease-table.ts', text)).toEqual([
-      '1 uses new Date(…); take it by argument',
-      '2 uses setTimeout; take it by argument',
+      '1 uses new Date(…); pass it in as an argument',
+      '2 uses setTimeout; pass it in as an argument',
     ]);
   });
 });
@@ -128,19 +128,19 @@ describe('sizes', () => {
   const path = 'packages/core/src/queue/worker/worker.ts';
   const longFunction = (lines: number) => `class Worker {\n  run() {\n${'    step();\n'.repeat(lines - 2)}  }\n}\n`;
 
-  it('takes 60 lines for a function, and no more', () => {
+  it('allows at most 60 lines in a function', () => {
     expect(sizeFindings(parseSourceFile(path, longFunction(60)), [])).toEqual([]);
     expect(sizeFindings(parseSourceFile(path, longFunction(61)), [])).toEqual([
       { path, line: 2, message: 'run has 61 lines, more than 60' },
     ]);
   });
 
-  it('takes 400 lines for a file, and no more', () => {
+  it('allows at most 400 lines in a file', () => {
     expect(sizeFindings(parseSourceFile(path, 'step();\n'.repeat(400)), [])).toEqual([]);
     expect(places(sizeFindings(parseSourceFile(path, 'step();\n'.repeat(401)), []))).toEqual([`${path}:401`]);
   });
 
-  it('takes an exception up to its own limit, and asks for its removal once it is not needed', () => {
+  it("applies an exception's own limit, and reports an exception that is no longer needed", () => {
     const exception = { path, functionName: 'run', linesMax: 70, reason: 'a table' };
     const long = parseSourceFile(path, longFunction(70));
     expect(sizeFindings(long, [exception])).toEqual([]);
@@ -150,27 +150,27 @@ describe('sizes', () => {
   });
 });
 
-describe('words and names', () => {
-  it('finds a word of the queue in the log', () => {
+describe('names', () => {
+  it('finds the word "job" in the log layer', () => {
     const path = 'packages/core/src/log/format/frame-codec.ts';
     expect(places(logWordFindings({ path, text: '// bytes\n// of a Job\n' }))).toEqual([`${path}:2`]);
     expect(logWordFindings({ path: 'packages/core/src/state/jobs/job-table.ts', text: '// a job' })).toEqual([]);
   });
 
   it.each(['packages/core/src/utils.ts', 'packages/core/src/helpers/text.ts', 'tools/tidy/src/misc.test.ts'])(
-    'refuses the name %s',
+    'rejects the name %s',
     (path) => {
       expect(places(bucketNameFindings(parseSourceFile(path, '')))).toEqual([`${path}:1`]);
     },
   );
 
-  it('finds a face that exports everything of another folder', () => {
+  it('finds `export *` from another folder', () => {
     const text =
       "export * from './job.js';\nexport * from './state/job-table.js';\nexport * as log from '../log/index.js';\n";
     expect(places(exportAllFindings(parseSourceFile('a/index.ts', text)))).toEqual(['a/index.ts:2', 'a/index.ts:3']);
   });
 
-  it('finds the type any, and not the word', () => {
+  it('finds the type any, but not the word', () => {
     const text = "// any\nconst text = 'any';\nfunction take(value: any[]) {}\n";
     expect(places(anyTypeFindings(parseSourceFile('a/take.ts', text)))).toEqual(['a/take.ts:3']);
   });
@@ -179,12 +179,12 @@ describe('words and names', () => {
 describe('links', () => {
   const paths = new Set(['', 'docs', 'docs/internals/log-format.md', 'README.md']);
 
-  it('finds a link that leads nowhere', () => {
+  it('finds a broken link', () => {
     const text = 'See [the format](docs/log-format.md#frames).\nSee [this](docs/lost.md) and ![that](lost.png).\n';
     expect(places(markdownLinkFindings({ path: 'README.md', text }, paths))).toEqual(['README.md:2', 'README.md:2']);
   });
 
-  it('follows links from the folder of the page, and leaves the web, anchors and code alone', () => {
+  it('resolves links relative to the page, and ignores URLs, anchors and code', () => {
     const text = '[up](../README.md) [web](https://example.com) [here](#a) `[x](y)`\n```\n[x](y)\n```\n[docs](./)\n';
     expect(markdownLinkFindings({ path: 'docs/internals/log-format.md', text }, paths)).toEqual([]);
   });
@@ -197,11 +197,11 @@ describe('links to headings', () => {
   };
   const lines = (text: string) => markdownAnchorFindings([page, { path: 'README.md', text }]).map(({ line }) => line);
 
-  it('finds one that the page does not have', () => {
+  it('finds a missing heading', () => {
     expect(lines('# Top\n[a](docs/workers.md#code)\n[b](#bottom)\n[c](docs/workers.md#twice-2)\n')).toEqual([2, 3, 4]);
   });
 
-  it('knows headings by the names that GitHub gives them, and leaves other pages alone', () => {
+  it("uses GitHub's anchor names, and ignores links to unknown pages", () => {
     const links = [
       '#top',
       'docs/guides/workers.md#close-how-and-when',
@@ -213,14 +213,39 @@ describe('links to headings', () => {
   });
 });
 
-describe('manifests of what is published', () => {
+const repository = { url: 'git+https://example.com/holdfast.git' };
+const root = { engines: { node: '>=20' }, license: 'MIT', repository };
+const complete: Manifest = {
+  name: '@holdfast/core',
+  version: '1.2.3',
+  description: 'A queue',
+  license: 'MIT',
+  repository: { ...repository, directory: 'packages/core' },
+  type: 'module',
+  sideEffects: false,
+  engines: { node: '>=20' },
+  files: ['dist', '!dist/**/*.map'],
+  exports: {
+    '.': {
+      types: './dist/index.d.ts',
+      module: './dist/index.js',
+      'module-sync': './dist/index.js',
+      require: './dist/cjs/index.cjs',
+      default: './dist/index.js',
+    },
+    './package.json': './package.json',
+  },
+  publishConfig: { access: 'public' },
+};
+
+describe('published manifests', () => {
   const messages = (manifest: Manifest, more: readonly Member[] = []) =>
     publishedManifestFindings([{ folder: 'packages/core', manifest }, ...more], root, ['@holdfast/core']).map(
       ({ message }) => message,
     );
 
-  it('takes one that is whole', () => {
-    expect(messages(whole)).toEqual([]);
+  it('accepts a complete manifest', () => {
+    expect(messages(complete)).toEqual([]);
   });
 
   it.each([
@@ -233,30 +258,30 @@ describe('manifests of what is published', () => {
     'engines',
     'files',
     'publishConfig',
-  ] as const)('misses %s', (field) => {
-    const { [field]: _, ...rest } = whole;
+  ] as const)('requires %s', (field) => {
+    const { [field]: _, ...rest } = complete;
     expect(messages(rest as Manifest)).not.toEqual([]);
   });
 
-  it('finds exports without types, and dependencies that nobody can install', () => {
-    const exports = { ...whole.exports, './log': { default: './dist/log.js' } };
-    expect(messages({ ...whole, exports })).toEqual([expect.stringContaining('must export ./log with')]);
-    expect(messages({ ...whole, dependencies: { '@holdfast/trials': 'workspace:^' } })).toEqual([
+  it('finds exports without types, and dependencies that are not published', () => {
+    const exports = { ...complete.exports, './log': { default: './dist/log.js' } };
+    expect(messages({ ...complete, exports })).toEqual([expect.stringContaining('must export ./log with')]);
+    expect(messages({ ...complete, dependencies: { '@holdfast/trials': 'workspace:^' } })).toEqual([
       'depends on @holdfast/trials, which is not published',
     ]);
-    expect(messages({ ...whole, peerDependenciesMeta: { pg: { optional: true } } })).toHaveLength(1);
+    expect(messages({ ...complete, peerDependenciesMeta: { pg: { optional: true } } })).toHaveLength(1);
   });
 
-  it('finds what is published by mistake, and what is released but not published', () => {
+  it('finds a tool that is not private, and a released package that is', () => {
     const tool = { folder: 'tools/tidy', manifest: { name: '@holdfast/tidy' } };
-    expect(messages(whole, [tool])).toEqual(['is not published, and has to say "private": true']);
-    expect(messages({ ...whole, private: true })).toEqual(['@holdfast/core is not published']);
+    expect(messages(complete, [tool])).toEqual(['is not meant to be published, so it must set "private": true']);
+    expect(messages({ ...complete, private: true })).toEqual(['@holdfast/core is not published']);
   });
 });
 
-describe('the page of dependencies', () => {
+describe('the dependency page', () => {
   const manifest = {
-    ...whole,
+    ...complete,
     dependencies: { zod: 'catalog:' },
     peerDependencies: { rxjs: '^7 || ^8' },
     devDependencies: { react: '19.0.0', vite: '8.0.0' },
@@ -280,11 +305,11 @@ describe('the page of dependencies', () => {
   const zod = '| `@holdfast/core` | `zod` | 4.5.6 | ISC, MIT | 3 kB | is-odd | none |';
   const rxjs = '| `@holdfast/core` | `rxjs` | ^7 \\|\\| ^8 | needed |';
 
-  it('takes a page on which everything is so', () => {
+  it('accepts an accurate page', () => {
     expect(lines(`${zod} checks |`, `${rxjs} Nest |`)).toEqual([]);
   });
 
-  it('finds what is missing, what is not so, and what has no reason', () => {
+  it('finds missing rows, inaccurate rows and missing reasons', () => {
     expect(lines(`${zod} checks |`)).toEqual([1]);
     expect(lines(`${zod} checks |`, `${rxjs} Nest |`, '| `@holdfast/core` | `pg` | 1 | needed | why |')).toEqual([6]);
     expect(lines(`${zod.replace('4.5.6', '4.5.7')} checks |`, `${rxjs} Nest |`)).toEqual([1, 4]);
@@ -293,7 +318,7 @@ describe('the page of dependencies', () => {
 });
 
 describe('licences', () => {
-  it('are read in each of the ways that npm has known', () => {
+  it('are read from every form that npm has supported', () => {
     expect(licenceOf({ license: 'MIT' })).toBe('MIT');
     expect(licenceOf({ license: { type: 'ISC' } })).toBe('ISC');
     expect(licenceOf({ licenses: [{ type: 'MIT' }, { type: 'Apache-2.0' }] })).toBe('MIT OR Apache-2.0');
@@ -302,10 +327,10 @@ describe('licences', () => {
     );
   });
 
-  it('that are unknown are found, of what is needed and of what is bundled', () => {
+  it('are required of both installed and bundled dependencies', () => {
     const member = {
       folder: 'packages/core',
-      manifest: { ...whole, dependencies: { zod: '4' }, devDependencies: { react: '19', vite: '8' } },
+      manifest: { ...complete, dependencies: { zod: '4' }, devDependencies: { react: '19', vite: '8' } },
     };
     const facts = { bytes: 1, runsOnInstall: false, needs: [] };
     const found = (licence: string) =>
@@ -316,23 +341,23 @@ describe('licences', () => {
       );
     expect(found('MIT')).toEqual([]);
     expect(found('unknown').map(({ message }) => message)).toEqual([
-      'brings zod-part, whose licence is unknown',
-      'brings react-part, whose licence is unknown',
+      'depends on zod-part, whose licence is unknown',
+      'depends on react-part, whose licence is unknown',
     ]);
   });
 });
 
-describe('manifests of examples', () => {
+describe('example manifests', () => {
   const found = (dependencies: Record<string, string>) =>
     exampleManifestFindings(
       membersOf([
-        { path: 'packages/core/package.json', text: JSON.stringify(whole) },
+        { path: 'packages/core/package.json', text: JSON.stringify(complete) },
         { path: 'examples/a/package.json', text: JSON.stringify({ name: 'a', dependencies }) },
       ]),
       new Map([['rxjs', '7.8.2']]),
     ).map(({ message }) => message);
 
-  it('takes versions that can be copied', () => {
+  it('accepts versions that work outside the workspace', () => {
     expect(found({ '@holdfast/core': '^1.2.3', rxjs: '7.8.2', nodemailer: '1.0.0' })).toEqual([]);
   });
 
@@ -342,12 +367,12 @@ describe('manifests of examples', () => {
     ['rxjs', 'catalog:'],
     ['rxjs', '7.8.1'],
     ['nodemailer', 'latest'],
-  ])('refuses %s %s', (name, range) => {
+  ])('rejects %s %s', (name, range) => {
     expect(found({ [name]: range })).toHaveLength(1);
   });
 });
 
-it('finds an action that is named by a tag, or by a commit of which nobody can tell the version', () => {
+it('finds an action that is pinned to a tag, or to a commit without a version comment', () => {
   const commit = '0123456789abcdef0123456789abcdef01234567';
   const uses = (text: string) =>
     workflowPinFindings({ path: '.github/workflows/ci.yml', text: `steps:\n      - uses: ${text}\n` });

@@ -1,9 +1,8 @@
-/** A file or function that is longer than the limit on purpose. */
+/** A file or function that is allowed to exceed the size limit. */
 export interface SizeException {
   readonly path: string;
-  /** Only this function of the file; without it the file as a whole. */
+  /** If absent, the exception applies to the file. */
   readonly functionName?: string;
-  /** How long it may be: the exception does not grow by itself. */
   readonly linesMax: number;
   readonly reason: string;
 }
@@ -12,8 +11,7 @@ export const sizeExceptions: readonly SizeException[] = [
   {
     path: 'packages/core/src/state/jobs/job-table.ts',
     linesMax: 500,
-    reason:
-      'every change of a job is in one class, one method a record, for the live path and a replay alike (but see enqueue-replay.ts)',
+    reason: 'all state transitions of a job are in one class, shared by live calls and replay',
   },
   {
     path: 'packages/core/src/engine/log-engine.ts',

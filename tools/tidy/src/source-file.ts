@@ -5,7 +5,7 @@ import { parseSync, Visitor } from 'oxc-parser';
 export interface Import {
   readonly specifier: string;
   readonly line: number;
-  /** Erased by the compiler: only types are taken. */
+  /** Whether the compiler erases the import. */
   readonly typeOnly: boolean;
   readonly kind: 'import' | 'export' | 'export all' | 'dynamic';
 }
@@ -16,14 +16,14 @@ export interface FunctionSpan {
   readonly lines: number;
 }
 
-/** A use of a name of the world: a global, or a member of one, as in `Date.now`. */
+/** A use of a clock, timer or random global, such as `Date.now`. */
 export interface GlobalUse {
   readonly name: string;
   readonly line: number;
 }
 
 export interface SourceFile {
-  /** From the repository's root, with forward slashes. */
+  /** Relative to the repository root, with forward slashes. */
   readonly path: string;
   readonly lines: number;
   readonly imports: readonly Import[];
@@ -32,8 +32,7 @@ export interface SourceFile {
   readonly anyTypes: readonly number[];
 }
 
-/** Globals through which time, chance and timers come into a program. */
-const worldlyGlobals = new Set([
+const nondeterministicGlobals = new Set([
   'Date',
   'performance',
   'Math',
@@ -58,7 +57,7 @@ export function parseSourceFile(path: string, text: string): SourceFile {
   };
 }
 
-/** The file that a relative import means, from the root. TypeScript names the compiled file, so `.js` stands for `.ts`. */
+/** Resolves a relative import to a path from the root. The extension stays `.js`, as written. */
 export function importedPath(file: SourceFile, specifier: string): string | undefined {
   if (!specifier.startsWith('.')) return undefined;
   return posix.join(posix.dirname(file.path), specifier);
@@ -103,7 +102,7 @@ function visit(program: Program, lineAt: LineAt): Pick<SourceFile, 'functions' |
   const functions: FunctionSpan[] = [];
   const globalUses: GlobalUse[] = [];
   const anyTypes: number[] = [];
-  /** Names by the position of the function that they name: the node of a function does not know its own. */
+  /** Maps a function's position to its name, because anonymous function nodes are named by their parent. */
   const names = new Map<number, string>();
   const members = new Set<number>();
 
@@ -126,7 +125,7 @@ function visit(program: Program, lineAt: LineAt): Pick<SourceFile, 'functions' |
     FunctionExpression: (node) => measure(node),
     ArrowFunctionExpression: (node) => measure(node),
     MemberExpression({ object, property, start }) {
-      if (object.type !== 'Identifier' || !worldlyGlobals.has(object.name)) return;
+      if (object.type !== 'Identifier' || !nondeterministicGlobals.has(object.name)) return;
       members.add(object.start);
       if ('name' in property) globalUses.push({ name: `${object.name}.${property.name}`, line: lineAt(start) });
     },
@@ -136,7 +135,7 @@ function visit(program: Program, lineAt: LineAt): Pick<SourceFile, 'functions' |
       globalUses.push({ name: given.length === 0 ? 'new Date()' : 'new Date(…)', line: lineAt(start) });
     },
     Identifier({ name, start }) {
-      if (worldlyGlobals.has(name) && !members.has(start)) globalUses.push({ name, line: lineAt(start) });
+      if (nondeterministicGlobals.has(name) && !members.has(start)) globalUses.push({ name, line: lineAt(start) });
     },
     TSAnyKeyword: ({ start }) => {
       anyTypes.push(lineAt(start));

@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** Between the application's thread and the engine's. */
+/** Bugs in the client, the host and the protocol between them. */
 export const CLIENT_MUTANTS: readonly Mutant[] = [
   {
-    name: 'answers-mixed-up',
-    mistake: 'Calls that crossed together get the answers of each other.',
+    name: 'results-mixed-up',
+    mistake: "Calls that share a message receive each other's results.",
     file: 'packages/core/src/client/batching/merged-calls.ts',
     text: 'results[index] = resultAt(next++);',
     replacement: 'results[index] = resultAt(index + 0 * next);',
@@ -14,8 +14,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'refused-call-half-sent',
-    mistake: 'Of a call that is refused for its second job, the first one is enqueued.',
+    name: 'rejected-call-half-sent',
+    mistake: 'When a call is rejected for its second job, its first job is still enqueued.',
     file: 'packages/core/src/client/batching/merged-calls.ts',
     text: 'batching.cutTo(count, weight);',
     replacement: 'void [count, weight];',
@@ -25,8 +25,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'settling-after-questions',
-    mistake: 'A question overtakes the calls that were made before it.',
+    name: 'query-overtakes-writes',
+    mistake: 'A query overtakes earlier calls.',
     file: 'packages/core/src/client/port-client.ts',
     text: 'this.#waiting.push(single);',
     replacement: 'this.#waiting.unshift(single);',
@@ -36,8 +36,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'lost-call-told-as-rejected',
-    mistake: 'A call that was under way when the engine was lost is told as not applied.',
+    name: 'lost-call-reported-rejected',
+    mistake: 'A call in flight when the engine is lost is reported as rejected.',
     file: 'packages/core/src/client/batching/merged-calls.ts',
     text: "outcomeWhenLost: 'unknown',",
     replacement: "outcomeWhenLost: 'rejected',",
@@ -47,8 +47,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'lost-call-unanswered',
-    mistake: 'A call that was under way when the engine was lost is never answered.',
+    name: 'lost-call-hangs',
+    mistake: 'A call in flight when the engine is lost never settles.',
     file: 'packages/core/src/client/port-client.ts',
     text: 'for (const pending of this.#sent.takeAll())',
     replacement: 'for (const pending of this.#sent.takeAll().slice(this.#lastCall))',
@@ -59,7 +59,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'close-leaves-calls',
-    mistake: 'Calls that wait for a lost engine are not answered when the store is closed.',
+    mistake: 'Closing the store does not reject the calls that wait for a lost engine.',
     file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'this.#options.calls.rejectWaiting(new StoreClosedError());',
     replacement: '',
@@ -70,7 +70,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'reopens-anything',
-    mistake: 'The engine is not told which store it had open before.',
+    mistake: 'A restarted engine is not given the id of the store that was open before.',
     file: 'packages/core/src/client/log-store-client.ts',
     text: "options.startEngine(this.#storeTag === '' ? undefined : this.#storeTag)",
     replacement: 'options.startEngine(undefined)',
@@ -80,8 +80,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'damage-tried-again',
-    mistake: 'A damaged log is opened again and again.',
+    name: 'corrupt-log-reopened',
+    mistake: 'A corrupt log is reopened forever.',
     file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'if (known !== undefined && LASTING.has(known.code)) {',
     replacement: 'if (known !== undefined && LASTING.size === 0) {',
@@ -89,7 +89,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'reopened-without-pause',
-    mistake: 'A lost engine is opened again at full speed.',
+    mistake: 'A lost engine is restarted without a growing delay.',
     file: 'packages/core/src/client/supervisor/engine-supervisor.ts',
     text: 'Math.min(this.#reopenDelayMs * 2, REOPEN_DELAY_MS_MAX)',
     replacement: 'Math.min(this.#reopenDelayMs, REOPEN_DELAY_MS_MAX)',
@@ -100,7 +100,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'aborted-claim-keeps-jobs',
-    mistake: 'Jobs that were leased to a claim after its abort stay leased.',
+    mistake: 'Jobs leased to an aborted claim stay leased.',
     file: 'packages/core/src/client/log-store-client.ts',
     text: 'return signal?.aborted ? await this.#handBack(jobs) : jobs;',
     replacement: 'return signal?.aborted ? [] : jobs;',
@@ -110,8 +110,8 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'alive-too-soon',
-    mistake: 'The application is said to be alive before it has done what it was late for.',
+    name: 'ping-reply-too-early',
+    mistake: 'The client replies to a ping before it has run its overdue timers.',
     file: 'packages/core/src/client/port-client.ts',
     text: 'this.#afterOverdueWork(() => {\n',
     replacement: '((call: () => void) => call())(() => {\n',
@@ -122,7 +122,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'late-job-not-extended',
-    mistake: 'A job that lay in a blocked thread for most of its lease starts with what is left of it.',
+    mistake: 'A job delayed by a blocked thread starts with a nearly expired lease.',
     file: 'packages/core/src/client/log-store-client.ts',
     text: 'if (late) this.#extends',
     replacement: 'if (late && jobs.length === 0) this.#extends',
@@ -133,7 +133,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'close-keeps-leases',
-    mistake: 'Jobs that are leased when the store is closed wait for the end of their leases.',
+    mistake: 'Closing the store does not release its leases.',
     file: 'packages/core/src/host/engine-host.ts',
     text: 'handBackLeases(engine);',
     replacement: 'void handBackLeases;',
@@ -144,7 +144,7 @@ export const CLIENT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'broken-engine-goes-on',
-    mistake: 'An engine that met an error of its own goes on.',
+    mistake: 'The engine keeps running after an internal error.',
     file: 'packages/core/src/host/port-server.ts',
     text: 'if (!(error instanceof HoldfastError)) this.#events.broke(error);',
     replacement: 'void HoldfastError;',

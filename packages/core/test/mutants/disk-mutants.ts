@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** Syncs, names, locks, and what an open does about a log that was cut off. */
+/** Bugs in syncing, locking and crash recovery. */
 export const DISK_MUTANTS: readonly Mutant[] = [
   {
     name: 'short-write-ignored',
-    mistake: 'A write that the disk took in part counts as whole.',
+    mistake: 'A short write counts as complete.',
     file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'done += count;',
     replacement: 'done = bytes.length + 0 * count;',
@@ -15,7 +15,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'short-read-ignored',
-    mistake: 'A read that gave a part is taken for the end of the file.',
+    mistake: 'A short read is treated as the end of the file.',
     file: 'packages/core/src/log/reading/read-window.ts',
     text: 'while (length < bytes) {',
     replacement: 'for (; length === 0; ) {',
@@ -26,7 +26,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'new-segment-unsynced',
-    mistake: 'The header of a new segment is not synced before the segment gets its name.',
+    mistake: 'A new segment is renamed into place before its header is synced.',
     file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'file.sync();',
     replacement: '',
@@ -37,7 +37,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'directory-unsynced',
-    mistake: 'The directory is not synced after a file was made and renamed.',
+    mistake: 'The directory is not synced after a file is created and renamed.',
     file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'fileSystem.syncDirectory(dirname(path));',
     replacement: '',
@@ -48,7 +48,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'new-directory-unsynced',
-    mistake: 'The names of new directories are not synced.',
+    mistake: 'The parents of new directories are not synced.',
     file: 'packages/core/src/log/node-file-system.ts',
     text: 'for (const path of made.reverse()) this.syncDirectory(dirname(path));',
     replacement: '',
@@ -70,7 +70,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'seal-unsynced',
-    mistake: 'Frames go into the next segment although the seal of the one before is not durable.',
+    mistake: 'Frames are written to a new segment before the previous seal is durable.',
     file: 'packages/core/src/log/writing/segment-rotation.ts',
     text: 'old.file.syncData();',
     replacement: '',
@@ -81,7 +81,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'rotated-under-a-sync',
-    mistake: 'The next segment is started while a sync of this one is under way.',
+    mistake: 'The log rotates while a sync is in progress.',
     file: 'packages/core/src/log/segmented-log.ts',
     text: 'if (!this.#syncing) this.#rotateWhenFull();',
     replacement: 'this.#rotateWhenFull();',
@@ -92,7 +92,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'sync-covers-too-much',
-    mistake: 'A sync is taken to cover what was written after it began.',
+    mistake: 'A sync is assumed to cover data written after it began.',
     file: 'packages/core/src/log/segmented-log.ts',
     text: 'this.#durableSeq = Math.max(this.#durableSeq, upTo);',
     replacement: 'this.#durableSeq = Math.max(this.#writtenSeq, upTo);',
@@ -103,7 +103,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'sync-retried',
-    mistake: 'A sync that failed is done again, and its success is believed.',
+    mistake: 'A failed sync is retried, and its success is trusted.',
     file: 'packages/core/src/log/segmented-log.ts',
     text: "if (error !== undefined) this.#poison.failed('sync', error);",
     replacement: 'if (error !== undefined) file.syncData();',
@@ -114,7 +114,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'failure-forgotten',
-    mistake: 'The log goes on after a write that failed.',
+    mistake: 'The log keeps running after a failed write.',
     file: 'packages/core/src/log/writing/poison.ts',
     text: "this.#failure ??= new StoreFailedError('unknown', detail, { cause });\n    return this.#failure;",
     replacement: "return new StoreFailedError('unknown', detail, { cause });",
@@ -125,7 +125,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'torn-tail-not-kept',
-    mistake: 'The bytes of a torn tail are cut off and not kept.',
+    mistake: 'A torn tail is truncated without saving its bytes.',
     file: 'packages/core/src/log/recovery/quarantine.ts',
     text: 'writeFully(target, piece.subarray(0, count), done);',
     replacement: '',
@@ -135,8 +135,8 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'tail-mended-in-place',
-    mistake: 'A torn segment is mended in place, not replaced by a durable copy.',
+    name: 'tail-repaired-in-place',
+    mistake: 'A torn segment is repaired in place instead of being replaced by a durable copy.',
     file: 'packages/core/src/log/recovery/segment-rewrite.ts',
     text: 'makeWhole(target.fileSystem, target.directory, segment.file, fill).close();',
     replacement:
@@ -147,8 +147,8 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'tail-added-to',
-    mistake: 'A log that was cut off is added to as if it had been closed in order.',
+    name: 'unclean-tail-appended-to',
+    mistake: 'After a crash, the log is appended to as if it had been closed cleanly.',
     file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'tail === undefined || examination.clean ? tail?.header.salt : randomSalt(options.random);',
     replacement: 'tail?.header.salt; (examination as { clean: boolean }).clean = true;',
@@ -171,7 +171,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'leftovers-left',
-    mistake: 'A file that was being made when the process ended stays for ever.',
+    mistake: 'Temporary files left by a crash are never removed.',
     file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'for (const name of examination.temporary) removeLeftover(fileSystem, join(directory, name));',
     replacement: '',
@@ -182,7 +182,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'leftover-must-be-there',
-    mistake: 'A file that another thread is removing keeps the log from being opened.',
+    mistake: 'Opening fails if another thread removes a temporary file first.',
     file: 'packages/core/src/log/recovery/recovery.ts',
     text: "codeOf(error) !== 'ENOENT' && !isPinned",
     replacement: '!isPinned',
@@ -193,7 +193,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'removed-under-its-name',
-    mistake: 'A retired segment is removed in the background under its own name, which an open still reads.',
+    mistake: 'A retired segment keeps its name while it is deleted in the background, so an open can still read it.',
     file: 'packages/core/src/log/writing/sealed-segments.ts',
     text: 'fileSystem.rename(segment.file, gone);\n    fileSystem.removeInBackground(gone);',
     replacement: 'fileSystem.removeInBackground(segment.file);',
@@ -204,7 +204,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'epoch-not-raised',
-    mistake: 'An open goes on in the epoch of the one before.',
+    mistake: 'Opening the log does not start a new epoch.',
     file: 'packages/core/src/log/recovery/open-log.ts',
     text: '1 + largest(headers, ({ epoch: used }) => used)',
     replacement: 'Math.max(1, largest(headers, ({ epoch: used }) => used))',
@@ -215,7 +215,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'id-floor-not-written',
-    mistake: 'The next segment does not say which ids were given out.',
+    mistake: 'A new segment does not record which ids have been used.',
     file: 'packages/core/src/log/segmented-log.ts',
     text: 'this.#nextId = Math.max(this.#nextId, nextId);',
     replacement: 'void nextId;',
@@ -226,7 +226,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'id-floor-not-read',
-    mistake: 'An open overlooks the id floor in the headers of the segments.',
+    mistake: 'Opening ignores the id floor in the segment headers.',
     file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'largest(headers, (header) => header.idFloor),',
     replacement: '0,',
@@ -237,7 +237,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lock-ignored',
-    mistake: 'A directory is opened although somebody else holds its lock.',
+    mistake: 'A directory is opened although another process holds its lock.',
     file: 'packages/core/src/log/locking/directory-lock.ts',
     text: "if ('holderPid' in lock) throw new StoreLockedError(directory, lock.holderPid);",
     replacement: "if ('holderPid' in lock) return { unlock: () => void StoreLockedError };",
@@ -248,7 +248,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lock-not-taken',
-    mistake: 'The lock file is made and noted in, but never locked.',
+    mistake: 'The lock file is written but never locked.',
     file: 'packages/core/src/log/node-file-system.ts',
     text: "if (!tryLockFile(descriptor, 'exclusive')) {",
     replacement: 'if (tryLockFile === undefined) {',
@@ -259,7 +259,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lock-kept',
-    mistake: 'An open that fails keeps the lock.',
+    mistake: 'A failed open keeps the lock.',
     file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'lock.unlock();',
     replacement: '',
@@ -267,7 +267,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'removal-unnoticed',
-    mistake: 'A store goes on when its last segment was removed or replaced under it.',
+    mistake: 'The store keeps running after its active segment is deleted or replaced.',
     file: 'packages/core/src/log/writing/file-identity-check.ts',
     text: 'if (!active.file.isAt(path)) throw goneError(path);',
     replacement: 'void path;',
@@ -275,7 +275,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'other-store-taken',
-    mistake: 'A store that is opened again takes whatever is in its directory now, also nothing.',
+    mistake: 'A reopened store accepts a different or empty directory.',
     file: 'packages/core/src/log/recovery/open-log.ts',
     text: 'requireFormer(headers[0]?.storeId, options);',
     replacement: 'void requireFormer;',

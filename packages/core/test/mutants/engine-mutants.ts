@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** When something is answered, who may have a job, and how often it is tried. */
+/** Bugs in commits, claims, leases, retries and scheduling. */
 export const ENGINE_MUTANTS: readonly Mutant[] = [
   {
-    name: 'answered-before-durable',
-    mistake: 'An enqueue is answered when it is written, not when it is durable.',
+    name: 'resolved-before-durable',
+    mistake: 'An enqueue resolves when it is written, before it is durable.',
     file: 'packages/core/src/engine/commit/commits.ts',
     text: 'answerDurable(call: DurableCall): void {\n    this.#framed.push(call);',
     replacement: 'answerDurable(call: DurableCall): void {\n    call.durable();\n    this.#afterWrite.push(call);',
@@ -15,7 +15,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'run-takes-old-id',
-    mistake: 'An id that does not grow is taken if it stands in a run of enqueues.',
+    mistake: 'Batched replay accepts an id that does not increase.',
     file: 'packages/core/src/state/jobs/enqueue-replay.ts',
     text: ' || ownId <= lastId',
     replacement: '',
@@ -36,16 +36,16 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'act-answered-early',
-    mistake: 'An act of an operator is answered before it is durable.',
+    name: 'action-resolved-early',
+    mistake: 'An operator action resolves before it is durable.',
     file: 'packages/core/src/engine/commit/commits.ts',
     text: 'if (log.pendingRecords > 0) {\n      this.answerDurable(call);',
     replacement: 'if (log.pendingRecords > 0) {\n      this.answerWritten(call);',
     caughtBy: { file: 'packages/core/src/engine/actions/actions.test.ts', title: 'completes only when it is durable' },
   },
   {
-    name: 'batch-in-pieces',
-    mistake: 'The jobs of one enqueue are written in several frames, so that a crash can keep some of them.',
+    name: 'batch-split-across-frames',
+    mistake: 'One enqueue is split across frames, so a crash can keep part of it.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'fields.id = id;',
     replacement: 'this.#parts.commits.write(); fields.id = id;',
@@ -56,7 +56,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'bound-ignored',
-    mistake: 'Enqueues are taken in without end while the disk is slow.',
+    mistake: 'Enqueues are buffered without limit while the disk is slow.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'this.#waiting.length > 0 || this.#parts.commits.crowded ||',
     replacement: 'this.#waiting.length > 0 ||',
@@ -67,7 +67,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'attempt-not-logged',
-    mistake: 'An attempt is counted in memory only.',
+    mistake: 'An attempt is counted only in memory.',
     file: 'packages/core/src/engine/leases/claims.ts',
     text: 'const record = commits.reserve(RECORD.attempt, bodyBytes);',
     replacement:
@@ -79,7 +79,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'end-of-process-uncounted',
-    mistake: 'An attempt whose process ended does not count.',
+    mistake: 'An attempt interrupted by a crash is not counted.',
     file: 'packages/core/src/engine/recovery/recovery-report.ts',
     text: "settling.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');",
     replacement:
@@ -91,7 +91,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'end-of-process-not-durable',
-    mistake: 'That an attempt ended with its process is not durable when the store is open again.',
+    mistake: 'Interrupted attempts are not made durable during open.',
     file: 'packages/core/src/engine/recovery/recovery-report.ts',
     text: 'commits.commitNow();',
     replacement: 'commits.write();',
@@ -101,8 +101,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'hands-back-nothing',
-    mistake: 'A claim that is cancelled after it was served keeps its jobs.',
+    name: 'cancelled-claim-keeps-jobs',
+    mistake: 'A claim that is cancelled after being served keeps its jobs.',
     file: 'packages/core/src/engine/leases/claims.ts',
     text: 'for (const { id, token } of call.jobs) this.#parts.settling.giveBack(id, token);',
     replacement: '',
@@ -113,7 +113,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'waiting-overtaken',
-    mistake: 'A new claim takes the job that one is waiting for.',
+    mistake: 'A new claim overtakes a waiting claim.',
     file: 'packages/core/src/engine/leases/claims.ts',
     text: 'this.serveWaiting();\n    const call',
     replacement: 'const call',
@@ -124,7 +124,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'waiting-not-woken',
-    mistake: 'A waiting claim does not hear of a job that has become ready.',
+    mistake: 'A waiting claim is not woken when a job becomes ready.',
     file: 'packages/core/src/state/scheduling/waiting-jobs.ts',
     text: 'lane.addReady(slot);\n    this.wake(lane.queue);',
     replacement: 'lane.addReady(slot);',
@@ -132,7 +132,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'late-job-in-line',
-    mistake: 'A ready job that ranks before others stands behind them, because it came later.',
+    mistake: 'A job that becomes ready late is queued behind jobs that it should precede.',
     file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'line.size > 0 && !ranksBefore(this.#columns, line.last, slot)',
     replacement: 'line.size < 0',
@@ -142,8 +142,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'places-given-twice',
-    mistake: 'A line in which the first job has stood very long gives out the place of that job again.',
+    name: 'fifo-position-reused',
+    mistake: 'A FIFO position is reused while its job is still waiting.',
     file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'line.isFull || ',
     replacement: '',
@@ -154,7 +154,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'out-of-order-job-last',
-    mistake: 'Ready jobs that came out of order are handed out only behind all that came in order.',
+    mistake: 'Jobs that became ready out of order are claimed only after all others.',
     file: 'packages/core/src/state/scheduling/ready-jobs.ts',
     text: 'heap.size === 0 || ranksBefore(this.#columns, line.first, heap.top)',
     replacement: 'heap.size >= 0',
@@ -165,7 +165,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'hole-at-head',
-    mistake: 'Where several jobs behind the first one are gone, the place of one of them becomes the first.',
+    mistake: 'After several removals, the head of the FIFO points to an empty position.',
     file: 'packages/core/src/state/collections/slot-fifo.ts',
     text: 'while (this.#at(this.#head) === HOLE) this.#head = this.#next(this.#head);',
     replacement: 'this.#head = this.#next(this.#head);',
@@ -176,7 +176,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'holes-kept',
-    mistake: 'Where all jobs of a block are gone its memory is kept.',
+    mistake: 'An empty FIFO block is never freed.',
     file: 'packages/core/src/state/collections/slot-fifo.ts',
     text: 'if (block.live === 0) this.#blocks[index] = undefined;',
     replacement: '',
@@ -187,7 +187,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'wait-without-end',
-    mistake: 'No timer is set for the end of a wait.',
+    mistake: "No timer is set for a waiting claim's timeout.",
     file: 'packages/core/src/engine/log-engine.ts',
     text: 'claims.nextMs()',
     replacement: 'claims.nextMs() + Number.POSITIVE_INFINITY',
@@ -206,7 +206,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'due-left-in-bucket',
-    mistake: 'Jobs that are due lie in a bucket that nobody has taken apart yet.',
+    mistake: 'Due jobs stay in a timing wheel bucket that has not been expanded.',
     file: 'packages/core/src/state/scheduling/schedule-wheel.ts',
     text: 'while (this.#nextTick <= tick) this.#reach(this.#nextTick);',
     replacement: 'while (this.#nextTick < tick) this.#reach(this.#nextTick);',
@@ -217,7 +217,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'bucket-out-of-reach',
-    mistake: 'A bucket is forgotten when one of its jobs is taken out.',
+    mistake: 'Removing one job from a bucket marks the whole bucket as empty.',
     file: 'packages/core/src/state/scheduling/schedule-wheel.ts',
     text: 'if (this.#far.isEmpty(bucket)) this.#taken[levelOf(bucket)]!.clear(bucket % RING);',
     replacement: 'this.#taken[levelOf(bucket)]!.clear(bucket % RING);',
@@ -228,7 +228,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'sooner-timer-ignored',
-    mistake: 'A timer that is set is not set again for something that comes sooner.',
+    mistake: 'The timer is not moved forward for an earlier deadline.',
     file: 'packages/core/src/engine/engine-timer.ts',
     text: 'this.#timer !== undefined && this.#atMs <= atMs && atMs',
     replacement: 'this.#timer !== undefined && atMs',
@@ -239,7 +239,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'wall-wait-uncapped',
-    mistake: 'The engine sleeps through a wall clock that was set forward.',
+    mistake: 'The engine does not notice that the wall clock jumped forward.',
     file: 'packages/core/src/engine/wall-clock-deadlines.ts',
     text: 'waitUntil(awaitedMs, WALL_WAIT_MS_MAX, clock),',
     replacement: 'waitUntil(awaitedMs, WALL_WAIT_MS_MAX * 1e6, clock),',
@@ -250,7 +250,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lease-by-wall-clock',
-    mistake: 'The end of a lease is a time of the wall clock.',
+    mistake: 'Lease deadlines use the wall clock.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'const nowMs = clock.monotonicMs();',
     replacement: 'const nowMs = clock.now();',
@@ -261,7 +261,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lease-ends-unwatched',
-    mistake: 'Leases end only when somebody claims.',
+    mistake: 'Leases expire only when a claim arrives.',
     file: 'packages/core/src/engine/log-engine.ts',
     text: 'expiries.nextMs(),',
     replacement: 'expiries.nextMs() + Number.POSITIVE_INFINITY,',
@@ -271,8 +271,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'nobody-asked',
-    mistake: 'Leases are ended without asking whether the application can extend them at all.',
+    name: 'expiry-without-ping',
+    mistake: "Leases expire without first checking that the application's thread is responsive.",
     file: 'packages/core/src/engine/leases/lease-expiry.ts',
     text: 'this.#parts.onLeasesDue();',
     replacement: 'this.expire();',
@@ -282,8 +282,9 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'answer-for-later',
-    mistake: 'A sign of life also ends leases that ran out after it was asked for, whose extensions may lie behind it.',
+    name: 'ping-expires-later-leases',
+    mistake:
+      'A ping reply also expires leases that lapsed after the ping, although their extensions may still be in flight.',
     file: 'packages/core/src/engine/leases/lease-expiry.ts',
     text: 'left > 0 && leases.nextDeadlineMs <= askedMs; left--',
     replacement: 'left > 0 && leases.nextDeadlineMs <= nowMs; left--',
@@ -294,7 +295,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'extension-not-sorted',
-    mistake: 'A lease that was extended still ends at its old place among the others.',
+    mistake: 'An extended lease keeps its old position in the expiry order.',
     file: 'packages/core/src/state/jobs/lease-table.ts',
     text: 'this.#order.remove(lease);\n    this.deadlineMs[lease] = deadlineMs;\n    this.#order.add(lease);',
     replacement: 'this.deadlineMs[lease] = deadlineMs;',
@@ -305,7 +306,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'stale-ack-taken',
-    mistake: 'The ack of a completed job is answered well under any token.',
+    mistake: 'Any token can repeat the ack of a completed job.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'table.columns.state[slot] === STATE.completed && table.tokenOf(slot) === token',
     replacement: 'table.columns.state[slot] === STATE.completed',
@@ -316,7 +317,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'stale-token-taken',
-    mistake: 'Whoever had a job before can settle the lease of another.',
+    mistake: 'A stale token can settle a newer lease.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: "STATE.leased && table.tokenOf(slot) === token ? 'ok'",
     replacement: "STATE.leased ? 'ok'",
@@ -327,7 +328,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'token-unchecked-in-table',
-    mistake: 'The table of jobs ends a lease under any token.',
+    mistake: 'The job table ends a lease without checking its token.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.leases.token[columns.position[slot]!] === token) return;',
     replacement: 'this.leases.token[columns.position[slot]!] !== 0 * token) return;',
@@ -338,7 +339,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'tokens-start-again',
-    mistake: 'Tokens start again with each open, so that one of a former run fits.',
+    mistake: 'Tokens restart with each open, so a token from a previous run is accepted.',
     file: 'packages/core/src/engine/leases/tokens.ts',
     text: 'makeToken(this.#epoch, ++this.#counter)',
     replacement: 'makeToken(1, ++this.#counter)',
@@ -349,7 +350,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'ids-start-again',
-    mistake: 'Ids are given out again once all their jobs are gone.',
+    mistake: 'Ids are reused once all their jobs are deleted.',
     file: 'packages/core/src/engine/recovery/finish-replay.ts',
     text: 'table.nextId = Math.max(table.nextId, idFloor);',
     replacement: 'void idFloor;',
@@ -359,8 +360,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'ack-answered-early',
-    mistake: 'An ack is answered before its record is written.',
+    name: 'ack-resolved-early',
+    mistake: 'An ack resolves before its record is written.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'this.#ackSome(items, answers);\n    this.#parts.commits.answerWritten(new SettleCall(answers, done));',
     replacement: 'this.#ackSome(items, answers);\n    done(undefined, answers);',
@@ -371,7 +372,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'ack-never-synced',
-    mistake: 'An ack becomes durable only when somebody enqueues.',
+    mistake: 'An ack is synced only when an enqueue follows.',
     file: 'packages/core/src/engine/commit/commits.ts',
     text: 'this.#unsyncedSinceMs + LIMITS.lazySyncMs',
     replacement: 'this.#unsyncedSinceMs + LIMITS.lazySyncMs * 1e6',
@@ -382,7 +383,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'ack-counted-twice',
-    mistake: 'A job that is acked twice in one call is completed twice.',
+    mistake: 'A job acked twice in one call is completed twice.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: "if (answer === 'ok' && table.leases.mark(table.columns.position[table.ids.find(id)]!)) {",
     replacement: "if (answer === 'ok') {",
@@ -393,7 +394,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'dead-one-late',
-    mistake: 'A job gets one attempt more than it may have.',
+    mistake: 'A job gets one attempt too many.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'attempt >= maxAttempts',
     replacement: 'attempt > maxAttempts',
@@ -404,7 +405,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'dead-one-early',
-    mistake: 'A job is dead before its last attempt.',
+    mistake: 'A job gets one attempt too few.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'attempt >= maxAttempts',
     replacement: 'attempt + 1 >= maxAttempts',
@@ -415,7 +416,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'retry-at-once',
-    mistake: 'A job that failed is tried again without a wait.',
+    mistake: 'A failed job is retried without a delay.',
     file: 'packages/core/src/engine/leases/settling.ts',
     text: 'const runAtMs = atMs + delayMs;',
     replacement: 'const runAtMs = atMs + 0 * delayMs;',
@@ -426,7 +427,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'backoff-doubles-early',
-    mistake: 'The first wait of a growing backoff is doubled already.',
+    mistake: 'The first exponential backoff delay is already doubled.',
     file: 'packages/contract/src/rules/backoff.ts',
     text: '2 ** Math.min(attempt - 1, EXPONENT_MAX)',
     replacement: '2 ** Math.min(attempt, EXPONENT_MAX)',
@@ -434,7 +435,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'backoff-uncapped',
-    mistake: 'A growing backoff passes its maximum.',
+    mistake: 'Exponential backoff exceeds its maximum.',
     file: 'packages/contract/src/rules/backoff.ts',
     text: 'Math.min(backoff.maxMs, backoff.baseMs * growth)',
     replacement: 'Math.max(backoff.baseMs, backoff.baseMs * growth)',
@@ -445,7 +446,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'jitter-out-of-range',
-    mistake: 'Jitter makes a wait longer than the backoff says.',
+    mistake: 'Jitter makes a delay longer than the backoff.',
     file: 'packages/contract/src/rules/backoff.ts',
     text: 'random.fraction() * delayMs',
     replacement: '(0.5 + random.fraction()) * delayMs',
@@ -456,7 +457,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'release-counted',
-    mistake: 'A job that was handed back has lost an attempt.',
+    mistake: 'Releasing a job uses up an attempt.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (event === EVENT.release) columns.setAttempts(slot, columns.attemptsOf(slot) - 1);',
     replacement: '',
@@ -467,7 +468,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'notes-outlive-lease',
-    mistake: 'What one job has told is taken for what the next one under the same lease tells.',
+    mistake: "A job's progress notes leak to the next job that uses the same lease slot.",
     file: 'packages/core/src/state/jobs/lease-table.ts',
     text: 'if (this.#notes.size > 0) this.#notes.delete(lease);',
     replacement: '',
@@ -478,7 +479,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'redrive-keeps-attempts',
-    mistake: 'A job that was redriven has no attempts left.',
+    mistake: 'A redrive does not reset the attempts.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'columns.setAttempts(slot, 0);',
     replacement: '',
@@ -489,7 +490,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'cancelled-but-leased',
-    mistake: 'The lease of a cancelled job lives on.',
+    mistake: 'Cancelling a job does not end its lease.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (this.columns.state[slot] === STATE.leased) this.leases.close(this.columns.position[slot]!);',
     replacement: '',
@@ -500,7 +501,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'paused-but-claimed',
-    mistake: 'A claim finds the jobs of a paused queue.',
+    mistake: 'Jobs in a paused queue can be claimed.',
     file: 'packages/core/src/engine/leases/claims.ts',
     text: 'if (queue === undefined || queue.pause !== undefined) continue;\n      const wanted',
     replacement: 'if (queue === undefined) continue;\n      const wanted',
@@ -511,7 +512,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'expired-but-claimed',
-    mistake: 'A job that is too old to start is cancelled only when a timer comes round.',
+    mistake: 'An expired job can be claimed until the expiry timer fires.',
     file: 'packages/core/src/engine/leases/claims.ts',
     text: 'expired.cancelDue();',
     replacement: 'void expired;',
@@ -522,7 +523,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'priority-ignored',
-    mistake: 'Jobs are claimed in order of time, whatever their priority.',
+    mistake: 'Claims ignore priority.',
     file: 'packages/core/src/state/scheduling/job-heaps.ts',
     text: 'if (priority !== otherPriority) return priority < otherPriority;',
     replacement: 'void otherPriority;',
@@ -532,8 +533,8 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'unknown-told-as-rejected',
-    mistake: 'What a failed store may have kept is told as not kept.',
+    name: 'unknown-reported-rejected',
+    mistake: 'A write with an unknown outcome is reported as rejected.',
     file: 'packages/core/src/engine/engine-failure.ts',
     text: "const unknown = new StoreFailedError('unknown',",
     replacement: "const unknown = new StoreFailedError('rejected',",
@@ -544,7 +545,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'sync-holds-up-acks',
-    mistake: 'The engine does a sync itself while a job is leased, so that its ack waits for the disk.',
+    mistake: 'The engine syncs on its own thread while a job is leased, which delays the ack.',
     file: 'packages/core/src/engine/commit/commits.ts',
     text: 'return this.#diskPace.isFast && !this.#options.anyLeased();',
     replacement: 'return this.#diskPace.isFast;',
@@ -555,7 +556,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'scheduled-not-ordered',
-    mistake: 'Jobs that were scheduled when a log was read never become due.',
+    mistake: 'Scheduled jobs never become due after a restart.',
     file: 'packages/core/src/state/scheduling/waiting-jobs.ts',
     text: 'if (state === STATE.ready || state === STATE.scheduled) this.#place(',
     replacement: 'if (state === STATE.ready) this.#place(',

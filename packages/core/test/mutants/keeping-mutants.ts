@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** What compaction, replay and reading make of what was kept. */
-export const KEEPING_MUTANTS: readonly Mutant[] = [
+/** Bugs in compaction, retention, deduplication and payload reads. */
+export const COMPACTION_MUTANTS: readonly Mutant[] = [
   {
     name: 'move-drops-lease',
-    mistake: 'A leased job that is written again has no lease any more.',
+    mistake: "Compaction drops a job's lease.",
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: '? this.#lease(columns.position[slot]!) : NO_LEASE',
     replacement: '? { ...this.#lease(columns.position[slot]!), ...NO_LEASE } : NO_LEASE',
@@ -15,7 +15,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-drops-attempts',
-    mistake: 'A job that is written again has all of its attempts before it.',
+    mistake: "Compaction resets a job's attempts.",
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'attempts: columns.attemptsOf(slot),',
     replacement: 'attempts: 0,',
@@ -26,7 +26,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-drops-history',
-    mistake: 'A job that is written again has no history.',
+    mistake: "Compaction drops a job's history.",
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'history: history.entries',
     replacement: 'history: history.entries.slice(0, 0)',
@@ -37,7 +37,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-drops-expiry',
-    mistake: 'A job that is written again may wait for ever.',
+    mistake: "Compaction drops a job's expiry.",
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'mayExpire: table.expiries.has(slot),',
     replacement: 'mayExpire: false,',
@@ -48,7 +48,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-drops-priority',
-    mistake: 'A job that is written again has lost its priority.',
+    mistake: "Compaction drops a job's priority.",
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'priority: columns.priority[slot]!,',
     replacement: 'priority: 0,',
@@ -59,7 +59,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-drops-queue',
-    mistake: 'A job that went to another queue is written again as one of the queue that it left.',
+    mistake: 'Compaction returns a transferred job to its original queue.',
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'return bodyWithShape(buffer.subarray(offset, offset + bodyBytes), this.#table.shapeOf(slot).template);',
     replacement: 'return buffer.slice(offset, offset + bodyBytes);',
@@ -70,7 +70,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'move-resurrects',
-    mistake: 'A completed job that was forgotten comes back with the record that it was written again in.',
+    mistake: 'Replaying a MOVE record restores a completed job that retention had deleted.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'if (ring?.isPast(endedOrder)) {',
     replacement: 'if (ring === null) {',
@@ -81,7 +81,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'end-order-lost',
-    mistake: 'Which completed job is the oldest is lost when it is written again.',
+    mistake: 'Compaction loses the order in which jobs completed.',
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'endedOrder: table.endedOrderOf(slot),',
     replacement: 'endedOrder: 0,',
@@ -92,7 +92,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'retired-before-durable',
-    mistake: 'A segment is retired before the jobs in it are durable elsewhere.',
+    mistake: 'A segment is retired before the copies of its jobs are durable.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'if (first !== undefined && log.durableSeq >= first.seq)',
     replacement: 'if (first !== undefined)',
@@ -103,7 +103,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'pause-retired',
-    mistake: 'A pause is forgotten with the segment that its record is in.',
+    mistake: 'A pause is lost when its segment is retired.',
     file: 'packages/core/src/engine/compaction/metadata-records.ts',
     text: 'if (Math.floor(fact.location / WORD) !== segmentNumber) continue;',
     replacement: 'if (Math.floor(fact.location / WORD) !== 0) continue;',
@@ -113,8 +113,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'forgotten-remembered',
-    mistake: 'A segment goes without a word about the ended jobs that are forgotten.',
+    name: 'deletions-not-carried',
+    mistake: 'A segment is retired without recording which ended jobs were deleted.',
     file: 'packages/core/src/engine/compaction/metadata-records.ts',
     text: 'if (completedBelow === 0 && cancelledBelow === 0) return;',
     replacement: 'if (completedBelow >= 0 && cancelledBelow >= 0) return;',
@@ -125,7 +125,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'compaction-fills-the-disk',
-    mistake: 'Compaction begins without a look at the room that it needs.',
+    mistake: 'Compaction starts without checking free space.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'if (room >= wanted) return true;',
     replacement: 'if (wanted >= 0) return true;',
@@ -136,7 +136,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'compaction-takes-reserve',
-    mistake: 'Compaction goes on where others have filled the disk since it began.',
+    mistake: 'Compaction continues after other writers have filled the disk.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'if (log.space.isFull && !this.#hasRoom(segmentNumber)) return;',
     replacement: '',
@@ -146,8 +146,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'facts-without-rest',
-    mistake: 'What is remembered beside the jobs is written again for ever, where it is more than a segment holds.',
+    name: 'metadata-compacted-forever',
+    mistake: 'Compaction never stops when the metadata records exceed one segment.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'isFree && this.#isMostlyOver(oldest)',
     replacement: 'isFree',
@@ -158,7 +158,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'steps-without-end',
-    mistake: 'A step of compaction does all that there is to do.',
+    mistake: 'A compaction step has no byte limit.',
     file: 'packages/core/src/engine/compaction/compaction-pace.ts',
     text: 'this.#bytes = bytes;',
     replacement: 'this.#bytes = bytes * 1000;',
@@ -169,7 +169,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'steps-without-time',
-    mistake: 'A step of compaction goes on for as long as the disk takes to read.',
+    mistake: 'A compaction step has no time limit.',
     file: 'packages/core/src/engine/compaction/compaction-pace.ts',
     text: ' || this.#clock.monotonicMs() >= this.#endMs',
     replacement: '',
@@ -180,7 +180,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'compaction-outrun',
-    mistake: 'Compaction is no faster where others write fast.',
+    mistake: 'Compaction does not speed up under a heavy write load.',
     file: 'packages/core/src/engine/compaction/compaction-pace.ts',
     text: 'Math.max(STEP_BYTES_MIN, wanted)',
     replacement: 'Math.min(STEP_BYTES_MIN, wanted)',
@@ -191,7 +191,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'compaction-late',
-    mistake: 'Compaction begins as late where all that is live comes first and others write fast.',
+    mistake: 'Compaction does not start early when the oldest segments are live and the write load is heavy.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'this.#outlook.mustStart) return true;',
     replacement: 'this.#outlook.mustStart) return false;',
@@ -201,8 +201,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'unread-for-ever',
-    mistake: 'What the disk could not read once is not read again.',
+    name: 'read-error-not-retried',
+    mistake: 'Compaction never retries after a read error.',
     file: 'packages/core/src/engine/compaction/compaction.ts',
     text: 'error instanceof LogCorruptError ? Number.POSITIVE_INFINITY : againMs',
     replacement: 'Math.max(againMs, Number.POSITIVE_INFINITY)',
@@ -213,7 +213,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'order-lost-at-restart',
-    mistake: 'After a restart under a wall clock that was set back, new jobs come before old ones.',
+    mistake: 'After a restart with the clock set back, new jobs are claimed before old ones.',
     file: 'packages/core/src/engine/recovery/replay.ts',
     text: 'this.#table.ranks.raise(rankFloor);',
     replacement: 'void rankFloor;',
@@ -224,7 +224,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'damage-hidden',
-    mistake: 'A record that contradicts what is known of its job is passed over.',
+    mistake: "Replay ignores a record that contradicts its job's state.",
     file: 'packages/core/src/engine/recovery/replay.ts',
     text: 'if (agrees) return;',
     replacement: 'if (agrees || move.state < STATES) return;',
@@ -235,7 +235,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'aged-but-kept',
-    mistake: 'An idle store forgets nothing, however old it is.',
+    mistake: 'An idle store never applies age-based retention.',
     file: 'packages/core/src/engine/wall-clock-deadlines.ts',
     text: 'waitUntil(ended.dues.nextMs, FORGET_WAIT_MS_MAX, clock),',
     replacement: 'waitUntil(ended.dues.nextMs + Number.POSITIVE_INFINITY, FORGET_WAIT_MS_MAX, clock),',
@@ -245,9 +245,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'future-holds-up',
-    mistake:
-      'Ends that lie in the future since the clock was set back are looked at for ever, where they are more than one turn forgets.',
+    name: 'future-ends-block-retention',
+    mistake: 'Retention loops forever when the clock is set back and more than one batch of jobs ended in the future.',
     file: 'packages/core/src/state/retention/retention-ring.ts',
     text: 'below: below > 0 ? below : belowLimit, nextMs: 0',
     replacement: 'below, nextMs: 0',
@@ -257,8 +256,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'dead-rise-again',
-    mistake: 'That dead jobs are forgotten is not written, so that they are back after the next open.',
+    name: 'deleted-dead-jobs-return',
+    mistake: 'The deletion of dead jobs is not logged, so they reappear after a restart.',
     file: 'packages/core/src/engine/retention/retained-jobs.ts',
     text: 'encodeForgottenDead(record, { deadBelow: below }, bytes);',
     replacement: 'encodeForgottenDead(record, { deadBelow: 0 * below }, bytes);',
@@ -269,7 +268,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'request-done-again',
-    mistake: 'An enqueue that is repeated under its request id makes its jobs again.',
+    mistake: 'Repeating a request id stores the jobs again.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'if (request !== undefined && this.#isRepeated(request, nowMs, done)) return true;',
     replacement: '',
@@ -279,8 +278,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'repeat-answered-early',
-    mistake: 'A repeated enqueue is answered although the first one is not durable.',
+    name: 'repeat-resolved-early',
+    mistake: 'A repeated enqueue resolves before the original is durable.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'commits.answerAllDurable(new AnsweredCall(known.answer, done));',
     replacement: 'commits.answerWritten(new AnsweredCall(known.answer, done));',
@@ -291,7 +290,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'other-jobs-swallowed',
-    mistake: 'An enqueue of other jobs under a request id that was used is answered as the first one.',
+    mistake: 'Reusing a request id for different jobs returns the original result.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'if (known.fingerprint === fingerprint) {',
     replacement: "if (known.fingerprint !== '' || fingerprint === '') {",
@@ -302,7 +301,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'request-retired',
-    mistake: 'A request id is forgotten with the segment that its record is in.',
+    mistake: 'A request id is lost when its segment is retired.',
     file: 'packages/core/src/engine/compaction/metadata-records.ts',
     text: 'if (requests.length > 0) {',
     replacement: 'if (requests.length < 0) {',
@@ -312,8 +311,8 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'duplicate-answered-early',
-    mistake: 'A duplicate is answered although the job that it names is not durable.',
+    name: 'duplicate-resolved-early',
+    mistake: 'A duplicate resolves before the original job is durable.',
     file: 'packages/core/src/engine/enqueue/enqueues.ts',
     text: 'commits.answerAllDurable(new EnqueueCall(this, clock.monotonicMs(), answer, created, replaced, bytes, done));',
     replacement:
@@ -325,7 +324,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'overdue-takes-key',
-    mistake: 'A job that should have expired takes its key, and is cancelled after it was named to a duplicate.',
+    mistake: 'An expired job still holds its dedupe key, so a duplicate refers to a job that is about to be cancelled.',
     file: 'packages/core/src/state/dedupe/key-table.ts',
     text: 'if (isOver(slot)) continue;',
     replacement: '',
@@ -336,7 +335,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'younger-ends-window',
-    mistake: 'A job that is read from a MOVE ends the window of an older one with its key.',
+    mistake: 'Replaying a MOVE record ends the dedupe window of an older job with the same key.',
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.keys.hold(slot, enqueued, shape.queue);',
     replacement: 'this.keys.take(slot, enqueued, shape.queue);',
@@ -347,7 +346,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'gap-hides-keys',
-    mistake: 'A key that is removed leaves a gap, behind which others are not found any more.',
+    mistake: 'Removing a key leaves a gap in the hash table that hides later keys.',
     file: 'packages/core/src/state/collections/hash-index.ts',
     text: 'closeGap(shard, at);',
     replacement: 'shard[at + 1] = NO_NUMBER;',
@@ -358,7 +357,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'hash-taken-for-key',
-    mistake: 'Two keys with one hash count as one key.',
+    mistake: 'Two keys with the same hash are treated as equal.',
     file: 'packages/core/src/state/collections/hash-index.ts',
     text: ' && sought.isMatch(number)',
     replacement: '',
@@ -369,7 +368,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'last-requests-lost',
-    mistake: 'A replay reads fewer of the last requests than are remembered.',
+    mistake: 'Replay restores fewer request ids than the store retains.',
     file: 'packages/core/src/state/dedupe/last-records.ts',
     text: 'this.#older.visit(this.#younger.count, visit);',
     replacement: '',
@@ -380,7 +379,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'forgotten-frees-key',
-    mistake: 'A completed job that is forgotten frees its key, though a younger one has taken it since.',
+    mistake: 'Deleting a completed job frees its dedupe key, although a newer job holds it.',
     file: 'packages/core/src/state/dedupe/key-table.ts',
     text: 'unlink(slot + 1, this.#youngest, key, this.#older);\n    this.#keys.set(slot, NO_KEY);',
     replacement: 'this.#youngest.set(key, 0); this.#keys.set(slot, NO_KEY);',
@@ -391,7 +390,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'older-ends-window',
-    mistake: 'A completed job that is written again takes its key anew, though a younger one has had it since.',
+    mistake: 'Compacting a completed job takes its dedupe key back from a newer job.',
     file: 'packages/core/src/engine/compaction/job-mover.ts',
     text: 'takesKey: table.keys.takes(slot),',
     replacement: 'takesKey: table.keys.holds(slot),',
@@ -402,7 +401,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'replaced-expiry-misplaced',
-    mistake: 'A job that is replaced before it is durable takes the expiry of another one away.',
+    mistake: "Replacing a job before it is durable removes another job's expiry.",
     file: 'packages/core/src/state/jobs/job-table.ts',
     text: 'this.expiries.takeBack(slot);',
     replacement: 'this.expiries.drop(slot);',
@@ -413,7 +412,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'window-retired',
-    mistake: 'The window of a forgotten job ends with the segment that its record is in.',
+    mistake: "A deleted job's dedupe window is lost when its segment is retired.",
     file: 'packages/core/src/engine/compaction/metadata-records.ts',
     text: 'if (windows.length > 0) {',
     replacement: 'if (windows.length < 0) {',
@@ -424,7 +423,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'cursor-repeats',
-    mistake: 'The last job of a page is the first one of the next.',
+    mistake: 'The last job of a page is repeated on the next page.',
     file: 'packages/core/src/state/jobs/job-scan.ts',
     text: 'nextBelowId = columns.id[slots[limit - 1]!]!;',
     replacement: 'nextBelowId = columns.id[slots[limit - 1]!]! + 1;',
@@ -435,7 +434,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'payload-of-another',
-    mistake: 'The payload of another job is handed out where an index is wrong.',
+    mistake: "A wrong index entry returns another job's payload.",
     file: 'packages/core/src/engine/payloads/payloads.ts',
     text: "if (readU64(body.view, body.offset) !== id) throw new RecordError('belongs to another job');",
     replacement: 'void RecordError; void readU64; void id;',
@@ -446,7 +445,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'payload-shared',
-    mistake: 'A payload changes in memory when the one who got it changes his.',
+    mistake: 'Callers can modify the cached payload.',
     file: 'packages/core/src/engine/payloads/payload-ring.ts',
     text: 'new Uint8Array(this.#bytes.subarray(start, end))',
     replacement: 'this.#bytes.subarray(start, end)',
@@ -457,7 +456,7 @@ export const KEEPING_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'payload-written-over',
-    mistake: 'The payload of a younger job is handed out where it was written over an older one.',
+    mistake: 'The payload cache returns data that a newer job has overwritten.',
     file: 'packages/core/src/engine/payloads/payload-ring.ts',
     text: 'if (this.#end - place > this.#bytes.length) return undefined;',
     replacement: '',

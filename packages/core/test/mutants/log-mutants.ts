@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** What is on the disk, and when it is taken for whole. */
+/** Bugs in the log's format, checksums and corruption checks. */
 export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: 'sum-of-zlib',
-    mistake: 'The checksum is the one of zlib, not CRC-32C.',
+    mistake: "The checksum is zlib's CRC-32 instead of CRC-32C.",
     file: 'packages/core/src/log/format/crc32c.ts',
     text: '0x82f63b78',
     replacement: '0xedb88320',
@@ -14,8 +14,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'no-room-for-padding',
-    mistake: 'The buffer of frames grows to a length at which the records of a later frame fit, but not its padding.',
+    name: 'no-space-for-padding',
+    mistake: "The frame buffer has space for a frame's records but not for its padding.",
     file: 'packages/core/src/log/writing/frame-buffer.ts',
     text: 'frameBytes(needed - FRAME_HEADER_BYTES)',
     replacement: 'needed + 8',
@@ -26,7 +26,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'prefetch-not-summed',
-    mistake: 'Frames that were read ahead are summed by neither thread.',
+    mistake: 'Neither thread verifies the checksum of prefetched frames.',
     file: 'packages/core/src/log/prefetch/chunk-producer.ts',
     text: 'if (crc32c(buffer, start, start + header.recordsBytes, 0, view) !== header.recordsCrc) break;',
     replacement: '',
@@ -37,7 +37,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'frame-sum-skipped',
-    mistake: 'The checksum over the records of a frame is not compared.',
+    mistake: "The checksum of a frame's records is not verified.",
     file: 'packages/core/src/log/reading/frame-reader.ts',
     text: "if (!matches) return 'records do not match their checksum';",
     replacement: '',
@@ -49,7 +49,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'header-sum-skipped',
-    mistake: 'The checksum of a frame header is not compared.',
+    mistake: 'The checksum of a frame header is not verified.',
     file: 'packages/core/src/log/format/frame-codec.ts',
     text: 'if (frameHeaderCrc(view, at) !== crc32c(bytes, at, at + HEADER_CRC_AT, 0, view)) return undefined;',
     replacement: '',
@@ -61,7 +61,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'segment-sum-skipped',
-    mistake: 'The checksum of a segment header is not compared.',
+    mistake: 'The checksum of a segment header is not verified.',
     file: 'packages/core/src/log/format/segment-header.ts',
     text: 'if (view.getUint32(HEADER_CRC_AT, true) !== crc32c(bytes, 0, HEADER_CRC_AT)) {',
     replacement: 'if (bytes.length === 0) {',
@@ -72,7 +72,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'record-sum-skipped',
-    mistake: 'A single record is handed out without a look at its checksum.',
+    mistake: 'A single record is read without verifying its checksum.',
     file: 'packages/core/src/log/reading/record-reader.ts',
     text: '!recordMatches(bytes, view, at, cursor.recordBytes)',
     replacement: 'false',
@@ -83,7 +83,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'length-trusted',
-    mistake: 'Room is made for the length that a frame header names, without a look at the size of the file.',
+    mistake: "A frame's declared length is allocated without comparing it with the file size.",
     file: 'packages/core/src/log/reading/frame-reader.ts',
     text: "if (bytes > this.#size - this.position) return 'a frame is cut off';",
     replacement: '',
@@ -105,7 +105,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'cut-despite-proof',
-    mistake: 'A log is cut at its first bad frame although a later one proves that it had been durable.',
+    mistake: 'The log is truncated at a bad frame, although a later frame proves that it was durable.',
     file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (proof === undefined) return;',
     replacement: 'if (proof !== -1) return;',
@@ -117,7 +117,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'proof-overlooked-once',
-    mistake: 'The last commit that a frame proves is not taken for proven.',
+    mistake: 'An off-by-one error ignores the last commit that a frame proves durable.',
     file: 'packages/core/src/log/reading/frame-reader.ts',
     text: 'if (header.durableUpTo >= tail.seq) return position;',
     replacement: 'if (header.durableUpTo > tail.seq) return position;',
@@ -129,7 +129,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'payload-is-proof',
-    mistake: 'A frame that lies inside of a payload is taken for proof.',
+    mistake: 'Frame bytes inside a payload are accepted as proof of durability.',
     file: 'packages/core/src/log/reading/frame-reader.ts',
     text: ' || header.offset !== position) continue;',
     replacement: ') continue;',
@@ -140,7 +140,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'proof-claimed-early',
-    mistake: 'A frame says of all frames before it that they are durable, although no sync has ended since.',
+    mistake: 'A frame declares earlier frames durable before their sync has finished.',
     file: 'packages/core/src/log/segmented-log.ts',
     text: 'durableUpTo: this.#durableSeq, offset };',
     replacement: 'durableUpTo: this.#writtenSeq, offset };',
@@ -151,7 +151,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'segment-unchained',
-    mistake: 'That a segment is missing in the middle is not noticed.',
+    mistake: 'A missing segment in the middle of the log is not detected.',
     file: 'packages/core/src/log/recovery/segment-chain.ts',
     text: 'if (header.segmentNumber !== expected) {',
     replacement: 'if (header.segmentNumber < expected) {',
@@ -162,7 +162,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'end-unchecked',
-    mistake: 'That the segment after a sealed one is missing is not noticed.',
+    mistake: 'A missing segment after a sealed one is not detected.',
     file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (!hasUnusedSuccessor) {',
     replacement: 'if (position < 0) {',
@@ -173,7 +173,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'foreign-segment-taken',
-    mistake: 'A segment of another store is read along.',
+    mistake: 'A segment from another store is accepted.',
     file: 'packages/core/src/log/recovery/segment-chain.ts',
     text: 'if (!header.storeId.every((byte, index) => byte === first.storeId[index])) {',
     replacement: 'if (first.storeId.length === 0) {',
@@ -184,7 +184,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'retired-read-again',
-    mistake: 'Segments that were retired and came back after a crash are read again.',
+    mistake: 'Retired segments that reappear after a crash are replayed.',
     file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'found.header.segmentNumber >= minSegment',
     replacement: 'minSegment >= 0',
@@ -195,7 +195,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'gap-taken-for-end',
-    mistake: 'Where no frame begins the log ends, whatever lies behind.',
+    mistake: 'A missing frame header is treated as the end of the log, whatever follows it.',
     file: 'packages/core/src/log/recovery/log-examination.ts',
     text: 'if (position >= dataEnd) return;',
     replacement: "if (position >= dataEnd || reader.problem === 'there is no frame header') return;",
@@ -205,8 +205,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'room-left-behind-the-seal',
-    mistake: 'What was written ahead stays behind the last frame of a segment.',
+    name: 'preallocation-after-seal',
+    mistake: "Preallocated space is left after a segment's last frame.",
     file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'if (this.#roomEnd > this.end) this.#cutRoom();',
     replacement: '',
@@ -216,8 +216,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'refused-room-forgotten',
-    mistake: 'A disk that refused to write ahead is taken to have written nothing.',
+    name: 'failed-preallocation-ignored',
+    mistake: 'A failed preallocation is assumed to have written nothing.',
     file: 'packages/core/src/log/writing/segment-writer.ts',
     text: 'this.#roomEnd = this.end + wanted;',
     replacement: 'this.#roomEnd = this.end;',
@@ -228,7 +228,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'cut-not-made-again',
-    mistake: 'A cut whose sync failed is taken for durable.',
+    mistake: 'A truncation whose sync failed is assumed to be durable.',
     file: 'packages/core/src/log/recovery/recovery.ts',
     text: 'file.truncate(seal.offset + FRAME_HEADER_BYTES);',
     replacement: '',
@@ -238,8 +238,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'room-remembered',
-    mistake: 'Zeros that were read behind the end of the log are handed out where records were written since.',
+    name: 'stale-zeros-cached',
+    mistake: 'Cached zeros from beyond the end of the log are returned after records have been written there.',
     file: 'packages/core/src/log/reading/read-ahead.ts',
     text: 'Math.min(wanted, writtenEnd - offset)',
     replacement: 'wanted',

@@ -3,65 +3,63 @@ import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { MUTANTS } from './all-mutants.js';
 import type { CatchingTest, Mutant } from './mutant.js';
-import { Trials } from './trial.js';
+import { MutantRunner } from './trial.js';
 import { cleanProblem, survival } from './verdict.js';
 
 const ROOT = resolve(import.meta.dirname, '../../../..');
 
-/** The lives of random tests are those of continuous integration: the same mutants are caught each time. */
+/** The seed that CI uses, so that random tests catch the same mutants every time. */
 const SEED = '20261129';
 
 interface Outcome {
   readonly mutant: Mutant;
   readonly seconds: number;
-  /** What is wrong; `undefined` where the mutant was caught. */
+  /** `undefined` if the mutant was caught. */
   readonly problem: string | undefined;
 }
 
 /**
- * These take much longer to pass than to catch a mutant. `npm test` says so where its unit tests live the same lives, and they pass or fail
- * there.
+ * These tests take much longer to pass than to catch a mutant. Their baseline run is skipped when the same test run
+ * also executes them, with the same seed.
  */
 function isRunElsewhere({ file }: CatchingTest): boolean {
-  return process.env.HOLDFAST_SAME_LIVES_TESTED === 'true' && /\/test\/(model|sim)\//.test(file);
+  return process.env.HOLDFAST_SKIP_SLOW_BASELINES === 'true' && /\/test\/(model|sim)\//.test(file);
 }
 
-/** @returns exit code: 0 all are caught, 1 not all are, 2 there is no such mutant */
+/** Returns the exit code: 0 if all mutants are caught, 1 if any is not, 2 for an unknown name. */
 export async function main(names: readonly string[]): Promise<number> {
   const unknown = names.filter((name) => !MUTANTS.some((mutant) => mutant.name === name));
   if (unknown.length > 0) {
-    console.error(
-      `There is no mutant ${unknown.join(', ')}. There are: ${MUTANTS.map(({ name }) => name).join(', ')}.`,
-    );
+    console.error(`Unknown mutant ${unknown.join(', ')}. Choose from: ${MUTANTS.map(({ name }) => name).join(', ')}.`);
     return 2;
   }
   process.env.HOLDFAST_SEED ??= SEED;
   const chosen = MUTANTS.filter(({ name }) => names.length === 0 || names.includes(name));
-  const outcomes = await tryAll(chosen);
+  const outcomes = await runAll(chosen);
   report(outcomes);
   return outcomes.every(({ problem }) => problem === undefined) ? 0 : 1;
 }
 
-/** Mutants that the same file of tests catches are tried one after the other, files side by side. */
-async function tryAll(mutants: readonly Mutant[]): Promise<Outcome[]> {
+/** Runs test files in parallel, and the mutants of each file in sequence. */
+async function runAll(mutants: readonly Mutant[]): Promise<Outcome[]> {
   console.log(row(mutants, ['mutant', 'seconds', 'mistake', 'caught by']));
   const files = byCatchingFile(mutants);
   const outcomes: Outcome[] = [];
   const lane = async (): Promise<void> => {
-    // One for all files of the lane, which then transforms each source once.
-    const trials = await Trials.open(ROOT, [...new Set(mutants.map(({ caughtBy }) => caughtBy.file))]);
+    // One Vitest instance per lane, so that each source file is transformed once.
+    const runner = await MutantRunner.open(ROOT, [...new Set(mutants.map(({ caughtBy }) => caughtBy.file))]);
     try {
       for (let next = files.shift(); next !== undefined; next = files.shift())
-        outcomes.push(...(await tryFile(trials, next, (outcome) => console.log(rowOf(mutants, outcome)))));
+        outcomes.push(...(await runFile(runner, next, (outcome) => console.log(rowOf(mutants, outcome)))));
     } finally {
-      await trials.close();
+      await runner.close();
     }
   };
   await Promise.all(Array.from({ length: Math.min(availableParallelism(), files.length) }, lane));
   return outcomes;
 }
 
-/** The fullest files first, so that no lane is left alone with one of them at the end. */
+/** Groups by test file, largest group first, so that the lanes finish at about the same time. */
 function byCatchingFile(mutants: readonly Mutant[]): Mutant[][] {
   const files = new Map<string, Mutant[]>();
   for (const mutant of mutants) {
@@ -71,27 +69,27 @@ function byCatchingFile(mutants: readonly Mutant[]): Mutant[][] {
   return [...files.values()].sort((one, other) => other.length - one.length);
 }
 
-/** @param mutants all of them caught by tests of one file, which first has to pass without any */
-async function tryFile(
-  trials: Trials,
+/** Runs mutants that share a test file, after checking that their tests pass without them. */
+async function runFile(
+  runner: MutantRunner,
   mutants: readonly Mutant[],
-  tried: (outcome: Outcome) => void,
+  onOutcome: (outcome: Outcome) => void,
 ): Promise<Outcome[]> {
   const tests = [...new Map(mutants.map(({ caughtBy }) => [JSON.stringify(caughtBy), caughtBy])).values()];
-  const clean = tests.every(isRunElsewhere) ? [] : await trials.runClean(tests);
+  const clean = tests.every(isRunElsewhere) ? [] : await runner.runClean(tests);
   const broken = new Map([...clean].map(([test, result]) => [JSON.stringify(test), cleanProblem(result)]));
   const outcomes: Outcome[] = [];
   for (const mutant of mutants) {
-    const outcome = await tryOne(trials, mutant, broken.get(JSON.stringify(mutant.caughtBy)));
-    tried(outcome);
+    const outcome = await runOne(runner, mutant, broken.get(JSON.stringify(mutant.caughtBy)));
+    onOutcome(outcome);
     outcomes.push(outcome);
   }
   return outcomes;
 }
 
-async function tryOne(trials: Trials, mutant: Mutant, brokenTest: string | undefined): Promise<Outcome> {
+async function runOne(runner: MutantRunner, mutant: Mutant, brokenTest: string | undefined): Promise<Outcome> {
   const startMs = performance.now();
-  const problem = brokenTest ?? survival(await trials.run(mutant.caughtBy, mutant));
+  const problem = brokenTest ?? survival(await runner.run(mutant.caughtBy, mutant));
   return { mutant, seconds: secondsSince(startMs), problem };
 }
 

@@ -1,30 +1,27 @@
-/** One classic mistake, planted into a copy of the source while a test runs. The code that is built and shipped knows nothing of it. */
+/** A deliberate bug, applied to an in-memory copy of the source while one test runs. */
 export interface Mutant {
   readonly name: string;
-  /** The mistake in one sentence. */
   readonly mistake: string;
-  /** From the root of the repository. */
+  /** Relative to the repository root. */
   readonly file: string;
-  /** Occurs once in the file. */
+  /** Must occur exactly once in the file. */
   readonly text: string;
   readonly replacement: string;
   readonly caughtBy: CatchingTest;
 }
 
-/** Where the test is, and how it is called: its title, or the beginning of it where the rest is filled in at run time. */
+/** The test that must fail. For a title that is completed at run time, give its fixed beginning. */
 export interface CatchingTest {
   readonly file: string;
   readonly title: string;
-  /** Where the same tests stand in several suites: the name of one of them. */
+  /** The suite's name, if several suites have a test with this title. */
   readonly within?: string;
 }
 
-/** @throws Error if the text is not in the source, or more than once: then it is not clear what would be changed */
-export function plant(source: string, { name, file, text, replacement }: Mutant): string {
+/** @throws Error unless the mutant's text occurs exactly once in the source */
+export function applyMutant(source: string, { name, file, text, replacement }: Mutant): string {
   const parts = source.split(text);
   if (parts.length === 2) return parts.join(replacement);
   const found = `its text occurs ${parts.length - 1} times in ${file}, not once`;
-  throw new Error(
-    `mutant ${name}: ${found}. Let it follow its code: packages/core/test/mutants, docs/internals/testing.md`,
-  );
+  throw new Error(`Cannot apply mutant ${name}: ${found}. Update it in packages/core/test/mutants.`);
 }

@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
-/** How a worker runs jobs. */
+/** Bugs in `Queue` and `Worker`. */
 export const QUEUE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-dropped-before-ack',
-    mistake: 'A lease is extended only until its handler is done, not until the store knows that.',
+    mistake: 'Lease renewal stops when the handler returns, before the ack is stored.',
     file: 'packages/core/src/queue/worker/lease-renewer.ts',
     text: '.filter((run) => run.holdsLease)',
     replacement: '.filter((run) => run.working)',
@@ -15,7 +15,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'late-result-settles',
-    mistake: 'What a handler answers after its lease was lost is told to the store.',
+    mistake: "A handler's result is sent to the store after its lease was lost.",
     file: 'packages/core/src/queue/worker/run-job.ts',
     text: 'if (!ours) return parts.onEnded(run);',
     replacement: 'void ours;',
@@ -26,7 +26,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'concurrency-exceeded',
-    mistake: 'A worker claims as many jobs as it may run, whatever runs already.',
+    mistake: 'A worker claims its full concurrency regardless of the jobs already running.',
     file: 'packages/core/src/queue/worker/slots.ts',
     text: 'this.#concurrency - this.#handling,',
     replacement: 'this.#concurrency,',
@@ -36,8 +36,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'ends-unbounded',
-    mistake: 'A worker runs on and on while the store takes no end.',
+    name: 'pending-acks-unbounded',
+    mistake: 'A worker keeps claiming while the store accepts no acks.',
     file: 'packages/core/src/queue/worker/slots.ts',
     text: '2 * this.#concurrency - this.runs.size',
     replacement: '2 * this.#concurrency',
@@ -48,7 +48,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lease-not-extended',
-    mistake: 'A lease is not extended while its handler works.',
+    mistake: 'A lease is never extended.',
     file: 'packages/core/src/queue/worker/lease-renewer.ts',
     text: 'if (!this.#timerSet && !this.#stopped) this.#setTimer();',
     replacement: '',
@@ -59,7 +59,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lease-extended-once',
-    mistake: 'A lease is extended once.',
+    mistake: 'A lease is extended only once.',
     file: 'packages/core/src/queue/worker/lease-renewer.ts',
     text: 'if (holders.length === 0) return;\n    this.#setTimer();',
     replacement: 'if (holders.length === 0) return;',
@@ -70,7 +70,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'missed-extension',
-    mistake: 'A time to extend that came while an extension was under way is passed over.',
+    mistake: 'A renewal that falls due during another renewal is skipped.',
     file: 'packages/core/src/queue/worker/lease-renewer.ts',
     text: 'if (missed) this.#extendAll();',
     replacement: 'void missed;',
@@ -81,7 +81,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'lease-made-shorter',
-    mistake: 'A lease that its handler made longer is cut to the usual length.',
+    mistake: 'Renewal shortens a lease that the handler had extended.',
     file: 'packages/core/src/queue/worker/lease-renewer.ts',
     text: 'Math.max(this.#options.leaseMs, keptUntilMs - nowMs)',
     replacement: 'Math.max(this.#options.leaseMs, Math.min(keptUntilMs - nowMs, 0))',
@@ -91,8 +91,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'no-hand-back',
-    mistake: 'A closing worker leaves the job of a deaf handler leased.',
+    name: 'no-release-on-close',
+    mistake: 'A closing worker does not release the job of a handler that ignores its signal.',
     file: 'packages/core/src/queue/worker/worker.ts',
     text: 'await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#handBackRuns(left), this.#slots.settled()]));',
     replacement: 'void left; void LAST_CALLS_MS;',
@@ -103,7 +103,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'claimed-after-close',
-    mistake: 'Jobs that a claim brings after the close are run.',
+    mistake: 'Jobs claimed during close are run.',
     file: 'packages/core/src/queue/worker/claim-loop.ts',
     text: 'if (stopped.aborted) await handBack(jobs);\n    else for',
     replacement: 'void handBack;\n    for',
@@ -114,7 +114,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'shutdown-is-failure',
-    mistake: 'A handler that stops because its worker closes has failed.',
+    mistake: 'A handler that stops for shutdown counts as failed.',
     file: 'packages/core/src/queue/worker/outcome.ts',
     text: "if (aborted.reason === 'shutdown') return { kind: 'released' };",
     replacement: '',
@@ -125,7 +125,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'unrecoverable-retried',
-    mistake: 'A job of which its handler says that no attempt can help is tried again.',
+    mistake: 'A job is retried after an UnrecoverableError.',
     file: 'packages/core/src/queue/worker/outcome.ts',
     text: "next: isUnrecoverable(thrown) ? 'dead' : 'backoff'",
     replacement: "next: isUnrecoverable(thrown) ? 'backoff' : 'backoff'",
@@ -136,15 +136,15 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'listener-kills',
-    mistake: 'A listener that throws ends what the worker was about.',
+    mistake: 'An exception in an event listener interrupts the worker.',
     file: 'packages/core/src/queue/emitter.ts',
     text: '} catch (error) {\n        warn(error);',
     replacement: '} catch (error) {\n        throw error;',
     caughtBy: { file: 'packages/core/src/queue/worker/worker.test.ts', title: 'go on when a listener throws' },
   },
   {
-    name: 'end-told-once',
-    mistake: 'An end that a failed store did not take is not told again.',
+    name: 'ack-not-retried',
+    mistake: 'An ack that fails because the store is unavailable is not retried.',
     file: 'packages/core/src/queue/worker/settle-batch.ts',
     text: 'if (!(error instanceof StoreFailedError)) throw error;',
     replacement: 'if (error !== StoreFailedError) throw error;',
@@ -155,7 +155,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'acks-too-large-for-one-call',
-    mistake: 'What a store takes in one call is not heeded, so it refuses the ends of all jobs in it.',
+    mistake: "Acks are batched beyond the store's size limit, so the whole batch is rejected.",
     file: 'packages/core/src/queue/worker/settle-batch.ts',
     text: 'if (count > 0 && bytes > LIMITS.settleBytesMax) return count;',
     replacement: 'void bytes;',
@@ -165,8 +165,8 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    name: 'failing-store-spun-on',
-    mistake: 'A store that fails is asked again without a pause.',
+    name: 'retry-without-backoff',
+    mistake: 'A failing store is retried without a growing delay.',
     file: 'packages/core/src/queue/delays.ts',
     text: 'FIRST_MS * 2 ** Math.min(failures - 1, 10)',
     replacement: 'FIRST_MS + 0 * failures',
@@ -177,7 +177,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'nan-stored',
-    mistake: 'A number that JSON turns into null is stored.',
+    mistake: 'NaN is stored, and JSON turns it into null.',
     file: 'packages/core/src/queue/codecs/json-check.ts',
     text: 'return Number.isFinite(value) ? undefined :',
     replacement: "return typeof value === 'number' ? undefined :",

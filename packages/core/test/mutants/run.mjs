@@ -1,4 +1,4 @@
-// npm run mutants [-- name…]. The mutants are TypeScript: Vite reads them as the tests' runner does.
+// npm run mutants [-- name…]. Vite loads the TypeScript sources.
 import { runnerImport } from 'vite';
 
 /** @type {{ module: { main(names: readonly string[]): Promise<number> } }} */

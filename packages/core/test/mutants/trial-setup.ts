@@ -1,5 +1,5 @@
 import fc from 'fast-check';
 import '../seed-properties.js';
 
-// A trial asks only whether a property fails. To look for its smallest example takes far longer than that.
+// A mutant only has to make a property fail, so the slow shrinking of the counterexample is disabled.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), endOnFailure: true });

@@ -1,41 +1,41 @@
 import { join } from 'node:path';
 import { createVitest, escapeTestName, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import type { CatchingTest, Mutant } from './mutant.js';
-import { plantedBug } from './planted-bug.js';
+import { mutantPlugin } from './planted-bug.js';
 import { NOT_LOADED } from './verdict.js';
 
-/** What became of the tests of one title. */
-export interface TrialResult {
+/** The outcome of the tests that match one title. */
+export interface RunResult {
   readonly passed: number;
   readonly problems: readonly Problem[];
 }
 
 export interface Problem {
-  /** Class of what was thrown. */
+  /** The error's class name. */
   readonly kind: string;
-  /** The first line of its message. */
-  readonly says: string;
+  /** The first line of the error's message. */
+  readonly message: string;
 }
 
-/** A mutant that makes a loop endless ends by this, and not with the memory of the machine. */
+/** Stops a mutant that loops forever from exhausting the machine's memory. */
 const HEAP_MIB_MAX = 1024;
-/** The random tests are long on a busy machine, and a whole run of the tests leaves these only what others do not need. */
+/** Generous, because mutants run at low priority beside other tests. */
 const TEST_MS_MAX = 600_000;
 
-/** Runs single tests, with or without a mistake in the code that they test. */
-export class Trials {
+/** Runs individual tests, with or without a mutant. */
+export class MutantRunner {
   readonly #root: string;
   readonly #vitest: Vitest;
-  readonly #plant: (mutant: Mutant | undefined) => void;
+  readonly #applyMutant: (mutant: Mutant | undefined) => void;
 
-  private constructor(root: string, vitest: Vitest, plant: (mutant: Mutant | undefined) => void) {
+  private constructor(root: string, vitest: Vitest, applyMutant: (mutant: Mutant | undefined) => void) {
     this.#root = root;
     this.#vitest = vitest;
-    this.#plant = plant;
+    this.#applyMutant = applyMutant;
   }
 
-  static async open(root: string, files: readonly string[]): Promise<Trials> {
-    let planted: Mutant | undefined;
+  static async open(root: string, files: readonly string[]): Promise<MutantRunner> {
+    let mutated: Mutant | undefined;
     const vitest = await createVitest(
       'test',
       {
@@ -46,34 +46,33 @@ export class Trials {
         setupFiles: join(import.meta.dirname, 'trial-setup.ts'),
         testTimeout: TEST_MS_MAX,
         execArgv: [`--max-old-space-size=${HEAP_MIB_MAX}`, '--no-warnings'],
-        // What fails here is meant to fail; whoever runs the trials says what is of interest.
+        // Failures are expected here, so Vitest's own output is suppressed.
         reporters: [{}],
         silent: true,
         maxWorkers: 1,
       },
-      { plugins: [plantedBug(() => planted)] },
+      { plugins: [mutantPlugin(() => mutated)] },
     );
     await vitest.standalone();
-    return new Trials(root, vitest, (mutant) => {
-      planted = mutant;
+    return new MutantRunner(root, vitest, (mutant) => {
+      mutated = mutant;
     });
   }
 
-  /** Runs tests as they are, each file once. */
-  async runClean(tests: readonly CatchingTest[]): Promise<Map<CatchingTest, TrialResult>> {
+  /** Runs the tests without a mutant, loading each file once. */
+  async runClean(tests: readonly CatchingTest[]): Promise<Map<CatchingTest, RunResult>> {
     const modules = await this.#run(tests);
     return new Map(tests.map((test) => [test, resultOf(test, modules.get(test.file))]));
   }
 
-  /** Runs one test on a source with a mistake. */
-  async run(test: CatchingTest, mutant: Mutant): Promise<TrialResult> {
+  async run(test: CatchingTest, mutant: Mutant): Promise<RunResult> {
     const file = join(this.#root, mutant.file);
-    this.#plant(mutant);
+    this.#applyMutant(mutant);
     this.#vitest.invalidateFile(file);
     try {
       return resultOf(test, (await this.#run([test])).get(test.file));
     } finally {
-      this.#plant(undefined);
+      this.#applyMutant(undefined);
       this.#vitest.invalidateFile(file);
     }
   }
@@ -89,7 +88,7 @@ export class Trials {
       const patterns = tests.filter((test) => test.file === file).map((test) => namePattern(test).source);
       return project.createSpecification(join(this.#root, file), { testNamePattern: new RegExp(patterns.join('|')) });
     });
-    // Those of former runs are told again.
+    // The result also contains the modules of earlier runs.
     const { testModules } = await this.#vitest.runTestSpecifications(specifications);
     return new Map(
       files.flatMap((file) => {
@@ -105,9 +104,8 @@ function namePattern({ within = '', title }: CatchingTest): RegExp {
   return new RegExp(`${escapeTestName(within, false)}.*${escapeTestName(title, false)}`);
 }
 
-function resultOf(test: CatchingTest, module: TestModule | undefined): TrialResult {
-  if (module === undefined)
-    return { passed: 0, problems: [{ kind: 'Error', says: 'the file of the test is missing' }] };
+function resultOf(test: CatchingTest, module: TestModule | undefined): RunResult {
+  if (module === undefined) return { passed: 0, problems: [{ kind: 'Error', message: 'the test file is missing' }] };
   const pattern = namePattern(test);
   const tests = [...module.children.allTests()].filter(({ fullName }) => pattern.test(fullName.replaceAll(' > ', ' ')));
   return {
@@ -124,5 +122,5 @@ function problemsOf(test: TestCase): Problem[] {
 }
 
 function problemOf({ name = 'Error', message }: { readonly name?: string; readonly message: string }): Problem {
-  return { kind: name, says: message.split('\n', 1)[0] ?? '' };
+  return { kind: name, message: message.split('\n', 1)[0] ?? '' };
 }

@@ -1,31 +1,30 @@
 import type { Finding } from '../finding.js';
 import { type Import, importedPath, isTest, type SourceFile } from '../source-file.js';
 
-/** May a file of the layer import this? The target is a path below core/src, or a package's or node module's name. */
+/** Whether a layer may import `target`, which is a path relative to core/src or a module name. */
 type LayerRule = (target: string, imported: Import) => boolean;
 
 const source = 'packages/core/src/';
 const contract = (target: string) => target === '@holdfast/contract' || target === rules;
-/** What all stores check and compute in the same way. */
 const rules = '@holdfast/contract/rules';
-/** What everything may stand on; these know nothing but each other. */
+/** Any layer may import these files. */
 const foundation = new Set(['invariant.js', 'limits.js', 'identity.js', 'writable.js']);
-/** What a log offers: the facade, that of a log which is only read, and the form of a record. */
+/** The log's public interface within core. */
 const logFacade = new Set(['log/segmented-log.js', 'log/frozen-log.js', 'log/log-record.js']);
-/** The terms in which the engine is spoken to, as types: whoever carries its calls may name them. */
-const engineTerms = 'engine/engine-calls.js';
-/** Threads that a client starts: it names what they are given. */
+/** The types of the engine's calls, which the protocol and the client may import. */
+const engineCalls = 'engine/engine-calls.js';
+/** The client may import the types of the data that it passes to these threads. */
 const threadEntries = new Set(['host/engine-thread.js', 'host/view-thread.js']);
 
-/** Inside a folder everything may import everything else of the folder; these say what it may import from outside. */
+/** What each layer may import from outside its own folder. */
 const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason: string }>> = {
   log: {
     may: (target) => !['state', 'engine', 'queue', 'protocol', 'host', 'client'].includes(layerOf(target)),
-    reason: 'log/ knows bytes and files',
+    reason: 'log/ must not depend on the layers above it',
   },
   state: {
     may: (target) => contract(target) || foundation.has(target),
-    reason: 'state/ knows the contract, invariant and limits, and no file, clock or chance',
+    reason: 'state/ may import only the contract and the foundation files',
   },
   engine: {
     may: (target, { typeOnly }) =>
@@ -34,17 +33,17 @@ const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason
       layerOf(target) === 'state' ||
       logFacade.has(target) ||
       (typeOnly && layerOf(target) === 'log') ||
-      // For its histograms; a clock taken from it is found by the rule on time.
+      // For histograms. Another rule forbids using its clock.
       target === 'node:perf_hooks',
-    reason: `engine/ joins state/ with the log, and takes values of the log only from ${[...logFacade].join(' and ')}`,
+    reason: `engine/ may import state/, and values from the log only through ${[...logFacade].join(', ')}`,
   },
   protocol: {
     may: (target, { typeOnly }) =>
       contract(target) ||
       foundation.has(target) ||
-      (typeOnly && target === engineTerms) ||
+      (typeOnly && target === engineCalls) ||
       target === 'node:worker_threads',
-    reason: 'protocol/ is messages over a port, and knows the contract and the terms of the engine',
+    reason: "protocol/ may import only the contract and the engine's call types",
   },
   host: {
     may: (target) =>
@@ -52,7 +51,7 @@ const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason
       foundation.has(target) ||
       target.startsWith('node:') ||
       ['protocol', 'engine'].includes(layerOf(target)),
-    reason: 'host/ runs an engine and answers the protocol',
+    reason: 'host/ may import only the engine, the protocol and the contract',
   },
   client: {
     may: (target, { typeOnly }) =>
@@ -61,8 +60,8 @@ const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason
       target.startsWith('node:') ||
       target === 'thread-entry.js' ||
       layerOf(target) === 'protocol' ||
-      (typeOnly && (target === engineTerms || threadEntries.has(target))),
-    reason: 'client/ speaks the protocol and knows the thread behind it by its address only',
+      (typeOnly && (target === engineCalls || threadEntries.has(target))),
+    reason: 'client/ reaches the engine only through the protocol',
   },
   isolation: {
     may: (target) =>
@@ -71,27 +70,27 @@ const layers: Readonly<Record<string, { readonly may: LayerRule; readonly reason
       target.startsWith('node:') ||
       target === 'thread-entry.js' ||
       layerOf(target) === 'queue',
-    reason: 'isolation/ runs handlers elsewhere, and knows no store',
+    reason: 'isolation/ must not depend on a store',
   },
   queue: {
-    // What payloads are made of and checked by: neither knows a store.
+    // Libraries for encoding and validating payloads.
     may: (target) =>
       contract(target) || foundation.has(target) || ['devalue', '@standard-schema/spec', 'node:util'].includes(target),
-    reason: 'queue/ works over any store, so it sees the contract alone',
+    reason: 'queue/ works with any store, so it may use only the contract',
   },
   'job-files': {
     may: (target) => contract(target) || ['@holdfast/contract/filter', 'node:buffer', 'node:crypto'].includes(target),
-    reason: 'job-files/ exports and imports over any store, and is given its bytes',
+    reason: 'job-files/ works with any store and does no I/O of its own',
   },
   outbox: {
     may: (target) => contract(target) || foundation.has(target) || layerOf(target) === 'queue',
-    reason: 'outbox/ stands before a queue over any store, and is given its database',
+    reason: 'outbox/ works with any store and receives its database connection as an argument',
   },
 };
 
-/** The files through which time, chance and the disk come in. */
-const seams = new Set(['system-clock.js', 'system-random.js', 'log/node-file-system.js']);
-/** The files that choose them; they wire layers together, so the rules of their folders do not bind them. */
+/** The adapters for the real clock, random source and file system. */
+const adapters = new Set(['system-clock.js', 'system-random.js', 'log/node-file-system.js']);
+/** These files wire the layers together, so the layer rules do not apply to them. */
 const compositionRoots = new Set([
   'open-log-store.ts',
   'open-in-thread-store.ts',
@@ -102,24 +101,23 @@ const compositionRoots = new Set([
   'host/view-thread.ts',
   'isolation/isolate-entry.ts',
 ]);
-/** The faces of the package re-export; that uses nothing. */
-const faces = new Set(['index.ts', 'log/index.ts']);
+/** Entry points may re-export an adapter. */
+const entryPoints = new Set(['index.ts', 'log/index.ts']);
 
-/** Who may import whom inside of core. */
 export function coreLayerFindings(file: SourceFile): Finding[] {
   if (!file.path.startsWith(source) || isTest(file.path)) return [];
   const name = file.path.slice(source.length);
   return file.imports.flatMap((imported) => {
     const target = targetOf(file, imported);
-    const message = seamProblem(name, target, imported) ?? layerProblem(name, target, imported);
+    const message = adapterProblem(name, target, imported) ?? layerProblem(name, target, imported);
     return message === undefined ? [] : [{ path: file.path, line: imported.line, message }];
   });
 }
 
-function seamProblem(name: string, target: string, { kind }: Import): string | undefined {
-  if (!seams.has(target) || compositionRoots.has(name)) return undefined;
-  if (faces.has(name) && kind === 'export') return undefined;
-  return `${name} may not import ${target}: only the composition roots choose where time, chance and files come from`;
+function adapterProblem(name: string, target: string, { kind }: Import): string | undefined {
+  if (!adapters.has(target) || compositionRoots.has(name)) return undefined;
+  if (entryPoints.has(name) && kind === 'export') return undefined;
+  return `${name} may not import ${target}: only composition roots choose the clock, random source and file system`;
 }
 
 function layerProblem(name: string, target: string, imported: Import): string | undefined {
@@ -127,7 +125,7 @@ function layerProblem(name: string, target: string, imported: Import): string | 
   if (foundation.has(name.replace(/\.ts$/, '.js'))) {
     return foundation.has(target) || target === rules
       ? undefined
-      : `${name} may not import ${target}: everything stands on it`;
+      : `${name} may not import ${target}: every layer depends on it`;
   }
   const layer = layerOf(name);
   const rule = layers[layer];
@@ -140,7 +138,7 @@ function targetOf(file: SourceFile, { specifier }: Import): string {
   return path?.startsWith(source) ? path.slice(source.length) : specifier;
 }
 
-/** The folder of a path below core/src; empty for the files that stand in src itself and for packages. */
+/** Returns the top folder of a path relative to core/src. Empty for files directly in src, and for modules. */
 function layerOf(path: string): string {
   return path.includes('/') && !path.startsWith('@') ? path.slice(0, path.indexOf('/')) : '';
 }

@@ -5,18 +5,15 @@ import type { TextFile } from '../project-files.js';
 
 export const DEPENDENCY_PAGE = 'docs/internals/dependencies.md';
 
-/** What is installed for a dependency of the package in a folder: the dependency first, then what it brings along. */
+/** Returns a package's dependency followed by its transitive dependencies. */
 export type InstalledWith = (folder: string, name: string) => readonly InstalledPackage[];
 
-/** What is built into the files of a package: its name among the development dependencies. */
+/** Returns the development dependencies that are bundled into a package's build. */
 export type BundledIn = (folder: string) => ReadonlySet<string>;
 
 const HEADINGS = [/^\| package \| dependency \|/, /^\| package \| bundled \|/, /^\| package \| peer \|/];
 
-/**
- * The page has a row for each dependency, each peer and each bundled package of what is published, which says what package.json says and what is
- * installed, and ends with a reason.
- */
+/** Checks that the page has an accurate row, ending in a reason, for every dependency, peer and bundled package. */
 export function dependencyPageFindings(
   page: TextFile,
   members: readonly Member[],
@@ -38,17 +35,18 @@ export function dependencyPageFindings(
     .filter(({ line }) => isRow(page.text.split('\n'), line - 1));
   const missing = wanted
     .filter((row) => !rows.some(({ text }) => text.startsWith(row)))
-    .map((row) => ({ path: page.path, line: 1, message: `has no row ${row} … |` }));
+    .map((row) => ({ path: page.path, line: 1, message: `is missing the row ${row} … |` }));
   const wrong = rows.flatMap(({ text, line }) => {
     const row = wanted.find((begin) => text.startsWith(begin));
-    if (row === undefined) return [{ path: page.path, line, message: 'says of a dependency what is not so' }];
+    if (row === undefined)
+      return [{ path: page.path, line, message: 'has a row that does not match the installed dependencies' }];
     const reason = text.slice(row.length).replace(/\|$/, '').trim();
     return reason === '' ? [{ path: page.path, line, message: 'gives no reason' }] : [];
   });
   return [...missing, ...wrong];
 }
 
-/** Nobody may pass on what does not say under which licence it is. */
+/** A package without a licence cannot be redistributed. */
 export function unknownLicenceFindings(
   members: readonly Member[],
   installedWith: InstalledWith,
@@ -64,12 +62,12 @@ export function unknownLicenceFindings(
       .map(({ name }) => ({
         path: `${folder}/package.json`,
         line: 1,
-        message: `brings ${name}, whose licence is unknown`,
+        message: `depends on ${name}, whose licence is unknown`,
       }));
   });
 }
 
-/** Whether the line stands in one of the tables, below its heading. */
+/** Whether the line is a body row of one of the dependency tables. */
 function isRow(lines: readonly string[], index: number): boolean {
   if (lines[index]?.startsWith('| `') !== true) return false;
   let first = index;

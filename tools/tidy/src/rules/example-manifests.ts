@@ -1,7 +1,7 @@
 import type { Finding } from '../finding.js';
 import type { Member } from '../manifest.js';
 
-/** An example can be copied: its package.json says everything in versions, and they are those that are tested here. */
+/** An example must work when copied out of the workspace, with the versions that are tested here. */
 export function exampleManifestFindings(
   members: readonly Member[],
   catalog: ReadonlyMap<string, string>,
@@ -15,7 +15,13 @@ export function exampleManifestFindings(
         const copies = /^[\^\d]/.test(range);
         return copies && range === wanted
           ? []
-          : [{ path: `${folder}/package.json`, line: 1, message: `asks for ${name} ${range}, not ${wanted}` }];
+          : [
+              {
+                path: `${folder}/package.json`,
+                line: 1,
+                message: `depends on ${name} ${range}, but must use ${wanted}`,
+              },
+            ];
       }),
     );
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../finding.js';
 import type { TextFile } from '../project-files.js';
 import { linkedPath, withoutCode, withoutCodeBlocks } from './markdown-links.js';
 
-/** Links to a heading that its page does not have. */
+/** Finds links to headings that do not exist. */
 export function markdownAnchorFindings(pages: readonly TextFile[]): Finding[] {
   const headings = new Map(pages.map(({ path, text }) => [path, anchorsOf(text)]));
   return pages.flatMap(({ path, text }) =>
@@ -20,7 +20,7 @@ export function markdownAnchorFindings(pages: readonly TextFile[]): Finding[] {
   );
 }
 
-/** As GitHub names headings: small letters, words joined by hyphens, punctuation left out. */
+/** Derives anchors as GitHub does: lower case, hyphens for spaces, no punctuation. */
 function anchorsOf(text: string): ReadonlySet<string> {
   const anchors = new Set<string>();
   for (const [, heading = ''] of withoutCodeBlocks(text).matchAll(/^#{1,6} +(.+?)\s*#*$/gm)) {

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Finding } from '../finding.js';
 import type { TextFile } from '../project-files.js';
 
-/** Relative links, of text and of images, that lead nowhere. Addresses on the web are not followed. */
+/** Finds broken relative links and images. URLs are not checked. */
 export function markdownLinkFindings({ path, text }: TextFile, paths: ReadonlySet<string>): Finding[] {
   return withoutCode(text)
     .split('\n')
@@ -25,7 +25,7 @@ export function linkedPath(path: string, link: string): string | undefined {
   return target === '.' ? '' : target;
 }
 
-/** Blanks code out, line for line, so that line numbers stay. */
+/** Blanks out code without changing line numbers. */
 export function withoutCode(text: string): string {
   return withoutCodeBlocks(text).replace(/`[^`\n]*`/g, (code) => ' '.repeat(code.length));
 }

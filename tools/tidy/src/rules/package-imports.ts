@@ -1,20 +1,20 @@
 import type { Finding } from '../finding.js';
 import { type Import, importedPath, isTest, type SourceFile } from '../source-file.js';
 
-/** What a package may import, by the folder that it lives in. Its own files are always allowed. */
+/** What a package may import besides its own files. */
 interface PackageRule {
   readonly holdfast: (imported: Import) => boolean;
-  /** Which packages from outside: those that its package.json brings along at run time, or any since it is bundled. */
+  /** The third-party packages allowed. `any` is for a package that is bundled. */
   readonly outside: 'none' | 'its dependencies' | 'any';
-  /** What it may have all the same. */
+  /** Exceptions to `outside`. */
   readonly also?: readonly string[];
 }
 
-/** The names that the package.json in this folder declares for run time: dependencies and peers. */
+/** Returns the dependencies and peer dependencies of the package in a folder. */
 export type DependenciesOf = (folder: string) => ReadonlySet<string>;
 
 const packageRules: Readonly<Record<string, PackageRule>> = {
-  // Every store that can repeat an enqueue keeps the same fingerprint of it.
+  // node:crypto computes the request fingerprint that all stores share.
   'packages/contract': { holdfast: () => false, outside: 'none', also: ['node:crypto'] },
   'packages/core': {
     holdfast: ({ specifier }) => within(specifier, '@holdfast/contract'),
@@ -36,25 +36,22 @@ const packageRules: Readonly<Record<string, PackageRule>> = {
     holdfast: ({ specifier }) => within(specifier, '@holdfast/contract') || within(specifier, '@holdfast/sql-store'),
     outside: 'its dependencies',
   },
-  // Only tests have it.
   'packages/store-tests': {
     holdfast: ({ specifier }) =>
       ['contract', 'core', 'nestjs', 'sql-store', 'testing'].some((name) => within(specifier, `@holdfast/${name}`)),
     outside: 'its dependencies',
   },
   'packages/cli': {
-    // The dashboard it serves is the module's, over any store.
     holdfast: ({ specifier }) =>
       within(specifier, '@holdfast/contract') ||
       within(specifier, '@holdfast/core') ||
-      // Loaded when a command needs it.
+      // Loaded only when a command needs them.
       ['@holdfast/store-mysql', '@holdfast/store-postgres'].some((store) => within(specifier, store)) ||
       served.includes(specifier),
     outside: 'its dependencies',
   },
   'packages/nestjs': {
     holdfast: ({ specifier }) =>
-      // What it takes from requests keeps the bounds of every store.
       within(specifier, '@holdfast/contract') ||
       specifier === '@holdfast/core/job-files' ||
       ['@holdfast/core', '@holdfast/dashboard/package.json', '@holdfast/nestjs/package.json', testing].includes(
@@ -69,28 +66,25 @@ const packageRules: Readonly<Record<string, PackageRule>> = {
   },
 };
 
-/** Whoever needs these is a harness: it stands outside and imports inwards. */
+/** No package may import these. */
 const harnesses = ['@holdfast/e2e', '@holdfast/bench', '@holdfast/tidy', '@holdfast/test-run'];
 const sqlDrivers = ['pg', 'mysql2', 'mariadb', 'postgres', 'kysely', 'better-sqlite3', 'node:sqlite'];
 
-/** Only the suite that registers tests needs a runner: the store in memory is for any. */
+/** Only the conformance suite may import Vitest; the memory store must work with any test runner. */
 const suite = 'packages/testing/src/conformance/';
 
-/** What tests of applications import: the module itself must not bring a store in memory into production. */
+/** Only the testing entry point may import this, so that the memory store stays out of production code. */
 const testing = '@holdfast/testing';
 const testingModule = 'packages/nestjs/src/testing/';
 
-/** What the command loads only to serve a dashboard. */
+/** The CLI loads these only for `holdfast dashboard`. */
 const served = ['@holdfast/nestjs'];
 const servingFolder = 'packages/cli/src/dashboard/';
 
-/** For operators at a terminal: it has no face to import. */
+/** The CLI has no importable API. */
 const command = 'holdfast';
 
-/**
- * The arrows between packages: contract ← core ← nestjs and cli, contract ← testing and the stores on databases (one of them by
- * way of sql-store), and contract ← dashboard for types and the filter language.
- */
+/** Enforces the package graph in ARCHITECTURE.md. */
 export function packageImportFindings(file: SourceFile, dependenciesOf: DependenciesOf): Finding[] {
   return file.imports.flatMap((imported) => {
     const message = problemOf(file, imported, dependenciesOf);
@@ -104,13 +98,13 @@ function problemOf(file: SourceFile, imported: Import, dependenciesOf: Dependenc
   const target = importedPath(file, specifier);
   if (target !== undefined) {
     if (folder === undefined || isHarness(folder)) return undefined;
-    return packageFolder(target) === folder ? undefined : `reaches out of ${folder} into ${target}`;
+    return packageFolder(target) === folder ? undefined : `imports ${target}, which is outside ${folder}`;
   }
   if (harnesses.some((harness) => within(specifier, harness)) && (folder === undefined || !isHarness(folder))) {
-    return `imports ${specifier}; nothing imports e2e, bench or tools`;
+    return `imports ${specifier}, but e2e, bench and tools may not be imported`;
   }
-  if (within(specifier, command)) return `imports ${specifier}; nothing imports the command`;
-  // Tests and the configuration of a package's own tools are not shipped.
+  if (within(specifier, command)) return `imports ${specifier}, but the CLI may not be imported`;
+  // Tests and configuration files are not published.
   if (folder === undefined || isTest(file.path) || !file.path.startsWith(`${folder}/src/`)) return undefined;
   return ruleProblem(file, folder, imported, dependenciesOf);
 }
@@ -125,11 +119,11 @@ function ruleProblem(
   const rule = packageRules[folder];
   if (rule === undefined) return undefined;
   if (folder === 'packages/nestjs' && within(specifier, testing) && !file.path.startsWith(testingModule)) {
-    return `${folder} may import ${specifier} in ${testingModule} alone`;
+    return `${folder} may import ${specifier} only in ${testingModule}`;
   }
   const isServed = served.includes(specifier) || within(packageName(specifier), '@nestjs');
   if (folder === 'packages/cli' && isServed && !file.path.startsWith(servingFolder)) {
-    return `${folder} may import ${specifier} in ${servingFolder} alone`;
+    return `${folder} may import ${specifier} only in ${servingFolder}`;
   }
   if (specifier.startsWith('@holdfast/')) {
     if (rule.holdfast(imported)) return undefined;
@@ -137,12 +131,12 @@ function ruleProblem(
     return `${folder} may not import ${specifier}${how}`;
   }
   if (rule.also?.includes(specifier) === true) return undefined;
-  if (rule.outside === 'none') return `${folder} imports nothing, but here it imports ${specifier}`;
+  if (rule.outside === 'none') return `${folder} must have no dependencies, but imports ${specifier}`;
   if (folder === 'packages/nestjs' && sqlDrivers.some((driver) => within(specifier, driver))) {
     return `${folder} may not import the SQL driver ${specifier}: the app passes in its store`;
   }
   if (folder === 'packages/testing' && within(specifier, 'vitest') && !file.path.startsWith(suite)) {
-    return `${folder} may import ${specifier} in ${suite} alone`;
+    return `${folder} may import ${specifier} only in ${suite}`;
   }
   if (rule.outside === 'any' || specifier.startsWith('node:') || dependenciesOf(folder).has(packageName(specifier))) {
     return undefined;
@@ -150,7 +144,7 @@ function ruleProblem(
   return `${folder} imports ${specifier}, which its package.json does not list under dependencies or peerDependencies`;
 }
 
-/** `@nestjs/common` of `@nestjs/common/interfaces`. */
+/** Returns `@nestjs/common` for `@nestjs/common/interfaces`. */
 export function packageName(specifier: string): string {
   return specifier
     .split('/')
@@ -158,7 +152,7 @@ export function packageName(specifier: string): string {
     .join('/');
 }
 
-/** `packages/core` of `packages/core/src/index.ts`; undefined for files that belong to the root. */
+/** Returns `packages/core` for `packages/core/src/index.ts`, and undefined for the root's files. */
 export function packageFolder(path: string): string | undefined {
   const [first, second, third] = path.split('/');
   if (first === 'e2e' || first === 'bench') return first;

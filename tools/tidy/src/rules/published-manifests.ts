@@ -5,7 +5,7 @@ const NAME = /^(?:@holdfast\/[a-z-]+|holdfast)$/;
 /** In this order, only loaders that cannot require an ES module get CommonJS: see rolldown.commonjs.mjs. */
 const CONDITIONS = 'types, module, module-sync, require, default';
 
-/** What the package.json of everything that is published has to say, and what those that are not published may not leave out. */
+/** Checks the required fields of published packages, and that all other packages are private. */
 export function publishedManifestFindings(
   members: readonly Member[],
   root: Pick<Manifest, 'engines' | 'license' | 'repository'>,
@@ -18,12 +18,12 @@ export function publishedManifestFindings(
       ? problemsOf(member, root, names, releasedTogether)
       : member.manifest.private === true
         ? []
-        : ['is not published, and has to say "private": true'];
+        : ['is not meant to be published, so it must set "private": true'];
     return problems.map((message) => ({ path: `${member.folder}/package.json`, line: 1, message }));
   });
-  const strangers = releasedTogether.filter((name) => !names.has(name));
+  const unpublished = releasedTogether.filter((name) => !names.has(name));
   const config = { path: '.changeset/config.json', line: 1 };
-  return [...findings, ...strangers.map((name) => ({ ...config, message: `${name} is not published` }))];
+  return [...findings, ...unpublished.map((name) => ({ ...config, message: `${name} is not published` }))];
 }
 
 function problemsOf(
@@ -33,19 +33,22 @@ function problemsOf(
   releasedTogether: readonly string[],
 ): string[] {
   const rules: readonly (readonly [boolean, string])[] = [
-    [NAME.test(manifest.name), 'has a name outside of @holdfast'],
+    [NAME.test(manifest.name), 'must be named holdfast or @holdfast/…'],
     [manifest.version !== undefined, 'has no version'],
     [(manifest.description ?? '') !== '', 'has no description'],
-    [manifest.license === root.license, `has not the licence ${root.license}`],
-    [manifest.type === 'module', 'is not of type module'],
-    [manifest.repository?.url === root.repository?.url, 'names another repository than the root'],
-    [manifest.repository?.directory === folder, `does not say that it is in ${folder}`],
-    [manifest.sideEffects !== undefined, 'does not say whether it has sideEffects'],
-    [manifest.engines?.node === root.engines?.node, `does not ask for Node ${root.engines?.node}`],
-    [manifest.files?.[0] === 'dist' && manifest.files.includes('!dist/**/*.map'), 'has not the files of dist alone'],
-    [manifest.publishConfig?.access === 'public', 'is not published with access public'],
+    [manifest.license === root.license, `must have the licence ${root.license}`],
+    [manifest.type === 'module', 'must set "type": "module"'],
+    [manifest.repository?.url === root.repository?.url, 'must declare the same repository as the root'],
+    [manifest.repository?.directory === folder, `must set repository.directory to ${folder}`],
+    [manifest.sideEffects !== undefined, 'must declare sideEffects'],
+    [manifest.engines?.node === root.engines?.node, `must set engines.node to ${root.engines?.node}`],
+    [
+      manifest.files?.[0] === 'dist' && manifest.files.includes('!dist/**/*.map'),
+      'must publish dist without source maps',
+    ],
+    [manifest.publishConfig?.access === 'public', 'must set publishConfig.access to public'],
     [manifest.exports?.['./package.json'] !== undefined, 'does not export its package.json'],
-    [releasedTogether.includes(manifest.name), 'is not among those that .changeset/config.json releases together'],
+    [releasedTogether.includes(manifest.name), 'must be listed under "fixed" in .changeset/config.json'],
   ];
   return [
     ...rules.filter(([kept]) => !kept).map(([, problem]) => problem),
@@ -73,12 +76,12 @@ function hasConditions(path: string, target: string | Readonly<Record<string, st
 
 function dependencyProblems(manifest: Manifest, published: ReadonlySet<string>): string[] {
   const inside = Object.entries(manifest.dependencies ?? {}).filter(([, range]) => range.startsWith('workspace:'));
-  const strangePeers = Object.keys(manifest.peerDependenciesMeta ?? {}).filter(
+  const unlistedPeers = Object.keys(manifest.peerDependenciesMeta ?? {}).filter(
     (name) => manifest.peerDependencies?.[name] === undefined,
   );
   return [
     ...inside.filter(([name]) => !published.has(name)).map(([name]) => `depends on ${name}, which is not published`),
-    ...inside.filter(([, range]) => range !== 'workspace:^').map(([name]) => `asks for ${name} not by workspace:^`),
-    ...strangePeers.map((name) => `says of ${name} that it is optional, but not that it is a peer`),
+    ...inside.filter(([, range]) => range !== 'workspace:^').map(([name]) => `must depend on ${name} with workspace:^`),
+    ...unlistedPeers.map((name) => `marks ${name} as an optional peer, but does not list it in peerDependencies`),
   ];
 }

@@ -5,7 +5,7 @@ import { isTest, type SourceFile } from '../source-file.js';
 export const fileLinesMax = 400;
 export const functionLinesMax = 60;
 
-/** A file or a function that outgrew its room, unless an exception says why. Tests list cases and may be long. */
+/** Finds files and functions that exceed the size limits. Tests are exempt. */
 export function sizeFindings(file: SourceFile, exceptions: readonly SizeException[]): Finding[] {
   if (isTest(file.path)) return [];
   const allowed = (functionName: string | undefined, usual: number) =>
@@ -14,7 +14,7 @@ export function sizeFindings(file: SourceFile, exceptions: readonly SizeExceptio
   const findings: Finding[] = [];
   const fileMax = allowed(undefined, fileLinesMax);
   if (file.lines > fileMax) {
-    const message = `has ${file.lines} lines, more than ${fileMax}: two nouns share this file`;
+    const message = `has ${file.lines} lines, more than ${fileMax}; split it by responsibility`;
     findings.push({ path: file.path, line: fileMax + 1, message });
   }
   for (const { name, line, lines } of file.functions) {
@@ -26,7 +26,7 @@ export function sizeFindings(file: SourceFile, exceptions: readonly SizeExceptio
   return findings;
 }
 
-/** Exceptions that nothing needs any more: they would only let the next one grow unseen. */
+/** Returns the exceptions whose file or function is now within the normal limit. */
 export function staleSizeExceptions(
   files: readonly SourceFile[],
   exceptions: readonly SizeException[],
