@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { defineConfig } from 'vitest/config';
 import { MUTANTS } from './test/mutants/all-mutants.js';
-import { mutantPlugin } from './test/mutants/planted-bug.js';
+import { mutantPlugin } from './test/mutants/mutant-plugin.js';
 
 /** HOLDFAST_MUTANT=name runs the tests against that mutant, to show which of them catch it. */
 const mutant = MUTANTS.find(({ name }) => name === process.env.HOLDFAST_MUTANT);

@@ -9,12 +9,12 @@ import { exampleManifestFindings } from './rules/example-manifests.js';
 import { gitPackageFindings } from './rules/git-package.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
+import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
+import { nondeterminismFindings } from './rules/nondeterminism.js';
 import { packageImportFindings, packageName } from './rules/package-imports.js';
 import { publishedManifestFindings } from './rules/published-manifests.js';
 import { sizeFindings, staleSizeExceptions } from './rules/size.js';
-import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/wording.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { nondeterminismFindings } from './rules/world.js';
 import { sizeExceptions } from './size-exceptions.js';
 import { isTest } from './source-file.js';
 

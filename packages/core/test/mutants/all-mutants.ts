@@ -1,7 +1,7 @@
 import { CLIENT_MUTANTS } from './client-mutants.js';
+import { COMPACTION_MUTANTS } from './compaction-mutants.js';
 import { DISK_MUTANTS } from './disk-mutants.js';
 import { ENGINE_MUTANTS } from './engine-mutants.js';
-import { COMPACTION_MUTANTS } from './keeping-mutants.js';
 import { LOG_MUTANTS } from './log-mutants.js';
 import type { Mutant } from './mutant.js';
 import { QUEUE_MUTANTS } from './queue-mutants.js';

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { MUTANTS } from './all-mutants.js';
 import type { CatchingTest, Mutant } from './mutant.js';
-import { MutantRunner } from './trial.js';
+import { MutantRunner } from './mutant-runner.js';
 import { cleanProblem, survival } from './verdict.js';
 
 const ROOT = resolve(import.meta.dirname, '../../../..');

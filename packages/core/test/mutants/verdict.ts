@@ -1,4 +1,4 @@
-import type { RunResult } from './trial.js';
+import type { RunResult } from './mutant-runner.js';
 
 /** The problem kind for a test file that fails to load. */
 export const NOT_LOADED = 'NotLoaded';

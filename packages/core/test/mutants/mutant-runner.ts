@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { createVitest, escapeTestName, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import type { CatchingTest, Mutant } from './mutant.js';
-import { mutantPlugin } from './planted-bug.js';
+import { mutantPlugin } from './mutant-plugin.js';
 import { NOT_LOADED } from './verdict.js';
 
 /** The outcome of the tests that match one title. */
@@ -43,7 +43,7 @@ export class MutantRunner {
         config: false,
         watch: false,
         include: [...files],
-        setupFiles: join(import.meta.dirname, 'trial-setup.ts'),
+        setupFiles: join(import.meta.dirname, 'runner-setup.ts'),
         testTimeout: TEST_MS_MAX,
         execArgv: [`--max-old-space-size=${HEAP_MIB_MAX}`, '--no-warnings'],
         // Failures are expected here, so Vitest's own output is suppressed.

@@ -7,12 +7,12 @@ import { dependencyPageFindings, unknownLicenceFindings } from './rules/dependen
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
+import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
+import { nondeterminismFindings } from './rules/nondeterminism.js';
 import { packageImportFindings } from './rules/package-imports.js';
 import { publishedManifestFindings } from './rules/published-manifests.js';
 import { sizeFindings, staleSizeExceptions } from './rules/size.js';
-import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/wording.js';
 import { workflowPinFindings } from './rules/workflow-pins.js';
-import { nondeterminismFindings } from './rules/world.js';
 import { parseSourceFile } from './source-file.js';
 
 /** Each rule gets an example that violates it, and must report exactly that line. */
