@@ -24,8 +24,22 @@ export {
   SegmentNumbersError,
 } from './format/segment-numbers.js';
 export { LOCK_NAME, lockDirectory } from './locking/directory-lock.js';
-export { inspectLock, type LockState, lockDirectoryShared } from './locking/lock-inspection.js';
-export { type BackupPlan, forkSegmentHeader, isWithin, LogBackup } from './log-backup.js';
+// Released names that have a plainer replacement.
+export {
+  inspectLock,
+  type LockState,
+  lockDirectoryShared,
+  /** @deprecated Use `lockDirectoryShared`. */
+  lockDirectoryShared as keepOwnersOut,
+} from './locking/lock-inspection.js';
+export {
+  type BackupPlan,
+  forkSegmentHeader,
+  /** @deprecated Use `forkSegmentHeader`. */
+  forkSegmentHeader as headerApart,
+  isWithin,
+  LogBackup,
+} from './log-backup.js';
 export type { LogOptions } from './log-options.js';
 export {
   type LogRecord,

@@ -61,6 +61,6 @@ it('leaves a directory that fails to open if it is interrupted during the first 
   const backup = begin();
   onTestFinished(() => backup.undo());
   backup.step();
-  const refusal = { code: 'LOG_CORRUPT', problem: expect.stringContaining('interrupted backup') };
-  expect(() => examineLog(new NodeFileSystem(), target, {})).toThrow(expect.objectContaining(refusal));
+  const rejection = { code: 'LOG_CORRUPT', problem: expect.stringContaining('interrupted backup') };
+  expect(() => examineLog(new NodeFileSystem(), target, {})).toThrow(expect.objectContaining(rejection));
 });

@@ -46,8 +46,8 @@ export function forkSegmentHeader(next: Omit<SegmentHeader, 'salt'>, minSegment:
 
 /** Whether `path` is `directory` or is inside it. Follows symbolic links, and ignores case on Windows. */
 export function isWithin(fileSystem: FileSystem, directory: string, path: string): boolean {
-  const away = relative(fileSystem.realPath(directory), fileSystem.realPath(path));
-  return away.split(sep)[0] !== '..' && !isAbsolute(away);
+  const relativePath = relative(fileSystem.realPath(directory), fileSystem.realPath(path));
+  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
 }
 
 /**
@@ -90,15 +90,15 @@ export class LogBackup {
 
   /** Progress so far, out of `report.bytes`. */
   get copiedBytes(): number {
-    const whole = this.#plan.segments.slice(0, this.#next).reduce((sum, { bytes }) => sum + bytes, 0);
-    return whole + (this.#copying?.done ?? 0);
+    const finished = this.#plan.segments.slice(0, this.#next).reduce((sum, { bytes }) => sum + bytes, 0);
+    return finished + (this.#copying?.done ?? 0);
   }
 
   /** Does one step and returns whether more remain. After it throws, only `undo` may be called. */
   step(): boolean {
     for (let files = 0; files < FILES_PER_STEP && this.#next < this.#plan.segments.length; files++) {
       if (this.#copying === undefined && this.#link()) continue;
-      this.#copyPiece();
+      this.#copyChunk();
       return true;
     }
     if (this.#next < this.#plan.segments.length) return true;
@@ -142,7 +142,7 @@ export class LogBackup {
     return true;
   }
 
-  #copyPiece(): void {
+  #copyChunk(): void {
     const { file, bytes } = this.#plan.segments[this.#next]!;
     const copying = this.#copying ?? this.#beginCopy(file);
     this.#copying = copying;

@@ -237,13 +237,13 @@ it('marks only the frames written before a sync started as durable', () => {
   const log = open();
   append(log, 'one');
   log.write(1);
-  const answers: unknown[] = [];
-  log.sync((error, durableSeq) => answers.push(error, durableSeq));
+  const results: unknown[] = [];
+  log.sync((error, durableSeq) => results.push(error, durableSeq));
   append(log, 'two');
   expect([log.write(1), log.durableSeq, log.syncing]).toEqual([2, 0, true]);
   expect(() => log.sync(() => {})).toThrow(/one sync/);
   system.finishSyncs();
-  expect([answers, log.durableSeq, log.writtenSeq, log.syncing]).toEqual([[undefined, 1], 1, 2, false]);
+  expect([results, log.durableSeq, log.writtenSeq, log.syncing]).toEqual([[undefined, 1], 1, 2, false]);
 });
 
 it('rotates a full segment once no sync is running and no records are pending', () => {
@@ -311,11 +311,11 @@ it.each(['here', 'in the background'])('is poisoned by a sync that fails %s', (w
   append(log, 'unknown');
   log.write(1);
   system.plan = { atStep: system.steps, fault: 'EIO' };
-  const answers: unknown[] = [];
+  const results: unknown[] = [];
   if (where === 'here') expect(() => log.syncNow()).toThrow(/EIO/);
-  else log.sync((error, durableSeq) => answers.push(error?.code, durableSeq));
+  else log.sync((error, durableSeq) => results.push(error?.code, durableSeq));
   system.finishSyncs();
-  expect(answers).toEqual(where === 'here' ? [] : ['STORE_FAILED', 1]);
+  expect(results).toEqual(where === 'here' ? [] : ['STORE_FAILED', 1]);
   expectPoisoned(log);
   log.abandon();
   log.abandon();
@@ -384,10 +384,10 @@ it('rejects a log whose first, middle or last segment is missing', () => {
   log.close();
   expect(log.segments()).toHaveLength(4);
   for (const { file: path } of log.segments()) {
-    const away = `${path}.away`;
-    system.rename(path, away);
+    const moved = `${path}.away`;
+    system.rename(path, moved);
     expect(() => open(), path).toThrow(/missing/);
-    system.rename(away, path);
+    system.rename(moved, path);
   }
   open();
 });
@@ -430,14 +430,14 @@ it('removes temporary files and keeps unrelated ones', () => {
 it('opens even if a leftover file disappears just before it is removed', () => {
   commit(open(), 'one');
   system.disk.kill();
-  const goesByItself = new SimFileSystem(system.disk, system.random);
-  goesByItself.open(`${DIRECTORY}/0000000001.segment.gone.tmp`, 'create');
-  const remove = goesByItself.remove.bind(goesByItself);
-  goesByItself.remove = (path) => {
+  const racing = new SimFileSystem(system.disk, system.random);
+  racing.open(`${DIRECTORY}/0000000001.segment.gone.tmp`, 'create');
+  const remove = racing.remove.bind(racing);
+  racing.remove = (path) => {
     remove(path);
     remove(path);
   };
-  system = goesByItself;
+  system = racing;
   const found: string[] = [];
   open(found);
   expect(found).toEqual(['one']);

@@ -44,7 +44,7 @@ export class SegmentedLog {
   readonly space: DiskSpace;
   readonly #options: LogOptions;
   readonly #lock: FileLock;
-  readonly #presence: FileIdentityCheck;
+  readonly #identityCheck: FileIdentityCheck;
   readonly #poison: Poison;
   readonly #reader: RecordReader;
   readonly #ahead = new ReadAhead();
@@ -68,7 +68,7 @@ export class SegmentedLog {
     this.#options = options;
     this.space = space;
     this.#lock = lock;
-    this.#presence = new FileIdentityCheck(options.directory, lock, options.monotonicMs);
+    this.#identityCheck = new FileIdentityCheck(options.directory, lock, options.monotonicMs);
     this.#poison = new Poison(options.directory);
     this.#reader = new RecordReader(space.fileSystem);
     this.sealed = new SealedSegments(recovered.sealed);
@@ -117,7 +117,7 @@ export class SegmentedLog {
     this.#rankFloor = Math.max(this.#rankFloor, rankFloor);
     this.#nextId = Math.max(this.#nextId, nextId);
     if (this.#frame.records === 0) return this.#writtenSeq;
-    this.#requirePresence();
+    this.#requireSameFiles();
     this.#append(this.#frame.finish(this.#nextPlace()));
     this.#frame.clear();
     this.#lastFrameIsIdle = false;
@@ -159,7 +159,7 @@ export class SegmentedLog {
   sync(done: (error: StoreFailedError | undefined, durableSeq: number, diskMs: number | undefined) => void): void {
     this.#requireUsable();
     invariant(!this.#syncing, 'only one sync may run at a time');
-    this.#requirePresence();
+    this.#requireSameFiles();
     this.#rotateWhenFull();
     const { file } = this.#active;
     const upTo = this.#writtenSeq;
@@ -280,7 +280,7 @@ export class SegmentedLog {
     if (this.#ended) return;
     try {
       this.#requireUsable();
-      this.#requirePresence();
+      this.#requireSameFiles();
       if (this.#durableSeq < this.#writtenSeq) this.#syncActive();
       this.#appendEmpty(FRAME_TYPE.close);
       this.#syncActive();
@@ -388,8 +388,8 @@ export class SegmentedLog {
     if (this.#poison.failure !== undefined) throw this.#poison.failure;
   }
 
-  #requirePresence(): void {
-    this.#poison.guard('continue', () => this.#presence.check(this.#active));
+  #requireSameFiles(): void {
+    this.#poison.guard('continue', () => this.#identityCheck.check(this.#active));
   }
 
   #release(): void {

@@ -56,26 +56,26 @@ it('reports the disk latency measured by the thread', async () => {
 
 it('reports a completed sync exactly once when polled', async () => {
   await untilThreadRuns();
-  let told = 0;
+  let reported = 0;
   const untilDone = (): void => {
-    while (told === 0) owner.reportCompleted();
+    while (reported === 0) owner.reportCompleted();
   };
-  owner.sync(descriptor, () => told++);
+  owner.sync(descriptor, () => reported++);
   // Polling within one event loop turn ensures that no message arrives first.
   untilDone();
-  expect(told).toBe(1);
+  expect(reported).toBe(1);
   await sync();
   owner.reportCompleted();
-  expect(told).toBe(1);
+  expect(reported).toBe(1);
 });
 
 it('reports a sync that ran before the thread started exactly once when polled', async () => {
-  const told: number[] = [];
-  for (const number of [1, 2]) owner.sync(descriptor, () => told.push(number));
+  const reported: number[] = [];
+  for (const number of [1, 2]) owner.sync(descriptor, () => reported.push(number));
   owner.reportCompleted();
-  expect(told).toEqual([1]);
+  expect(reported).toEqual([1]);
   await sync();
-  expect(told).toEqual([1, 2]);
+  expect(reported).toEqual([1, 2]);
 });
 
 it("credits a dead thread's last successful sync to the right request only", async () => {

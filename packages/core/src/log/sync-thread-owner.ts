@@ -36,18 +36,18 @@ export class SyncThreadOwner {
   /** The layout is described in sync-thread.js. */
   readonly #shared = new Int32Array(new SharedArrayBuffer(12));
   /** How many of the thread's successful syncs have been reported to callers. */
-  #told: number;
+  #reported: number;
   /** A FIFO queue. The first request is running. */
   readonly #requests: Request[] = [];
   /** A sync that ran on the calling thread and has not been reported yet. */
-  #doneHere: InlineSync | undefined;
+  #inlineSync: InlineSync | undefined;
   #worker: Worker | undefined;
   #ready = false;
   #closed = false;
 
   /** @param syncs the counter's initial value, for tests */
   constructor(syncs = 0) {
-    this.#told = syncs;
+    this.#reported = syncs;
     this.#shared[DONE] = syncs;
     this.#shared[DESCRIPTOR] = NO_REQUEST;
   }
@@ -61,14 +61,14 @@ export class SyncThreadOwner {
 
   /** Reports a successful sync immediately, without waiting for a possibly busy event loop to deliver the message. */
   reportCompleted(): void {
-    if (this.#doneHere !== undefined && this.#doneHere.failure === undefined) this.#tellDoneHere(this.#doneHere);
-    else this.#tellDoneThere();
+    if (this.#inlineSync !== undefined && this.#inlineSync.failure === undefined) this.#reportInline(this.#inlineSync);
+    else this.#reportFromThread();
   }
 
-  #tellDoneThere(): void {
-    if (Atomics.load(this.#shared, DONE) === this.#told) return;
+  #reportFromThread(): void {
+    if (Atomics.load(this.#shared, DONE) === this.#reported) return;
     // Wrap around like the thread's 32-bit counter.
-    this.#told = (this.#told + 1) | 0;
+    this.#reported = (this.#reported + 1) | 0;
     this.#finish(this.#requests[0], undefined, Atomics.load(this.#shared, TOOK_MICROSECONDS) / 1000);
   }
 
@@ -87,11 +87,11 @@ export class SyncThreadOwner {
     }
     this.#worker ??= this.#start();
     // The thread takes about 15 ms to start. Until then, sync inline instead of waiting for it.
-    if (this.#ready) this.#syncThere(this.#worker, request);
-    else this.#syncHere(request);
+    if (this.#ready) this.#syncOnThread(this.#worker, request);
+    else this.#syncInline(request);
   }
 
-  #syncThere(worker: Worker, request: Request): void {
+  #syncOnThread(worker: Worker, request: Request): void {
     worker.ref();
     Atomics.store(this.#shared, DESCRIPTOR, request.descriptor);
     Atomics.notify(this.#shared, DESCRIPTOR);
@@ -107,30 +107,30 @@ export class SyncThreadOwner {
     worker.unref();
     worker.on('message', (message: 'ready' | 'done' | SyncFailure) => {
       if (message === 'ready') this.#ready = true;
-      else if (message === 'done') this.#tellDoneThere();
+      else if (message === 'done') this.#reportFromThread();
       else this.#finish(this.#requests[0], Object.assign(new Error(message.message), { code: message.code }));
     });
-    worker.on('error', (error) => this.#lose(worker, asError(error)));
-    worker.on('exit', () => this.#lose(worker, new Error("The log's sync thread ended unexpectedly.")));
+    worker.on('error', (error) => this.#onThreadLost(worker, asError(error)));
+    worker.on('exit', () => this.#onThreadLost(worker, new Error("The log's sync thread ended unexpectedly.")));
     return worker;
   }
 
-  #syncHere(request: Request): void {
+  #syncInline(request: Request): void {
     let failure: Error | undefined;
     try {
       fdatasyncSync(request.descriptor);
     } catch (error) {
       failure = asError(error);
     }
-    const here = { request, failure };
-    this.#doneHere = here;
-    setImmediate(() => this.#tellDoneHere(here));
+    const inline = { request, failure };
+    this.#inlineSync = inline;
+    setImmediate(() => this.#reportInline(inline));
   }
 
-  #tellDoneHere(here: InlineSync): void {
-    if (this.#doneHere !== here) return;
-    this.#doneHere = undefined;
-    this.#finish(here.request, here.failure);
+  #reportInline(inline: InlineSync): void {
+    if (this.#inlineSync !== inline) return;
+    this.#inlineSync = undefined;
+    this.#finish(inline.request, inline.failure);
   }
 
   #finish(request: Request | undefined, failure: Error | undefined, tookMs?: number): void {
@@ -140,15 +140,15 @@ export class SyncThreadOwner {
     request.done(failure, tookMs);
   }
 
-  #lose(worker: Worker, error: Error): void {
+  #onThreadLost(worker: Worker, error: Error): void {
     if (this.#worker !== worker) return;
     this.#worker = undefined;
     this.#ready = false;
     Atomics.store(this.#shared, DESCRIPTOR, NO_REQUEST);
     // The thread may have completed a sync before dying. Report it now, so that it is not credited to a later request.
-    this.#tellDoneThere();
+    this.#reportFromThread();
     const request = this.#requests[0];
-    if (request !== undefined && request !== this.#doneHere?.request) this.#finish(request, error);
+    if (request !== undefined && request !== this.#inlineSync?.request) this.#finish(request, error);
   }
 
   #stop(): void {

@@ -37,7 +37,7 @@ it('takes the same locks on Alpine as on other Linux systems', (context) => {
   expect(() => tryLock(-1, 0, 0, { shared: false })).toThrow(expect.objectContaining({ code: 'EBADF' }));
 });
 
-it('needs nothing for the lock addon that musl and Node do not provide', (context) => {
+it('finds every import of the lock addon in musl or Node', (context) => {
   context.skip(!existsSync(MUSL_LOADER), `needs ${MUSL_LOADER} (on Debian: apt-get install musl)`);
   const binary = require.resolve(`fs-native-extensions/prebuilds/linux-${process.arch}/fs-native-extensions.node`);
   const problems = spawnSync(MUSL_LOADER, ['--list', binary], { encoding: 'utf8' }).stderr.trim().split('\n');

@@ -15,12 +15,12 @@ import {
   tailOf,
 } from './log-sample.js';
 
-/** Every so many bytes one bit is flipped, and the file cut off; another bit each time. 1 tries each byte. */
+/** The distance between the positions at which a bit is flipped or the file is truncated. 1 tests every byte. */
 const STEP_BYTES = Number(process.env.HOLDFAST_DAMAGE_STEP_BYTES ?? 7);
-/** In what is not read any more. */
+/** Multiplies the step inside retired segments, whose contents are never read. */
 const UNREAD_STEPS = 20;
 
-/** A compacted store, as its process left it. */
+/** Returns the files of a compacted store after its process ended in the given way. */
 function sampleOf(end: 'killed' | 'closed' | 'removing'): LogSample {
   const rig = stage();
   if (end === 'removing') endAtRemoval(rig);
@@ -33,7 +33,7 @@ function sampleOf(end: 'killed' | 'closed' | 'removing'): LogSample {
   return describeLog(rig.files, DIRECTORY);
 }
 
-/** The process ends when the segments that it has emptied are retired, and before the first file of them is removed. */
+/** Kills the process after the emptied segments are retired but before any of their files is removed. */
 function endAtRemoval(rig: EngineHarness): void {
   rig.files.watch = (kind) => {
     if (kind === 'remove') rig.files.plan = { atStep: rig.files.steps, fault: 'end' };
@@ -48,18 +48,18 @@ function endAtRemoval(rig: EngineHarness): void {
 
 describe.each([
   ['killed', sampleOf('killed')],
-  ['closed in order', sampleOf('closed')],
+  ['closed cleanly', sampleOf('closed')],
   ['killed before the files of retired segments were removed', sampleOf('removing')],
 ])('a store that was compacted and then %s', (name, sample) => {
   const tail = tailOf(sample);
   const first = sample.files.find(({ frames }) => frames.length > 0)!;
   const whole = jobsOf(sample);
-  /** What is known after the frames before an offset of the tail. */
+  /** Caches the store's state for each offset at which the tail is truncated. */
   const states = new Map<number, string>();
 
   const isRetired = (file: FileFacts) => file.name < first.name;
 
-  /** Of a retired file nothing but the header is looked at. */
+  /** Only the header of a retired segment is read. */
   function* positions(file: FileFacts): Iterable<number> {
     const isUnread = (at: number) => isRetired(file) && at >= SEGMENT_HEADER_BYTES;
     for (let at = 0; at < file.bytes.length; at += isUnread(at) ? UNREAD_STEPS * STEP_BYTES : STEP_BYTES) yield at;
@@ -74,13 +74,13 @@ describe.each([
     return state;
   }
 
-  it('has lost its first segments, and still has several', () => {
+  it('has retired its first segments and still has several', () => {
     expect(Number.parseInt(first.name, 10)).toBeGreaterThan(1);
     expect(sample.files.filter(({ frames }) => frames.length > 0).length).toBeGreaterThanOrEqual(3);
     expect(sample.files[0] !== first).toBe(name.includes('removed'));
   });
 
-  it('with a bit flipped is refused as it is, or loses what nothing proves; nothing else changes', {
+  it('rejects a flipped bit without writing, or drops only commits not proven durable', {
     timeout: 300_000,
   }, () => {
     const answers = { refused: 0, cut: 0, unread: 0 };
@@ -104,7 +104,7 @@ describe.each([
     expect(answers.unread > 0).toBe(sample.files[0] !== first);
   });
 
-  it('cut short is refused as it is, or has the state after whole commits of its last segment', {
+  it("rejects a truncated file without writing, or keeps the last segment's complete commits", {
     timeout: 300_000,
   }, () => {
     for (const file of sample.files) {
@@ -120,7 +120,7 @@ describe.each([
   });
 });
 
-/** A sum of all that a store knows that is opened on a copy of the sample. A refusal must not have changed anything. */
+/** Opens a copy of the sample and returns a hash of all its jobs. A rejected open must leave the disk unchanged. */
 function jobsOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): string {
   const disk = diskOf(sample, changed);
   const before = disk.contents();
@@ -131,7 +131,7 @@ function jobsOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): st
       .digest('hex');
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;
-    if (!isSame(before, disk.contents())) throw new Error('a refusal has changed something');
+    if (!isSame(before, disk.contents())) throw new Error('a rejected open modified the disk');
     return 'refused';
   }
 }

@@ -18,11 +18,11 @@ import {
 
 const KIND = 1;
 
-// Every bit of the first log; of the others one bit in each byte, which keeps the run short.
+// Flips every bit of the first log, but only about one bit per byte of the others to keep the test short.
 describe.each([
-  ['cut off with commits that nothing proves', makeSample('killed'), 1],
-  ['closed in order', makeSample('closed'), 9],
-  ['cut off right after a rotation', makeSample('rotated'), 9],
+  ['killed with commits not yet proven durable', makeSample('killed'), 1],
+  ['closed cleanly', makeSample('closed'), 9],
+  ['killed right after a rotation', makeSample('rotated'), 9],
 ])('a log that was %s', (name, sample, stepBits) => {
   const tail = tailOf(sample);
 
@@ -33,7 +33,7 @@ describe.each([
     expect(open(sample, {})).toEqual({ cutAt: undefined, records: sample.records });
   });
 
-  it('refuses a flipped bit, or cuts it off where nothing proves the commit', { timeout: 300_000 }, () => {
+  it('rejects a flipped bit, or truncates the commit if nothing proves it durable', { timeout: 300_000 }, () => {
     const answers = { refused: 0, cut: 0 };
     for (const file of sample.files) {
       for (let bit = 0; bit < file.bytes.length * 8; bit += stepBits) {
@@ -50,7 +50,7 @@ describe.each([
     expect(answers.cut).toBeGreaterThan(0);
   });
 
-  it('says when a flipped bit has cost records, and with strictTail refuses just those logs', () => {
+  it('reports an ambiguous tail whenever records are lost, and strictTail rejects exactly those logs', () => {
     let doubted = 0;
     for (let byte = 0; byte < tail.bytes.length; byte++) {
       const damaged = tail.bytes.slice();
@@ -63,11 +63,11 @@ describe.each([
       expect(open(sample, changed, { strictTail: true }), `byte ${byte}`).toEqual(isAmbiguous ? 'refused' : found);
       if (isAmbiguous) doubted++;
     }
-    expect(doubted > 0).toBe(name !== 'closed in order');
+    expect(doubted > 0).toBe(name !== 'closed cleanly');
     expect(open(sample, {}, { strictTail: true })).toEqual({ cutAt: undefined, records: sample.records });
   });
 
-  it('refuses each cut but one of the last segment, whose whole frames it keeps', () => {
+  it('rejects a truncated sealed segment, and keeps the complete frames of a truncated tail', () => {
     for (const file of sample.files) {
       for (let length = 0; length < file.bytes.length; length++) {
         const expected = file === tail ? afterCut(sample, tail, length) : 'refused';
@@ -80,9 +80,9 @@ describe.each([
 
 it.each([
   ['its header', FRAME_HEADER_BYTES],
-  ['a part of its header', 24],
+  ['part of its header', 24],
   ['one byte', 1],
-])('doubts a last commit of which only %s is left, before zeros or the end of the file', (_, leftBytes) => {
+])('treats the tail as ambiguous if only %s remains of the last commit', (_, leftBytes) => {
   const sample = makeSample('killed');
   const { name, bytes, frames } = tailOf(sample);
   const end = frames.at(-1)!.header.offset + leftBytes;
@@ -94,7 +94,7 @@ it.each([
   }
 });
 
-it('has no doubt of a CLOSE that was cut short', () => {
+it('does not treat a truncated CLOSE as ambiguous', () => {
   const sample = makeSample('closed');
   const { name, bytes, frames } = tailOf(sample);
   const cutAt = frames.at(-1)!.header.offset;
@@ -107,7 +107,7 @@ interface OpenOptions {
   opened?(recovery: SegmentedLog['recovery']): void;
 }
 
-/** Opens a copy of the sample in which some files hold other bytes. A refusal must not have changed anything. */
+/** Opens a copy of the sample with some files replaced. A rejected open must not write anything. */
 function open(
   sample: LogSample,
   changed: Record<string, Uint8Array>,
@@ -121,7 +121,7 @@ function open(
     return { cutAt: log.recovery.tornTail?.offset, records };
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;
-    if (system.steps > 0) throw new Error('something was written before a refusal');
+    if (system.steps > 0) throw new Error('a rejected open wrote to the disk');
     return 'refused';
   }
 }
@@ -152,7 +152,7 @@ function makeSample(end: 'killed' | 'closed' | 'rotated'): LogSample {
       buffer.fill(index * 3 + count, offset, offset + bodyBytes);
     }
     log.write(1);
-    // The last commits of a killed process: one synced but proven by nothing, one never synced.
+    // Leaves the killed process with one commit that is synced but unproven, and one that was never synced.
     if (index % 4 !== 2 && index !== frames - 1) log.syncNow();
   }
   if (end === 'closed') log.close();

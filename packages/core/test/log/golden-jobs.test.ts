@@ -18,7 +18,7 @@ const GOLDEN = fileURLToPath(new URL('../golden/jobs-v1', import.meta.url));
 const NAMES = readdirSync(GOLDEN).sort();
 const VIEW = JSON.parse(readFileSync(`${GOLDEN}.json`, 'utf8')) as GoldenView;
 
-/** All that docs/internals/log-format.md numbered then. */
+/** Every record kind that existed when the golden data was written. */
 const KINDS = Array.from({ length: 22 }, (_, before) => before + 1);
 
 const SUMS = [
@@ -39,14 +39,17 @@ function files(): Map<string, Uint8Array> {
   return new Map(NAMES.map((name) => [name, readFileSync(join(GOLDEN, name))]));
 }
 
-it('still has the bytes that were written then', () => {
+it('has unmodified golden files', () => {
   expect([...files()].map(([name, bytes]) => `${name} ${crc32c(bytes).toString(16)}`)).toEqual(SUMS);
 });
 
 it.each([
   ['it', (): LogPlace => ({ fileSystem: new NodeFileSystem(), directory: GOLDEN })],
-  ['the life that made it', (): LogPlace => ({ fileSystem: liveGolden().files, directory: '/store' })],
-])('%s holds every kind of record that there was then', (_, log) => {
+  [
+    'the scenario that generated the golden log',
+    (): LogPlace => ({ fileSystem: liveGolden().files, directory: '/store' }),
+  ],
+])('%s contains every record kind of version 1', (_, log) => {
   const { fileSystem, directory } = log();
   const kinds = new Set<number>();
   const remembered = new Set<number>();
@@ -57,11 +60,11 @@ it.each([
     },
   });
   expect(KINDS.filter((kind) => !kinds.has(kind))).toEqual([]);
-  // Requests, and windows of keys.
+  // Request IDs and dedupe windows.
   expect([...remembered].sort()).toEqual([1, 2]);
 });
 
-it('shows what it showed then, also after another open, a power cut and compaction', () => {
+it('shows the original jobs, including after a reopen, a power failure and compaction', () => {
   const rig = openFiles(files(), VIEW.wallMs);
   const shown = () => JSON.parse(JSON.stringify(allJobs(rig))) as unknown;
   expect(shown()).toMatchObject(VIEW.jobs);
@@ -73,7 +76,7 @@ it('shows what it showed then, also after another open, a power cut and compacti
   expect(shown()).toMatchObject(VIEW.jobs);
 });
 
-it('remembers calls and keys of then', () => {
+it('still knows the original request IDs and dedupe keys', () => {
   const rig = openFiles(files(), VIEW.wallMs);
   const again = newCapture<Parameters<typeof eachOf>[0]>();
   const before = rig.engine.queues().length;

@@ -10,7 +10,7 @@ const ERROR = {
   stack: 'RangeError: no such street\n    at find (a.js:1)',
 };
 
-/** So that whatever a later version keeps by default, the same jobs are there. */
+/** Explicit, so that the same jobs are retained even if a later version changes the defaults. */
 export const GOLDEN_RETENTION = {
   completed: { count: 3, ageMs: 2 * HOUR_MS },
   cancelled: { count: 50, ageMs: null },
@@ -18,10 +18,10 @@ export const GOLDEN_RETENTION = {
   queues: { brief: { completed: { count: 50, ageMs: HOUR_MS }, dead: { count: 50, ageMs: HOUR_MS } } },
 } as const;
 
-/** A call that is made again after the open. */
+/** A request that the test repeats after opening the golden log. */
 export const GOLDEN_REQUEST = { id: 'order-4711', fingerprint: '0123456789abcdef0123456789abcdef' } as const;
 
-/** A life in which every kind of record is written, with as many of its forms as there are. It ends in the midst of its work. */
+/** Writes every record kind in each of its variants, and stops while a job is still leased. */
 export function liveGolden(): EngineHarness {
   const rig = stage({ retention: GOLDEN_RETENTION });
   remember(rig, GOLDEN_REQUEST);
@@ -31,7 +31,7 @@ export function liveGolden(): EngineHarness {
     rig.ack(...rig.claim({ queues: ['late'] }));
   }
   compact(rig);
-  // From here on no timer runs, so no compaction takes the records of what follows away.
+  // No timer runs from here on, so compaction cannot remove the following records.
   endAttempts(rig);
   passAges(rig);
   act(rig);
@@ -41,7 +41,7 @@ export function liveGolden(): EngineHarness {
   return rig;
 }
 
-/** What an open of a store shows, and when it was opened. */
+/** The jobs that a store shows after opening, and the time at which it was opened. */
 export interface GoldenView {
   readonly wallMs: number;
   readonly jobs: readonly object[];
@@ -53,13 +53,13 @@ export function viewAfterOpen(rig: EngineHarness): GoldenView {
   return { wallMs, jobs: JSON.parse(JSON.stringify(allJobs(rig))) as object[] };
 }
 
-/** Bytes by name. */
+/** Returns the contents of each segment, by file name. */
 export function filesOf(rig: EngineHarness): Map<string, Uint8Array> {
   const files = [...rig.disk.directory('/store').current].filter(([name]) => name.endsWith('.segment'));
   return new Map(files.map(([name, { current }]) => [name, Uint8Array.from(current)]));
 }
 
-/** A job that was completed and forgotten still takes its key. */
+/** Leaves a dedupe window whose job has completed and is no longer retained. */
 function keepWindow(rig: EngineHarness): void {
   const windows = { ...SHAPE, queue: 'windows' };
   rig.enqueue({ shape: windows, dedupe: { key: 'report-1', onConflict: 'keep', forMs: YEAR_MS } });
@@ -87,7 +87,7 @@ function endAttempts(rig: EngineHarness): void {
   rig.release({ ...released!, delayMs: YEAR_MS });
 }
 
-/** Jobs expire, and ended ones are forgotten for their age. */
+/** Advances the clock so that jobs expire and finished jobs age out of retention. */
 function passAges(rig: EngineHarness): void {
   const brief = { ...SHAPE, queue: 'brief' };
   rig.enqueue({ shape: brief }, { shape: brief }, { shape: { ...SHAPE, queue: 'late' }, expiresInMs: HOUR_MS });
@@ -138,7 +138,7 @@ function remember(rig: EngineHarness, request: { readonly id: string; readonly f
   resultOf(answer);
 }
 
-/** The files of another version, opened by this one. */
+/** Opens the given segment files with the current engine. */
 export function openFiles(files: ReadonlyMap<string, Uint8Array>, wallMs: number): EngineHarness {
   const rig = new EngineHarness({ retention: GOLDEN_RETENTION, segmentBytes: 2000 });
   const directory = rig.disk.directory('/store');

@@ -7,7 +7,7 @@ import { crc32c, examineLog, FRAME_TYPE, NodeFileSystem, SegmentedLog } from '..
 import { SeededRandom } from '../sim/seeded-random.js';
 
 const GOLDEN = fileURLToPath(new URL('../golden/v1', import.meta.url));
-/** Frames of make-golden.mjs by the number of their records, before and behind the orderly close. */
+/** The record count of each frame that make-golden.mjs writes, before and after its clean close. */
 const FRAMES = [1, 5, 6, 2, 7, 3, 4];
 
 const SUMS = [
@@ -32,7 +32,7 @@ function expectedRecords() {
   );
 }
 
-it('still has the bytes that version 1 wrote', () => {
+it('has unmodified golden files', () => {
   const sums = readdirSync(GOLDEN).map((name) => [name, crc32c(readFileSync(join(GOLDEN, name))).toString(16)]);
   expect(sums).toEqual(SUMS);
 });
@@ -63,7 +63,7 @@ it('reads each frame of version 1', () => {
   expect(found).toMatchObject({ clean: false, records: 28, retired: [], temporary: [], unused: undefined });
 });
 
-it('opens version 1 and gives back its records, twice', () => {
+it('opens a version 1 log and replays its records, twice', () => {
   for (const segments of [4, 5]) {
     const records: { kind: number; flags: number }[] = [];
     const log = SegmentedLog.open(

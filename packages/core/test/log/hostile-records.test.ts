@@ -10,7 +10,7 @@ import { filesOf, liveGolden, openFiles } from './golden-life.js';
 
 const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const TRIES_A_KIND = Number(process.env.HOLDFAST_RUNS ?? 20);
-/** Lengths, counts, ids and links stand at the head of a body; behind it come texts. */
+/** Lengths, counts, IDs and links are at the start of a record body; strings follow them. */
 const HEAD_BYTES = 140;
 const VALUES = [0, 1, 127, 128, 255];
 const WIDTHS = [1, 1, 2, 4, 8];
@@ -22,7 +22,9 @@ interface Place {
   readonly recordBytes: number;
 }
 
-it(`refuses or serves a log whose records were changed and summed again (seed ${seed})`, { timeout: 120_000 }, () => {
+it(`rejects or safely serves a log with altered records and valid checksums (seed ${seed})`, {
+  timeout: 120_000,
+}, () => {
   const random = new SeededRandom(seed);
   const rig = liveGolden();
   const files = filesOf(rig);
@@ -53,7 +55,7 @@ function placesByKind(rig: EngineHarness): Map<number, Place[]> {
   return places;
 }
 
-/** The file with some bytes of one record's body set, and all checksums right. */
+/** Overwrites some bytes of one record's body and recomputes all checksums. */
 function forged(file: Uint8Array, { frame, offset, recordBytes }: Place, random: SeededRandom): Uint8Array {
   const bytes = file.slice();
   const view = new DataView(bytes.buffer);

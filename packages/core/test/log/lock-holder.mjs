@@ -1,5 +1,5 @@
-// A process that holds a log: `node lock-holder.mjs <directory> <hold|end>`. Prints "open" once it has it.
-// It runs what is built, because a plain process cannot run the sources.
+// Usage: `node lock-holder.mjs <directory> <hold|end>`. Opens a log and prints "open". Imports from dist, because plain
+// Node cannot run the sources.
 import { randomBytes } from 'node:crypto';
 
 const { NodeFileSystem, SegmentedLog } = await import(new URL('../../dist/log/index.js', import.meta.url).href);
@@ -32,7 +32,7 @@ if (mode === 'hold') {
   setInterval(() => {}, 1000);
   commit(() => console.log('open'));
 } else {
-  // Enough commits that the thread runs; nothing but it could keep the process alive after the last one.
+  // Enough commits to start the sync thread, which is then the only thing that could keep the process alive.
   let left = 200;
   const next = () => {
     if (left-- > 0) commit(next);

@@ -16,7 +16,7 @@ const children: ChildProcess[] = [];
 
 beforeAll(() => {
   const built = fileURLToPath(new URL('../../dist/log/index.js', import.meta.url));
-  if (!existsSync(built)) throw new Error('These tests start processes that run the built package: build it first.');
+  if (!existsSync(built)) throw new Error('These tests spawn processes that import dist. Build the package first.');
 });
 
 beforeEach(() => {
@@ -28,7 +28,7 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
-/** A process that has the log open. */
+/** Starts a process that has the log open. */
 async function startHolder(mode: 'hold' | 'end'): Promise<ChildProcess> {
   const script = fileURLToPath(new URL('./lock-holder.mjs', import.meta.url));
   const child = spawn(process.execPath, [script, directory, mode], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -43,7 +43,7 @@ function open(): SegmentedLog {
   return SegmentedLog.open({ ...options, segmentBytes: 1 << 20 }, { record: () => {}, nextId: () => 1 });
 }
 
-it('refuses a second process, naming the first, until that one is killed', async () => {
+it("rejects a second process with the first one's PID until the first is killed", async () => {
   const holder = await startHolder('hold');
   for (let round = 0; round < 3; round++) {
     const refused = expectLocked();
@@ -57,14 +57,14 @@ it('refuses a second process, naming the first, until that one is killed', async
   log.close();
 });
 
-it('refuses a second owner inside one process', () => {
+it('rejects a second owner in the same process', () => {
   const log = open();
   expect(expectLocked().holderPid).toBe(process.pid);
   log.close();
   open().close();
 });
 
-it('does not keep a process alive that has nothing else to do, open log or not', async () => {
+it('does not keep an idle process alive while the log is open', async () => {
   const child = await startHolder('end');
   if (child.exitCode === null) await once(child, 'exit');
   expect(child.exitCode).toBe(0);

@@ -17,13 +17,15 @@ export interface FileFacts {
   readonly frames: FrameFacts[];
 }
 
-/** A log as its last process left it. */
+/** The files of a log after its process ended. */
 export interface LogSample {
   readonly files: readonly FileFacts[];
   readonly records: number;
 }
 
-/** What an open must do about one damage: refuse, or cut the last segment at an offset and keep so many records. */
+/**
+ * The expected result of opening a damaged log: rejection, or truncation of the tail at `cutAt` with `records` left.
+ */
 export type Expected = 'refused' | { readonly cutAt: number | undefined; readonly records: number };
 
 /** The last segment with frames. */
@@ -31,7 +33,7 @@ export function tailOf(sample: LogSample): FileFacts {
   return sample.files.findLast(({ frames }) => frames.length > 0)!;
 }
 
-/** A frame is proven by a later one that was written after its sync; behind the last one nothing is lost. */
+/** A frame is proven durable by a later frame written after its sync. Damage past the last frame loses nothing. */
 export function afterFlip(sample: LogSample, tail: FileFacts, position: number): Expected {
   if (position < SEGMENT_HEADER_BYTES) return 'refused';
   const index = tail.frames.findIndex(({ end }) => position < end);
@@ -43,7 +45,6 @@ export function afterFlip(sample: LogSample, tail: FileFacts, position: number):
 
 export function afterCut(sample: LogSample, tail: FileFacts, length: number): Expected {
   if (length < SEGMENT_HEADER_BYTES) return 'refused';
-  // With a successor that is not used yet, a segment without frames has never been the last but one.
   const whole = tail.frames.findLast(({ end }) => end <= length);
   const cut = tail.frames.find(({ header, end }) => header.offset < length && length < end);
   const records = tail.frames.find(({ end }) => end > length)?.recordsBefore ?? sample.records;
@@ -51,7 +52,7 @@ export function afterCut(sample: LogSample, tail: FileFacts, length: number): Ex
   return { cutAt: cut === undefined ? undefined : start, records };
 }
 
-/** A disk with a copy of the sample, in which some files hold other bytes. */
+/** Returns a disk with a copy of the sample, with some files replaced. */
 export function diskOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): SimDisk {
   const system = new SimFileSystem(new SimDisk(), new SeededRandom(1));
   system.createDirectory(DIRECTORY);
@@ -63,7 +64,7 @@ export function diskOf(sample: LogSample, changed: Record<string, Uint8Array> = 
   return system.disk;
 }
 
-/** What the files of a log hold, whose process has ended. */
+/** Kills the log's process and lists its files and frames. */
 export function describeLog({ disk }: SimFileSystem, directory: string): LogSample {
   const files = new Map<string, FileFacts>();
   disk.kill();

@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 
 const BUILT = new URL('../../dist/log/index.js', import.meta.url);
 
-/** In a process of its own, because what never returns could not be ended here. */
+/** Runs in a child process, so that an infinite loop can be killed. */
 function makeElsewhere(directory: string): string {
   if (!existsSync(fileURLToPath(BUILT)))
-    throw new Error('This test starts a process that runs the built package: build it first.');
+    throw new Error('This test spawns a process that imports dist. Build the package first.');
   const program = `import { NodeFileSystem } from ${JSON.stringify(BUILT.href)};
     try { new NodeFileSystem().createDirectory(process.argv[1]); } catch (error) { console.log(error.code); }`;
   const { stdout, signal } = spawnSync(process.execPath, ['--input-type=module', '--eval', program, directory], {
@@ -20,7 +20,7 @@ function makeElsewhere(directory: string): string {
   return signal === null ? stdout.trim() : `ended by ${signal}`;
 }
 
-it('gives up where a directory that is there says that it is not when something is to be made in it', (context) => {
-  context.skip(process.platform !== 'linux', '/proc is of Linux');
+it('fails instead of looping when mkdir reports ENOENT in an existing directory', (context) => {
+  context.skip(process.platform !== 'linux', 'needs /proc');
   expect(makeElsewhere('/proc/holdfast/queue')).toBe('ENOENT');
 });

@@ -1,11 +1,11 @@
-// Makes the directory of a format version: `node packages/core/test/log/make-golden.mjs v1`. Run once for each released
-// version, with the code of that version built; the result is never made again.
+// Generates a golden log: `node packages/core/test/log/make-golden.mjs v1`. Run it once per released format version,
+// with that version built. Never regenerate the result.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 const { NodeFileSystem, SegmentedLog } = await import(new URL('../../dist/log/index.js', import.meta.url).href);
 const directory = join(import.meta.dirname, '..', 'golden', process.argv[2] ?? '');
-if (process.argv[2] === undefined || existsSync(directory)) throw new Error('Name a new directory.');
+if (process.argv[2] === undefined || existsSync(directory)) throw new Error('Pass the name of a new directory.');
 
 let state = 1;
 function nextByte() {
@@ -32,7 +32,7 @@ function open() {
   );
 }
 
-/** A frame of records with the kinds 1 to `count`, filled with their kind; the last one has the skippable flag. */
+/** Writes records of kinds 1 to `count`, each filled with its kind number. The last one is flagged as skippable. */
 function writeFrame(/** @type {any} */ log, /** @type {number} */ count) {
   for (let kind = 1; kind <= count; kind++) {
     const { buffer, offset, bodyBytes } = log.reserve(kind, kind * 30, kind === count ? 1 : 0);
@@ -41,7 +41,7 @@ function writeFrame(/** @type {any} */ log, /** @type {number} */ count) {
   log.write(100 + count);
 }
 
-// Three segments of a first run with all types of frames, closed in order; then a run that was cut off.
+// A cleanly closed first run writes three segments with every frame type. The second run ends without closing.
 const first = open();
 for (const count of [1, 5, 6, 2, 7]) {
   writeFrame(first, count);

@@ -1,5 +1,5 @@
-// What compaction costs and frees on this disk: `node packages/core/test/log/measure-compaction.mjs [directory] [jobs]`.
-// The same jobs go through an engine with compaction and one without. Runs what is built.
+// Measures the cost and benefit of compaction by running the same jobs with and without it. Build first, then run `node
+// packages/core/test/log/measure-compaction.mjs [directory] [jobs]`.
 
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -45,7 +45,10 @@ function sizes(engine) {
   return { live, bytes, compaction };
 }
 
-/** Enqueues one by one, so many in flight, while what is ready is claimed and acked; one in twenty dies. @param {any} engine */
+/**
+ * Enqueues jobs singly, IN_FLIGHT at a time, while claiming and acking them. One in twenty is dead-lettered. @param
+ * {any} engine
+ */
 async function work(engine) {
   /** @type {number[]} */
   const tookMs = [];

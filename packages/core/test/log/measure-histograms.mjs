@@ -1,4 +1,5 @@
-// What one measured value costs: node packages/core/test/log/measure-histograms.mjs (after a build).
+// Measures the cost of recording a histogram value. Build first, then run `node
+// packages/core/test/log/measure-histograms.mjs`.
 import { performance } from 'node:perf_hooks';
 import { HistogramTiers } from '../../dist/engine/metrics/histogram-tiers.js';
 
@@ -20,6 +21,6 @@ for (let round = 0; round < 5; round++) {
     sum += nowMs + value;
   });
   const whole = nanoseconds((nowMs, value) => tiers.record(nowMs, value));
-  console.log(`${(whole - loop).toFixed(1)} ns a value beside ${loop.toFixed(1)} ns of the loop itself`);
+  console.log(`${(whole - loop).toFixed(1)} ns per value, excluding ${loop.toFixed(1)} ns of loop overhead`);
 }
-if (sum === 0) throw new Error('the loop was left out');
+if (sum === 0) throw new Error('the loop was optimized away');

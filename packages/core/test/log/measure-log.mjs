@@ -1,5 +1,5 @@
-// What the log costs on this disk, beside bare calls that do the same: `node packages/core/test/log/measure-log.mjs [directory]`.
-// Runs what is built.
+// Compares the log with equivalent raw system calls. Build first, then run `node packages/core/test/log/measure-log.mjs
+// [directory]`.
 import { randomBytes } from 'node:crypto';
 import { closeSync, fdatasyncSync, mkdtempSync, openSync, readdirSync, readSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -55,7 +55,7 @@ for (const [where, sync] of Object.entries(SYNCS)) {
   }
   tookMs.sort((a, b) => a - b);
   const [p50, p99] = [0.5, 0.99].map((part) => tookMs[Math.floor(LONE_COMMITS * part)]?.toFixed(3));
-  console.log(`a lone commit of 160 bytes, synced ${where}: p50 ${p50} ms, p99 ${p99} ms`);
+  console.log(`single commit of 160 bytes, synced ${where}: p50 ${p50} ms, p99 ${p99} ms`);
   log.close();
 }
 
@@ -105,7 +105,7 @@ for (let round = 0; round < 2; round++) {
   const log = open('never');
   const { kind, records, bytesRead } = log.recovery;
   console.log(`open of a log (${kind}) with ${records} records: ${rate(bytesRead, startMs)}`);
-  // The second round opens after an end without CLOSE, and so copies the tail.
+  // Abandon the log so that the second round also measures copying the tail.
   writeFrame(log, 1);
   log.abandon();
 }

@@ -1,4 +1,5 @@
-// node packages/core/test/log/measure-removal.mjs [directory] [MiB] [runs]: how long a file system keeps a thread to rename and to remove a file as large as a segment.
+// Measures how long renaming and removing a segment-sized file blocks a thread: `node
+// packages/core/test/log/measure-removal.mjs [directory] [MiB] [runs]`.
 import { closeSync, fsyncSync, mkdtempSync, openSync, renameSync, rmSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
-// How long an open takes to replay a log, and in which functions: `node packages/core/test/log/measure-replay.mjs [directory] [jobs]`.
-// Half of the jobs are completed. Runs what is built, all on one thread.
+// Profiles single-threaded replay of a log in which half of the jobs are completed. Build first, then run `node
+// packages/core/test/log/measure-replay.mjs [directory] [jobs]`.
 
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
@@ -64,7 +64,10 @@ function close(engine) {
   return call(engine, (done) => engine.close(() => done(undefined, undefined)));
 }
 
-/** Time of each function itself, in milliseconds, the longest first. @param {import('node:inspector').Profiler.Profile} profile */
+/**
+ * Returns each function's self time in milliseconds, longest first. @param {import('node:inspector').Profiler.Profile}
+ * profile
+ */
 function selfTimes({ nodes, samples = [], timeDeltas = [] }) {
   const names = new Map(
     nodes.map(({ id, callFrame: { functionName, url } }) => [id, `${functionName} (${basename(url)})`]),

@@ -8,7 +8,7 @@ import { SimFileSystem } from '../sim/sim-file-system.js';
 
 const REPLAY = { record: () => {}, nextId: () => 1 };
 
-/** A log of the segments 2 and 3: the first one was retired and removed. */
+/** Returns a log with segments 2 and 3; segment 1 has been retired and removed. */
 function compactedLog() {
   const fileSystem = new SimFileSystem(new SimDisk(), new SeededRandom(1));
   const options = { directory: '/store', fileSystem, random: fileSystem.random, now: () => 1, monotonicMs: () => 1 };
@@ -23,7 +23,7 @@ function compactedLog() {
   return { log, options };
 }
 
-it('takes a place in a segment that the log does not have for damage, as its owner and as one who only reads', () => {
+it('reports a location in a removed segment as corruption, to both the owner and a reader', () => {
   const { log, options } = compactedLog();
   const frozen = FrozenLog.read({ ...options, fileSystem: LogSnapshot.take(options.fileSystem, '/store') }, REPLAY);
   const damage = expect.objectContaining({ code: 'LOG_CORRUPT', file: '/store/0000000001.segment' });
@@ -31,7 +31,7 @@ it('takes a place in a segment that the log does not have for damage, as its own
   expect(() => frozen.readRecord(makeLocation(1, 512))).toThrow(damage);
 });
 
-it('leaves it to the system to tell of a file that somebody took away: that may come back', () => {
+it('passes on ENOENT for a segment that was deleted externally, since it may be restored', () => {
   const { log, options } = compactedLog();
   options.fileSystem.remove('/store/0000000002.segment');
   expect(() => log.readRecord(makeLocation(2, 512))).toThrow(expect.objectContaining({ code: 'ENOENT' }));

@@ -1,5 +1,5 @@
-// `node prefaulter.mjs <segment>…` sends memory to the thread that reads these ahead, and prints "resident" once half of it is.
-// A process of its own: in one that has run other tests, what they left behind is freed meanwhile, and hides what is fetched.
+// Usage: `node prefaulter.mjs <segment>…`. Sends memory to the prefetch thread and prints "resident" once half of it
+// is. It runs in its own process because garbage collection from other tests would mask the growth.
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
@@ -19,7 +19,7 @@ ring.oldest(WAIT_MS);
 const column = new Uint8Array(new SharedArrayBuffer(2 ** 28, { maxByteLength: 2 ** 29 }), 0, 2 ** 28);
 const wantedBytes = process.memoryUsage.rss() + column.length / 2;
 prefetch.prefault([column]);
-// The thread looks for what it was sent only before a read, and may have filled the ring by now.
+// The thread checks for messages only before a read, and may already be blocked on a full ring.
 for (let freed = 0; freed < 2 && ring.oldest(WAIT_MS) !== undefined; freed++) ring.free();
 
 const endMs = performance.now() + WAIT_MS;

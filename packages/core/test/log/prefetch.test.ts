@@ -20,7 +20,7 @@ import { DIRECTORY, describeLog, diskOf, type LogSample } from './log-sample.js'
 
 const CHUNK_BYTES = 512;
 
-/** Of a killed process. Several frames fit into a piece, but the one with this number fits into none. */
+/** Returns the log of a killed process. A chunk holds several frames, but frame number `oversize` fits in none. */
 function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSample {
   const fileSystem = new SimFileSystem(new SimDisk(), new SeededRandom(7));
   const options = { directory: DIRECTORY, fileSystem, random: fileSystem.random, segmentBytes };
@@ -34,7 +34,7 @@ function makeSample(frames: number, segmentBytes: number, oversize = -1): LogSam
   return describeLog(fileSystem, DIRECTORY);
 }
 
-/** What an open would learn, and how many of the records came in pieces. */
+/** Returns a summary of the examination, and the number of records that were prefetched. */
 function examine(fileSystem: FileSystem, start?: StartPrefetch, directory = DIRECTORY) {
   let records = '';
   let prefetched = 0;
@@ -58,7 +58,7 @@ function examine(fileSystem: FileSystem, start?: StartPrefetch, directory = DIRE
   }
 }
 
-describe('a log that was read ahead', () => {
+describe('a prefetched log', () => {
   const sample = makeSample(20, 1500, 12);
   const systemOf = (changed = {}) => new SimFileSystem(diskOf(sample, changed), new SeededRandom(1));
   const newRing = () => new ChunkRing(ringMemory({ chunks: 24, chunkBytes: CHUNK_BYTES }));
@@ -76,13 +76,13 @@ describe('a log that was read ahead', () => {
     return prefetched;
   }
 
-  it('gives the same records, also behind a frame that no piece holds', () => {
+  it('yields the same records, including after a frame that is larger than a chunk', () => {
     const prefetched = expectSameVerdict(systemOf());
     expect(prefetched).toBeGreaterThan(12);
     expect(prefetched).toBeLessThan(sample.records);
   });
 
-  it('gets the same verdict with a flipped bit or a cut at any byte', () => {
+  it('gives the same result for a flipped bit or a truncation at any byte', () => {
     for (const { name, bytes, frames } of sample.files) {
       for (let at = SEGMENT_HEADER_BYTES; at < (frames.at(-1)?.end ?? 0); at++) {
         expectSameVerdict(systemOf({ [name]: bytes.with(at, bytes[at]! ^ (1 << (at % 8))) }));
@@ -91,7 +91,7 @@ describe('a log that was read ahead', () => {
     }
   });
 
-  it.each(['fails', 'is short'])('is read to its end when any read of the other thread %s', (fault) => {
+  it.each(['fails', 'is short'])('is read completely when any prefetch read %s', (fault) => {
     for (let faulty = 0; faulty < 12; faulty++) {
       const system = systemOf();
       let reads = 0;
@@ -112,7 +112,7 @@ describe('a log that was read ahead', () => {
     expectSameVerdict(systemOf(), () => new Prefetch(newRing(), Number.POSITIVE_INFINITY));
   });
 
-  it('gives up a thread that has begun segments and delivers nothing', () => {
+  it('stops waiting for a thread that claims segments but delivers nothing', () => {
     const ring = newRing();
     ring.beginNextSegment();
     ring.beginNextSegment();
@@ -120,7 +120,7 @@ describe('a log that was read ahead', () => {
   });
 });
 
-describe('the thread that reads ahead', () => {
+describe('the prefetch thread', () => {
   const sample = makeSample(3000, 50_000);
 
   function writeSample(damagedAt?: number) {
@@ -133,7 +133,7 @@ describe('the thread that reads ahead', () => {
     return { directory, files };
   }
 
-  /** With so few pieces that each thread waits for the other all the time. */
+  /** Uses only two chunks, so that the threads constantly wait for each other. */
   function startBeside(damagedAt?: number) {
     const { directory, files } = writeSample(damagedAt);
     const memory = ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES });
@@ -148,20 +148,20 @@ describe('the thread that reads ahead', () => {
     return { ahead, alone: examine(new NodeFileSystem(), undefined, directory), exit };
   }
 
-  it('hands over the frames as they are in the files, and ends', async () => {
+  it('delivers the frames unchanged and exits', async () => {
     const { ahead, alone, exit } = startBeside();
     expect(ahead.verdict).toBe(alone.verdict);
     expect(ahead.prefetched).toBeGreaterThan(200);
     expect(await exit).toEqual([0]);
   });
 
-  it('makes the memory resident that it is sent', async () => {
+  it('prefaults the memory that it receives', async () => {
     const program = join(import.meta.dirname, 'prefaulter.mjs');
     const { stdout } = await promisify(execFile)(process.execPath, [program, ...writeSample().files]);
     expect(stdout).toBe('resident\n');
   });
 
-  it('is sent no memory that would have to be copied for it', () => {
+  it('receives only shared memory', () => {
     const sent: unknown[] = [];
     const ring = new ChunkRing(ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES }));
     const shared = new Uint8Array(new SharedArrayBuffer(8));
@@ -169,8 +169,8 @@ describe('the thread that reads ahead', () => {
     expect(sent).toEqual([shared]);
   });
 
-  it('is started for a long log, and for no short one', async ({ skip }) => {
-    skip(availableParallelism() < 2, 'nothing is read ahead with one processor');
+  it('starts for a large log but not for a small one', async ({ skip }) => {
+    skip(availableParallelism() < 2, 'prefetching needs at least two CPUs');
     const built = new URL('../../dist/log/start-prefetch-thread.js', import.meta.url).href;
     const { startPrefetchThread }: { startPrefetchThread: StartPrefetch } = await import(built);
     const file = writeSample().files[0]!;
@@ -183,7 +183,7 @@ describe('the thread that reads ahead', () => {
     expect(prefetch?.chunkAt(SEGMENT_HEADER_BYTES)?.end).toBe(sample.files[0]!.bytes.length);
   });
 
-  it('ends when the log is refused before its pieces were taken', async () => {
+  it('exits when the log is rejected before all chunks are consumed', async () => {
     const { ahead, alone, exit } = startBeside(3000);
     expect(ahead.verdict).toContain('0000000001.segment');
     expect(ahead.verdict).toBe(alone.verdict);

@@ -40,10 +40,10 @@ function failureOf(act: () => unknown): StoreFailedError {
     if (error instanceof StoreFailedError) return error;
     throw error;
   }
-  throw new Error('it went on');
+  throw new Error('expected a StoreFailedError');
 }
 
-/** What somebody else does to the directory of an open store, and the name that then leads elsewhere. */
+/** External changes to an open store's directory, each with the file that the error must name. */
 const DEEDS: readonly (readonly [string, () => void, string])[] = [
   ['its lock file was removed', () => unlinkSync(join(directory, 'lock')), 'lock'],
   ['its lock file was replaced', () => replaceByCopy('lock'), 'lock'],
@@ -73,7 +73,7 @@ describe.each(DEEDS)('a log when %s', (_, deed, name) => {
     ['write', (log: SegmentedLog) => commit(log)],
     ['sync', (log: SegmentedLog) => log.sync(() => {})],
     ['close', (log: SegmentedLog) => log.close()],
-  ])('is poisoned at the next %s and says what is gone', (_call, act) => {
+  ])('is poisoned by the next %s and names the affected file', (_call, act) => {
     const log = open();
     commit(log);
     deed();
@@ -86,7 +86,7 @@ describe.each(DEEDS)('a log when %s', (_, deed, name) => {
   });
 });
 
-it('goes on where nothing was touched', () => {
+it('continues if only unrelated files change', () => {
   const log = open();
   commit(log);
   writeFileSync(join(directory, 'stranger'), 'hello');
@@ -96,7 +96,7 @@ it('goes on where nothing was touched', () => {
   expect(open().recovery.kind).toBe('clean');
 });
 
-it('looks at most ten times a second', () => {
+it('checks its files at most ten times per second', () => {
   const log = open();
   commit(log);
   unlinkSync(join(directory, FIRST));

@@ -1,6 +1,6 @@
-// What a job that is claimed and acked costs the engine: `node packages/core/test/scale/measure-drain.mjs [directory] [jobs]`, after a build.
-// Everything that the engine's thread does of it but for the messages themselves, on one thread; processor time, so that a busy machine shows
-// less in it. The fastest of several parts of the drain is what the code takes where nothing disturbs it.
+// Measures the engine's CPU time to claim and ack a job, excluding thread messaging. CPU time is less sensitive to
+// machine load, and the fastest slice of the run approximates the undisturbed cost. Build first, then run `node
+// packages/core/test/scale/measure-drain.mjs [directory] [jobs]`.
 
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -52,7 +52,7 @@ async function enqueueAll() {
   }
 }
 
-/** Of the four numbers of a job its id and its token come first. @param {{ numbers: Float64Array }} batch */
+/** Each job has four numbers; the first two are its ID and token. @param {{ numbers: Float64Array }} batch */
 function leasesIn({ numbers }) {
   const leases = { ids: new Float64Array(numbers.length / 4), tokens: new Float64Array(numbers.length / 4) };
   for (let job = 0; job < leases.ids.length; job++) {
@@ -88,13 +88,11 @@ try {
     const { user, system } = process.cpuUsage(before);
     return (user + system) / (perPart * PER_CLAIM);
   });
-  // The first quarter is still being compiled.
+  // Skip the first quarter, which is JIT warm-up.
   const sorted = micros.slice(PARTS / 4).sort((one, other) => one - other);
   const [fastest] = sorted;
   const middle = sorted[Math.floor(sorted.length / 2)];
-  console.log(
-    `${fastest?.toFixed(2)} µs of processor time a job where it is fastest, ${middle?.toFixed(2)} µs at the median`,
-  );
+  console.log(`CPU time per job: ${fastest?.toFixed(2)} µs at best, ${middle?.toFixed(2)} µs median`);
 } finally {
   await new Promise((resolve) => {
     engine.close(() => resolve(0));

@@ -1,5 +1,5 @@
-// What very many names and queues cost: `node --expose-gc packages/core/test/scale/measure-names.mjs [names] [queues] [directory]`.
-// Runs what is built.
+// Measures the cost of very many job names and queues. Build first, then run `node --expose-gc
+// packages/core/test/scale/measure-names.mjs [names] [queues] [directory]`.
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -83,7 +83,7 @@ function listing(what) {
   const sum = parts.reduce((total, ms) => total + ms, 0);
   const [first = 0, ...others] = parts;
   const most = Math.max(...others);
-  return `queues, ${what}: ${sum.toFixed(0)} ms of processor time in ${parts.length} parts; ${first.toFixed(0)} the first, ${most.toFixed(1)} at most each other`;
+  return `listing queues, ${what}: ${sum.toFixed(0)} ms of CPU time for ${parts.length} pages (first ${first.toFixed(0)}, others at most ${most.toFixed(1)})`;
 }
 
 function memory() {
@@ -108,6 +108,6 @@ const drainMs = await timed(async () => {
   for (let from = 0; from < QUEUES; from += BATCH) await drain(queues.slice(from, from + BATCH));
 });
 console.log(`claimed and acked in ${drainMs.toFixed(0)} ms: ${memory()}`);
-console.log(listing('at rest again'));
+console.log(listing('after draining'));
 await answerOf((done) => engine.close(() => done(undefined, undefined)));
 rmSync(root, { recursive: true });

@@ -23,7 +23,7 @@ const SPEC: JobSpec = {
 };
 const BACKOFF = { kind: 'fixed', baseMs: 700, maxMs: 700, jitter: 'none' } as const;
 
-/** A history, made up line by line; the first line that is wrong throws. */
+/** Builds a history step by step. The first step that violates an invariant throws. */
 class History {
   readonly ledger = new Ledger(new Checks());
   seq = 1;
@@ -130,28 +130,40 @@ function violated(history: () => unknown): Invariant | undefined {
 
 const COMPLETED = { id: 1, state: 'completed', shown: 'completed', attempts: 1 } as const;
 
-/** For each invariant that is checked from a history: the shortest one that breaks it. */
+/** A minimal violating history for each invariant that is checked from histories. */
 const WRONG: readonly (readonly [Invariant, string, (history: History) => unknown])[] = [
-  [1, 'an answered job is gone', (history) => history.enqueue(1).reopen([])],
-  [2, 'a job that nobody asked for is there', (history) => history.enqueue(1).reopen([{ id: 1 }, { id: 2 }])],
-  [2, 'another payload is delivered', (history) => history.enqueue(1).deliver(1, 1, 1, { payload: '"2"' })],
-  [2, 'another priority is delivered', (history) => history.enqueue(1, { priority: 2 }).deliver(1, 1, 1)],
+  ['no loss', 'a confirmed job is missing', (history) => history.enqueue(1).reopen([])],
   [
-    3,
-    'a job runs before its enqueue was answered',
+    'no phantom',
+    'a job exists that was never enqueued',
+    (history) => history.enqueue(1).reopen([{ id: 1 }, { id: 2 }]),
+  ],
+  [
+    'no phantom',
+    'a job is delivered with the wrong payload',
+    (history) => history.enqueue(1).deliver(1, 1, 1, { payload: '"2"' }),
+  ],
+  [
+    'no phantom',
+    'a job is delivered with the wrong priority',
+    (history) => history.enqueue(1, { priority: 2 }).deliver(1, 1, 1),
+  ],
+  [
+    'durable before visible',
+    'a job runs before its enqueue is confirmed',
     (history) => {
       history.ledger.enqueueBegins([{ ...SPEC, payload: '"1"' }]);
       history.deliver(1, 1, 1);
     },
   ],
   [
-    4,
+    'ack is final',
     'an acked job is delivered',
     (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'ack').deliver(1, 2, 2),
   ],
   [
-    4,
-    'an acked job waits after a kill',
+    'ack is final',
+    'an acked job is waiting again after a kill',
     (history) =>
       history
         .enqueue(1)
@@ -159,32 +171,36 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
         .settle(1, 1, 'ack')
         .reopen([{ id: 1, attempts: 1 }]),
   ],
-  [5, 'a job has two leases', (history) => history.enqueue(1).deliver(1, 1, 1).deliver(1, 2, 2)],
+  ['fencing', 'a job has two leases', (history) => history.enqueue(1).deliver(1, 1, 1).deliver(1, 2, 2)],
   [
-    5,
-    'an old token acks',
+    'fencing',
+    'a stale token is accepted for an ack',
     (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'release').deliver(1, 2, 1).settle(1, 1, 'ack'),
   ],
-  [6, 'a token comes again', (history) => history.enqueue(1).enqueue(2).deliver(1, 5, 1).deliver(2, 5, 1)],
-  [7, 'an id comes again', (history) => history.enqueue(2).enqueue(1)],
-  [8, 'an attempt is left out', (history) => history.enqueue(1).deliver(1, 1, 2)],
+  ['token order', 'a token is reused', (history) => history.enqueue(1).enqueue(2).deliver(1, 5, 1).deliver(2, 5, 1)],
+  ['ids', 'an ID is reused', (history) => history.enqueue(2).enqueue(1)],
+  ['attempts', 'an attempt number is skipped', (history) => history.enqueue(1).deliver(1, 1, 2)],
   [
-    8,
-    'an attempt is forgotten in a kill',
+    'attempts',
+    'a kill loses an attempt',
     (history) =>
       history
         .enqueue(1)
         .deliver(1, 1, 1)
         .reopen([{ id: 1, attempts: 0 }]),
   ],
-  [9, 'a dead job runs', (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'dead').deliver(1, 2, 2)],
   [
-    9,
+    'dead only at max',
+    'a dead job runs',
+    (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'dead').deliver(1, 2, 2),
+  ],
+  [
+    'dead only at max',
     'a job is dead before its last attempt',
     (history) => history.enqueue(1).reopen([{ id: 1, state: 'dead', shown: 'dead' }]),
   ],
   [
-    10,
+    'repeats have a reason',
     'a job runs again for no reason',
     (history) => {
       history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'release').deliver(1, 2, 1);
@@ -193,8 +209,8 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
     },
   ],
   [
-    11,
-    'a kill takes back what was answered',
+    'only power loss rolls back',
+    'a kill rolls back a confirmed call',
     (history) =>
       history
         .enqueue(1)
@@ -202,39 +218,43 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
         .reopen([{ id: 1 }], 'kept', 1),
   ],
   [
-    12,
-    'a repeated request has another answer',
+    'one job per key',
+    'a repeated request returns a different job',
     (history) => {
       const request = { id: 'request 1', specs: [SPEC], firstWallMs: 0, firstId: 1 };
       history.enqueue(1).ledger.requestRepeated(request, 2);
     },
   ],
-  [14, 'a job passes another', (history) => history.enqueue(1).enqueue(2).deliver(2, 1, 1)],
+  ['order', 'a job overtakes an older one', (history) => history.enqueue(1).enqueue(2).deliver(2, 1, 1)],
   [
-    15,
-    'a job starts before its time',
+    'delay',
+    'a job starts before its delay has elapsed',
     (history) => history.enqueue(1, { isDelayed: true, runAtMs: WALL_MS + 5 }).deliver(1, 1, 1),
   ],
-  [15, 'a job starts after its age', (history) => history.enqueue(1, { expiresAtMs: WALL_MS }).deliver(1, 1, 1)],
-  [16, 'a lease ends before its time', (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'ack', 'stale')],
   [
-    17,
-    'what was durable is not found',
+    'delay',
+    'a job starts after it has expired',
+    (history) => history.enqueue(1, { expiresAtMs: WALL_MS }).deliver(1, 1, 1),
+  ],
+  ['lease time', 'a lease ends early', (history) => history.enqueue(1).deliver(1, 1, 1).settle(1, 1, 'ack', 'stale')],
+  [
+    'committed prefix',
+    'a durable commit is missing',
     (history) => {
       history.seq = 9;
       history.enqueue(1).reopen([], 'unsynced', 3);
     },
   ],
   [
-    17,
-    'half of an enqueue is found',
+    'committed prefix',
+    'only half of an enqueue is stored',
     (history) => {
       history.ledger.enqueueBegins([SPEC, { ...SPEC, payload: '"2"' }]);
       history.reopen([{ id: 1 }]);
     },
   ],
   [
-    21,
+    'accurate errors',
     'a rejected job appears',
     (history) => {
       history.ledger.enqueueFailed(history.ledger.enqueueBegins([SPEC]), 'rejected');
@@ -242,19 +262,19 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
     },
   ],
   [
-    21,
-    'a job appears at the second open',
+    'accurate errors',
+    'a job first appears on the second open',
     (history) => {
       history.ledger.enqueueFailed(history.ledger.enqueueBegins([SPEC]), 'unknown');
       adoptReopened(history.ledger, history.found([], 'kept'));
       history.reopen([{ id: 1 }]);
     },
   ],
-  [21, 'a job is completed that nobody acked', (history) => history.enqueue(1).reopen([COMPLETED])],
-  [24, 'a cancelled job runs', (history) => history.enqueue(1).cancel(1).deliver(1, 1, 1)],
+  ['accurate errors', 'a job is completed without an ack', (history) => history.enqueue(1).reopen([COMPLETED])],
+  ['actions persist', 'a cancelled job runs', (history) => history.enqueue(1).cancel(1).deliver(1, 1, 1)],
   [
-    24,
-    'a cancelled job is back',
+    'actions persist',
+    'a cancelled job reappears',
     (history) =>
       history
         .enqueue(1)
@@ -262,16 +282,16 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
         .reopen([{ id: 1 }]),
   ],
   [
-    24,
-    'a paused queue hands out',
+    'actions persist',
+    'a paused queue delivers a job',
     (history) => {
       history.ledger.paused.set('mail', { untilMs: undefined });
       history.enqueue(1).deliver(1, 1, 1);
     },
   ],
   [
-    24,
-    'a pause is forgotten',
+    'actions persist',
+    'a pause is lost',
     (history) => {
       history.ledger.paused.set('mail', { untilMs: undefined });
       history.reopen([]);
@@ -279,12 +299,12 @@ const WRONG: readonly (readonly [Invariant, string, (history: History) => unknow
   ],
 ];
 
-describe('the checker of the simulator', () => {
-  it.each(WRONG)('invariant %i: %s', (invariant, _, history) => {
+describe("the simulator's checker", () => {
+  it.each(WRONG)('reports "%s" when %s', (invariant, _, history) => {
     expect(violated(() => history(new History()))).toBe(invariant);
   });
 
-  it('has nothing against a life in which all is well', () => {
+  it('accepts a correct history', () => {
     const history = new History().enqueue(1).enqueue(2).deliver(1, 1, 1).settle(1, 1, 'ack').deliver(2, 2, 1);
     history.monotonicMs = 1000;
     expect(leasesExpired(history.ledger, history.monotonicMs, history.at)).toBe(1);
@@ -294,24 +314,24 @@ describe('the checker of the simulator', () => {
     expect(violated(() => history.reopen(both))).toBeUndefined();
   });
 
-  it('lets a job of an unanswered enqueue be forgotten once it is too old to start, and no other', () => {
+  it('allows a job of an unconfirmed enqueue to be missing only once it has expired', () => {
     const history = new History();
     const late = { ...SPEC, payload: '"2"', expiresAtMs: WALL_MS + 500 };
     history.ledger.enqueueBegins([{ ...SPEC, payload: '"1"' }, late]);
-    expect(violated(() => history.reopen([{ id: 1 }]))).toBe(17);
+    expect(violated(() => history.reopen([{ id: 1 }]))).toBe('committed prefix');
     history.wallMs += 500;
     expect(violated(() => history.reopen([{ id: 1 }]))).toBeUndefined();
-    expect(violated(() => history.reopen([{ id: 2 }]))).toBe(17);
+    expect(violated(() => history.reopen([{ id: 2 }]))).toBe('committed prefix');
   });
 
-  it('lets a power cut take back what no sync had covered, and only that', () => {
+  it('allows a power failure to roll back only unsynced commits', () => {
     const history = new History().enqueue(1).deliver(1, 1, 1).settle(1, 1, 'ack');
     expect(violated(() => history.reopen([{ id: 1 }], 'unsynced', 1))).toBeUndefined();
     expect(violated(() => history.reopen([{ id: 1, attempts: 1 }], 'unsynced', 2))).toBeUndefined();
-    expect(violated(() => history.durable().reopen([{ id: 1, attempts: 1 }], 'unsynced'))).toBe(4);
+    expect(violated(() => history.durable().reopen([{ id: 1, attempts: 1 }], 'unsynced'))).toBe('ack is final');
   });
 
-  it('does not hold what an act has shown against commits whose numbers were given out again', () => {
+  it("ignores an action's result once its sequence numbers have been reused", () => {
     const history = new History().enqueue(1).durable().deliver(1, 1, 1);
     const { ledger } = history;
     const job = ledger.jobs.get(1)!;
@@ -321,7 +341,7 @@ describe('the checker of the simulator', () => {
     const { seq } = history;
     expect(violated(() => history.reopen([{ id: 1 }], 'unsynced', seq - 1))).toBeUndefined();
     ledger.takeBackAfter(seq - 1);
-    // The open after the power cut has itself ended, behind a commit of its own.
+    // The open after the power failure wrote a commit of its own and was then killed.
     expect(violated(() => history.reopen([{ id: 1 }], 'kept', seq))).toBeUndefined();
   });
 });

@@ -9,16 +9,18 @@ import { SimFileSystem, type StepKind } from './sim-file-system.js';
 import { DIRECTORY, type Loss, type SimWorld } from './sim-world.js';
 import type { StoreView } from './store-view.js';
 
-/** How much is tried at each I/O event, and with which share of its states more than a single open. */
+/**
+ * The number of power failures to simulate at each I/O event, and the probability of each extra check on a crash state.
+ */
 export interface Depth {
   readonly powerCuts: number;
-  /** Opened a second time, after another end. */
+  /** Crash again and open a second time. */
   readonly twice: number;
-  /** The open itself is ended at each of its I/O events. */
+  /** Crash the open itself at each of its I/O events. */
   readonly sweep: number;
-  /** A bit of a segment that is surely whole is changed. */
+  /** Flip a bit in a sealed segment. */
   readonly rot: number;
-  /** Somebody goes on with the store, until every job has ended. */
+  /** Keep using the store until every job has finished. */
   readonly live: number;
 }
 
@@ -33,21 +35,21 @@ export class StateTally {
   damaged = 0;
   refused = 0;
   livedOn = 0;
-  /** I/O events at which processes ended, by kind. */
+  /** The number of I/O events at which a crash was simulated, by kind. */
   readonly events = new Map<string, number>();
 }
 
 type GoOn = (world: SimWorld, ledger: Ledger, loss: Loss) => void;
 
 /**
- * The crash states of one life: at each of its I/O events the machine is copied, ended in several ways, opened, and held against the
- * ledger. The life itself goes on and notices nothing.
+ * Explores the crash states of one run. At each I/O event it forks the machine, crashes the fork in several ways,
+ * reopens the store and checks it against the ledger. The run itself is unaffected.
  */
 export class CrashStates {
   readonly tally: StateTally;
   readonly #depth: Depth;
   readonly #goOn: GoOn;
-  /** What a store with nothing lost shows after each commit. */
+  /** The expected store contents after each commit, by sequence number. */
   #trail = new Map<number, string>();
 
   constructor(tally: StateTally, depth: Depth, goOn: GoOn) {
@@ -56,17 +58,17 @@ export class CrashStates {
     this.#goOn = goOn;
   }
 
-  /** Commits after this one never were. */
+  /** Discards the commits after `foundSeq`, which were lost. */
   takeBackAfter(foundSeq: number): void {
     for (const seq of this.#trail.keys()) if (seq > foundSeq) this.#trail.delete(seq);
   }
 
-  /** A process has opened. */
+  /** Call this when a process has opened the store. */
   begin({ foundSeq, text }: StoreView): void {
     this.#trail = new Map([[foundSeq, text]]);
   }
 
-  /** An I/O event of this world is about to happen. */
+  /** Call this just before each I/O event. */
   at(world: SimWorld, ledger: Ledger, kind: StepKind, torn: boolean): void {
     const event = torn ? `torn ${kind}` : kind;
     this.tally.events.set(event, (this.tally.events.get(event) ?? 0) + 1);
@@ -100,7 +102,7 @@ export class CrashStates {
     return found;
   }
 
-  /** What is found is what a store without losses had after the same commit, whatever has happened to the log since. */
+  /** Checks that the recovered contents equal those of a lossless store at the same commit. */
   #compareTrail({ checks }: SimWorld, { foundSeq, text }: StoreView, loss: Loss): void {
     const known = this.#trail.get(foundSeq);
     if (known === undefined && loss === 'kept') {
@@ -110,10 +112,13 @@ export class CrashStates {
     const last = Math.max(...[...this.#trail.keys()].filter((seq) => seq <= foundSeq));
     const wanted = this.#trail.get(last);
     const say = () => `commit ${foundSeq} (known: ${last}) had\n${wanted}\nand an open finds\n${text}`;
-    checks.that(loss === 'kept' ? 19 : 17, wanted === text, say);
+    checks.that(loss === 'kept' ? 'compaction changes nothing' : 'committed prefix', wanted === text, say);
   }
 
-  /** Recovering twice gives the same. The second time nothing is torn, and nothing is touched but the tail and the segment after it. */
+  /**
+   * Checks that recovery is idempotent: a second open finds the same contents and no torn tail, and modifies only the
+   * tail and the segment after it.
+   */
   #openTwice(world: SimWorld, first: StoreView): void {
     this.tally.openedTwice++;
     const { checks, disk, random } = world;
@@ -121,20 +126,23 @@ export class CrashStates {
     world.end(random.chance(0.5) ? 'kept' : 'unsynced');
     const { view } = openAndLook(world, 'kept');
     checks.that(
-      17,
+      'committed prefix',
       view.text === first.text,
       () => `the first open finds\n${first.text}\nand the second\n${view.text}`,
     );
-    checks.that(17, !view.isTorn, () => 'a second open finds a torn tail');
+    checks.that('committed prefix', !view.isTorn, () => 'a second open finds a torn tail');
     const after = disk.contents();
-    // The reserve is never synced: it is the end in between that changes it.
+    // The reserve is never synced, so the crash between the opens may change it.
     const touchable = [...segmentsOf(disk).slice(-3), RESERVE_NAME];
     const changed = [...before.keys()].filter((path) => before.get(path) !== after.get(path));
     const old = changed.filter((path) => !touchable.some((name) => path.endsWith(name)));
-    checks.that(17, old.length === 0, () => `a second open has changed ${old.join(', ')}`);
+    checks.that('committed prefix', old.length === 0, () => `a second open has changed ${old.join(', ')}`);
   }
 
-  /** The open ends at each of its own I/O events, and the next one finds the same, or less where the power goes only now. */
+  /**
+   * Crashes the open at each of its I/O events. The next open must find the same contents, or an earlier commit if this
+   * crash was the first power failure.
+   */
   #sweep(from: SimWorld, before: SimDisk, ledger: Ledger, wanted: StoreView, firstLoss: Loss): void {
     for (let step = 0; ; step++) {
       const world = from.fork(before);
@@ -146,17 +154,17 @@ export class CrashStates {
       const loss = firstLoss === 'kept' ? end : 'unsynced';
       world.end(end);
       const found = openAndLook(world, loss);
-      // What comes after it was written by the open that ended.
+      // Later commits were written by the interrupted open.
       const foundSeq = Math.min(found.view.foundSeq, wanted.foundSeq);
       const view = { ...found.view, foundSeq };
       checkReopened(ledger, { ...found, view });
-      const say = () => `an open that ended at its step ${step} turned\n${wanted.text}\ninto\n${view.text}`;
+      const say = () => `an open that crashed at step ${step} turned\n${wanted.text}\ninto\n${view.text}`;
       if (foundSeq < wanted.foundSeq) this.#compareTrail(world, view, 'unsynced');
-      else world.checks.that(17, view.text === wanted.text, say);
+      else world.checks.that('committed prefix', view.text === wanted.text, say);
     }
   }
 
-  /** A segment that is followed by one with commits was whole: a change of it is refused and nothing is written, or it changes nothing. */
+  /** Corrupts a sealed segment. The open must either be rejected without writing or find unchanged contents. */
   #rot(world: SimWorld, wanted: StoreView): void {
     const { disk, random, checks } = world;
     const names = segmentsOf(disk);
@@ -168,14 +176,14 @@ export class CrashStates {
     const damaged = disk.copy().contents();
     try {
       const { view } = openAndLook(world, 'kept');
-      // The name of a retired segment is all that is read of it.
+      // The open can succeed if the segment is retired, because its frames are not read.
       const say = () => `${name} is damaged, and an open finds\n${view.text}\nin place of\n${wanted.text}`;
-      checks.that(18, view.text === wanted.text, say);
+      checks.that('corruption detection', view.text === wanted.text, say);
     } catch (error) {
       if (!isRefusal(error)) throw error;
       this.tally.refused++;
       const isSame = [...disk.contents()].every(([path, bytes]) => damaged.get(path) === bytes);
-      checks.that(18, isSame, () => `an open that refused ${name} has written`);
+      checks.that('corruption detection', isSame, () => `an open rejected ${name} but wrote to the disk`);
     }
   }
 }

@@ -16,13 +16,13 @@ interface Tally {
   rotations: number;
 }
 
-/** One log, ended in some way again and again: while it works, and while it recovers. */
+/** Repeatedly crashes one log, during both normal operation and recovery. */
 function liveThrough(seed: number, tally: Tally): void {
   const random = new SeededRandom(seed);
   const life = new LogLife(new SimDisk(), random, random.pick([600, 2000, 6000]));
   for (let process = 0; process < PROCESSES; process++) {
     const plan = random.chance(0.9) ? { atStep: random.below(STEPS), fault: random.pick(FAULTS) } : undefined;
-    // With few turns the fault often falls into the open.
+    // With few turns, the fault often hits the open.
     const { end } = life.live(random.pick([0, 3, 30]), plan);
     tally.ends[end] = (tally.ends[end] ?? 0) + 1;
   }
@@ -32,7 +32,7 @@ function liveThrough(seed: number, tally: Tally): void {
   tally.rotations += life.rotations;
 }
 
-/** An open finds all that was promised; the next one, even after a power cut, finds the same. */
+/** Checks that an open finds every guaranteed record, and that the next open finds the same after a power failure. */
 function expectSameTwice(life: LogLife): void {
   expect(life.live(0).recovery).toBeDefined();
   const { values } = life;
@@ -41,7 +41,7 @@ function expectSameTwice(life: LogLife): void {
   expect(life.values).toEqual(values);
 }
 
-it('loses nothing durable and never takes a crash for damage', () => {
+it('loses no durable record and never mistakes a crash for corruption', () => {
   const seed = chooseSeed();
   const tally: Tally = { ends: {}, opens: 0, torn: 0, rotations: 0 };
   for (let index = 0; index < LIVES; index++) {
@@ -49,7 +49,7 @@ it('loses nothing durable and never takes a crash for damage', () => {
     try {
       liveThrough(lifeSeed, tally);
     } catch (error) {
-      throw new Error(`seed ${lifeSeed} fails: HOLDFAST_SEED=${lifeSeed} replays it as the first one`, {
+      throw new Error(`seed ${lifeSeed} failed; replay it with HOLDFAST_SEED=${lifeSeed}`, {
         cause: error,
       });
     }
@@ -61,7 +61,7 @@ it('loses nothing durable and never takes a crash for damage', () => {
   expect(tally.rotations).toBeGreaterThan(100);
 });
 
-it('recovers from a recovery that ended at any of its steps', () => {
+it('recovers from a crash at any step of recovery', () => {
   const seed = chooseSeed();
   let interrupted = 0;
   for (let index = 0; index < 60; index++) {
@@ -69,7 +69,7 @@ it('recovers from a recovery that ended at any of its steps', () => {
     try {
       interrupted += interruptEachStep(lifeSeed);
     } catch (error) {
-      throw new Error(`seed ${lifeSeed} fails: HOLDFAST_SEED=${lifeSeed} replays it as the first one`, {
+      throw new Error(`seed ${lifeSeed} failed; replay it with HOLDFAST_SEED=${lifeSeed}`, {
         cause: error,
       });
     }
@@ -78,7 +78,7 @@ it('recovers from a recovery that ended at any of its steps', () => {
   expect(interrupted).toBeGreaterThan(500);
 });
 
-/** The same log again and again, its recovery ended one step later each time. @returns how many were ended */
+/** Rebuilds the same log repeatedly, crashing its recovery one step later each time. Returns the number of crashes. */
 function interruptEachStep(seed: number): number {
   for (let step = 0; ; step++) {
     const random = new SeededRandom(seed);
@@ -86,7 +86,7 @@ function interruptEachStep(seed: number): number {
     life.live(30);
     life.live(10, { atStep: 10 + random.below(20), fault: 'end' });
     const { steps } = life.live(0, { atStep: step, fault: 'end' });
-    // A plan beyond the last step of an open interrupts nothing.
+    // The planned step was past the end of the open, so every step has been covered.
     if (steps <= step) return step;
     expectSameTwice(life);
   }

@@ -5,21 +5,25 @@ import type { Ledger } from './ledger.js';
 export interface Moment {
   readonly wallMs: number;
   readonly monotonicMs: number;
-  /** The last commit that was written. */
+  /** The sequence number of the last commit written. */
   readonly seq: number;
 }
 
-/** A claim was answered with this job: may it have been? */
+/** Checks that a claim was allowed to return this job, and records the delivery. */
 export function delivered(ledger: Ledger, claimed: ClaimedJob, leaseMs: number, at: Moment): void {
   const { checks } = ledger;
   const { id, token, attempt } = claimed;
-  checks.that(6, token > ledger.lastToken, () => `token ${token} follows ${ledger.lastToken}`);
+  checks.that('token order', token > ledger.lastToken, () => `token ${token} follows ${ledger.lastToken}`);
   ledger.lastToken = token;
   const job = ledger.jobs.get(id);
   const isAsked = () =>
     [...ledger.openEnqueues].some(({ specs }) => specs.some(({ payload }) => payload === claimed.payload));
-  checks.that(3, job !== undefined || !isAsked(), () => `job ${id} runs before its enqueue was answered`);
-  checks.that(2, job !== undefined, () => `job ${id} (${String(claimed.payload)}) was never enqueued`);
+  checks.that(
+    'durable before visible',
+    job !== undefined || !isAsked(),
+    () => `job ${id} runs before its enqueue was confirmed`,
+  );
+  checks.that('no phantom', job !== undefined, () => `job ${id} (${String(claimed.payload)}) was never enqueued`);
   if (job === undefined) return;
   checkContents(ledger, job, claimed);
   if (job.vagueUpToSeq < at.seq) {
@@ -41,10 +45,14 @@ function checkContents(
 ): void {
   const found = [payload, shape.queue, shape.name, shape.maxAttempts];
   const wanted = [spec.payload, openCalls.includes('transfer') ? shape.queue : queue, spec.name, spec.maxAttempts];
-  checks.that(2, String(found) === String(wanted), () => `job ${id} is ${String(found)}, not ${String(wanted)}`);
+  checks.that(
+    'no phantom',
+    String(found) === String(wanted),
+    () => `job ${id} is ${String(found)}, not ${String(wanted)}`,
+  );
   const isKnown = !openCalls.includes('reprioritise');
   checks.that(
-    2,
+    'no phantom',
     !isKnown || shape.priority === priority,
     () => `job ${id} has priority ${shape.priority}, not ${priority}`,
   );
@@ -54,41 +62,41 @@ function checkState(ledger: Ledger, job: KnownJob, { attempt }: ClaimedJob, { wa
   const { checks } = ledger;
   const { id, now, openCalls, spec } = job;
   const isOpen = (call: (typeof openCalls)[number]) => openCalls.includes(call);
-  checks.that(5, now.state !== 'leased', () => `job ${id} is leased twice`);
-  checks.that(4, now.state !== 'completed', () => `job ${id} runs after its ack`);
-  checks.that(9, now.state !== 'dead' || isOpen('redrive'), () => `job ${id} runs though it is dead`);
+  checks.that('fencing', now.state !== 'leased', () => `job ${id} is leased twice`);
+  checks.that('ack is final', now.state !== 'completed', () => `job ${id} runs after its ack`);
+  checks.that('dead only at max', now.state !== 'dead' || isOpen('redrive'), () => `job ${id} runs though it is dead`);
   const isGone = now.state === 'cancelled' || now.state === 'removed';
-  checks.that(24, !isGone, () => `job ${id} runs though it is ${now.state}`);
+  checks.that('actions persist', !isGone, () => `job ${id} runs though it is ${now.state}`);
   const isPaused = !isOpen('transfer') && ledger.isPaused(job.queue, wallMs);
-  checks.that(24, !isPaused, () => `job ${id} runs though ${job.queue} is paused`);
+  checks.that('actions persist', !isPaused, () => `job ${id} runs though ${job.queue} is paused`);
   const before = now.state === 'dead' ? 0 : now.attempts;
   checks.that(
-    8,
+    'attempts',
     attempt === before + 1 || isOpen('redrive') || (ledger.readsFail && attempt > before),
     () => `attempt ${attempt} of job ${id} follows ${before}`,
   );
   const { maxAttempts } = spec;
   checks.that(
-    9,
+    'dead only at max',
     maxAttempts === null || attempt <= maxAttempts,
     () => `attempt ${attempt} of job ${id} is above ${maxAttempts}`,
   );
   checks.that(
-    10,
+    'repeats have a reason',
     attempt === 1 || job.repeat !== undefined || isOpen('redrive') || ledger.readsFail,
     () => `job ${id} runs again without a reason`,
   );
   const isAnyTime = isOpen('runNow') || isOpen('redrive') || job.wasDue;
   checks.that(
-    15,
+    'delay',
     wallMs >= job.runAtMs || isAnyTime,
     () => `job ${id} runs ${job.runAtMs - wallMs} ms before its time`,
   );
   const { expiresAtMs = Number.POSITIVE_INFINITY } = job;
-  checks.that(15, wallMs < expiresAtMs || job.wasOffered, () => `job ${id} starts though it has expired`);
+  checks.that('delay', wallMs < expiresAtMs || job.wasOffered, () => `job ${id} starts though it has expired`);
 }
 
-/** Of jobs of one queue that nothing has moved, those of a lower priority number start first, then the older ones. */
+/** Within a queue, jobs that were never rescheduled must start in order of priority number, then of age. */
 function checkOrder(ledger: Ledger, job: KnownJob, { wallMs, seq }: Moment): void {
   if (!isInOrder(job) || ledger.readsFail) return;
   const { id } = job;
@@ -100,7 +108,7 @@ function checkOrder(ledger: Ledger, job: KnownJob, { wallMs, seq }: Moment): voi
       other.runAtMs <= wallMs &&
       other.vagueUpToSeq < seq,
   );
-  ledger.checks.that(14, passed === undefined, () => `job ${id} starts before job ${passed?.id}`);
+  ledger.checks.that('order', passed === undefined, () => `job ${id} starts before job ${passed?.id}`);
 }
 
 function isInOrder({ ordered, now, repeat, openCalls }: KnownJob): boolean {

@@ -7,12 +7,12 @@ import type { SimProcess } from './sim-process.js';
 const ROUNDS_MAX = 400;
 const KEYED_ROUNDS = 5;
 const REST_ROUNDS = 8;
-/** Compaction is through long before. */
+/** Far more than compaction needs. */
 const REST_ROUNDS_MAX = 2000;
-/** In smaller segments headers are half of the bytes: compaction has no end there. */
+/** In smaller segments, headers make up half of the bytes, so compaction never finishes. */
 const RESTING_SEGMENT_BYTES = 4000;
 
-/** The faults are over: consumers wait, and every job comes to its end by the passing of time alone. */
+/** Checks liveness after the faults stop: with consumers waiting, every job must finish as time passes. */
 export function drain(process: SimProcess, clients: SimClients): void {
   const { ledger, world } = process;
   const { checks } = ledger;
@@ -36,10 +36,10 @@ export function drain(process: SimProcess, clients: SimClients): void {
     left = unended();
   }
   checks.that(
-    23,
+    'liveness',
     left.length === 0,
     () =>
-      `${left.length} jobs do not end: ${left[0]?.id} is ${left[0]?.now.state}, ${process.readJob(left[0]!.id)?.state}`,
+      `${left.length} jobs never finish: job ${left[0]?.id} is ${left[0]?.now.state} in the ledger and ${process.readJob(left[0]!.id)?.state} in the store`,
   );
   checkRest(process);
 }
@@ -50,7 +50,11 @@ function drainKeyed(process: SimProcess, { keyed }: SimClients): void {
     left = keyed.workOff(process);
     turn(process);
   }
-  process.ledger.checks.that(23, left.length === 0, () => `the jobs ${left.join(', ')} with keys do not end`);
+  process.ledger.checks.that(
+    'liveness',
+    left.length === 0,
+    () => `the deduplicated jobs ${left.join(', ')} never finish`,
+  );
 }
 
 function turn(process: SimProcess): void {
@@ -59,7 +63,7 @@ function turn(process: SimProcess): void {
   process.finishSyncs();
 }
 
-/** The leases are those of the ledger, and the log is in proportion to what is in it. */
+/** Checks the idle store: its leases match the ledger, and the log's size is proportional to its live data. */
 function checkRest(process: SimProcess): void {
   const { segmentBytes } = process.world.settings;
   const isAtWork = () => segmentBytes >= RESTING_SEGMENT_BYTES && process.engine.storage().compaction?.running === true;
@@ -73,18 +77,18 @@ function checkRest(process: SimProcess): void {
   const isBound = bytes <= 2 * live + 4 * segmentBytes + 4096;
   const { checks } = process.ledger;
   checks.that(
-    20,
+    'bounded log size',
     isBound || segmentBytes < RESTING_SEGMENT_BYTES,
     () => `${bytes} bytes for ${live} live ones in ${segments.length} segments`,
   );
   checks.that(
-    20,
+    'bounded log size',
     !isAtWork(),
-    () => `compaction does not come to rest: ${segments.length} segments, ${bytes} bytes, ${live} live`,
+    () => `compaction never finishes: ${segments.length} segments, ${bytes} bytes, ${live} live`,
   );
 }
 
-/** The store shows the leases that were handed out and have not ended, and no others. */
+/** Checks that the store lists exactly the leases that the ledger considers active. */
 export function checkLeases({ engine, ledger }: SimProcess): void {
   const shown = engine
     .leases(1000)
@@ -92,12 +96,12 @@ export function checkLeases({ engine, ledger }: SimProcess): void {
     .map(({ token }) => parseToken(token));
   const known = ledger.leased.filter(({ openCalls }) => openCalls.length === 0).map(({ token }) => token);
   const missing = known.filter((token) => !shown.includes(token));
-  ledger.checks.that(16, missing.length === 0, () => `the leases ${missing.join(', ')} are gone before their end`);
+  ledger.checks.that('lease time', missing.length === 0, () => `the leases ${missing.join(', ')} ended early`);
   const doubtful =
     ledger.openClaims > 0 ||
     shown.length - known.length <= [...ledger.jobs.values()].filter(({ openCalls }) => openCalls.length > 0).length;
   ledger.checks.that(
-    5,
+    'fencing',
     doubtful || shown.length === known.length,
     () => `${shown.length} leases are live, and ${known.length} are known`,
   );

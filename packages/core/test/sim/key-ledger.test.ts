@@ -13,36 +13,44 @@ function answer(onConflict: KeyedSpec['onConflict'], id: number, outcome: Enqueu
   return () => keys.answered(ask(onConflict), id, outcome);
 }
 
-/** @param payloads of the live jobs 1, 2 … */
+/** @param payloads the payloads of live jobs 1, 2 and so on */
 function reopen(...payloads: string[]): () => void {
   return () => keys.checkReopened(payloads.map((payload, index) => ({ id: index + 1, payload })));
 }
 
-describe('where job 1 holds a key', () => {
+describe('when job 1 holds a dedupe key', () => {
   beforeEach(() => {
     keys = new KeyLedger(new Checks());
     keys.answered(ask('keep', 'old'), 1, 'created');
   });
 
   it.each<[Invariant, string, (() => unknown)[]]>([
-    [12, 'a second holder is created', [answer('keep', 2, 'created')]],
-    [12, 'one that waits is run once more', [answer('runOnceMore', 2, 'created')]],
-    [12, 'an open shows two holders', [() => ask('keep'), reopen('old', 'new')]],
-    [12, 'a replacement is undone', [answer('replace', 1, 'replaced'), reopen('old')]],
-    [12, 'what was replaced runs', [answer('replace', 1, 'replaced'), () => keys.delivered(1, 'old')]],
-    [12, 'one that waits is not replaced', [answer('replace', 1, 'duplicate')]],
-    [12, 'one that was to be kept is replaced', [answer('keep', 1, 'replaced')]],
-    [12, 'a duplicate names a job that was not confirmed', [answer('keep', 2, 'duplicate')]],
-    [12, 'a duplicate names a job that has ended', [() => keys.endAsked(1, 'ack')(), answer('keep', 1, 'duplicate')]],
-    [3, 'a replacement runs before its answer', [() => ask('replace'), () => keys.delivered(1, 'new')]],
-    [2, 'a duplicate was stored', [answer('keep', 1, 'duplicate'), reopen('old', 'new')]],
-    [1, 'the job that a duplicate named is gone', [answer('keep', 1, 'duplicate'), reopen()]],
-  ])('invariant %i is violated if %s', (invariant, _, steps) => {
+    ['one job per key', 'a second holder is created', [answer('keep', 2, 'created')]],
+    ['one job per key', 'runOnceMore duplicates a waiting job', [answer('runOnceMore', 2, 'created')]],
+    ['one job per key', 'an open shows two holders', [() => ask('keep'), reopen('old', 'new')]],
+    ['one job per key', 'a replacement is undone', [answer('replace', 1, 'replaced'), reopen('old')]],
+    ['one job per key', 'a replaced payload runs', [answer('replace', 1, 'replaced'), () => keys.delivered(1, 'old')]],
+    ['one job per key', 'replace leaves a waiting job unchanged', [answer('replace', 1, 'duplicate')]],
+    ['one job per key', 'keep replaces the job', [answer('keep', 1, 'replaced')]],
+    ['one job per key', 'a duplicate names a job that was not confirmed', [answer('keep', 2, 'duplicate')]],
+    [
+      'one job per key',
+      'a duplicate names a job that has ended',
+      [() => keys.endAsked(1, 'ack')(), answer('keep', 1, 'duplicate')],
+    ],
+    [
+      'durable before visible',
+      'a replacement runs before it is confirmed',
+      [() => ask('replace'), () => keys.delivered(1, 'new')],
+    ],
+    ['no phantom', 'a duplicate was stored', [answer('keep', 1, 'duplicate'), reopen('old', 'new')]],
+    ['no loss', 'the job that a duplicate named is gone', [answer('keep', 1, 'duplicate'), reopen()]],
+  ])('reports "%s" when %s', (invariant, _, steps) => {
     for (const step of steps.slice(0, -1)) step();
-    expect(steps.at(-1)).toThrow(`invariant ${invariant},`);
+    expect(steps.at(-1)).toThrow(`invariant "${invariant}"`);
   });
 
-  it('a replacement without an answer may be there or not', () => {
+  it('accepts either outcome of an unconfirmed replacement', () => {
     ask('replace');
     expect(reopen('old')).not.toThrow();
     expect(reopen('new')).not.toThrow();

@@ -2,17 +2,17 @@ import type { Enqueued } from '@holdfast/contract';
 import type { CheckedDedupe } from '../../src/engine/engine-calls.js';
 import type { Checks } from './invariants.js';
 
-/** Jobs with keys have a queue of their own: what such a job is changes, which the ledger of the others rules out. */
+/** Deduplicated jobs get their own queue, because their payloads can be replaced and the main ledger forbids that. */
 export const KEYED_QUEUE = 'keyed';
 
-/** One job of an enqueue, as it was asked for. A window, where it has one, is longer than any life. */
+/** One requested job of an enqueue. Its dedupe window, if any, outlasts the run. */
 export interface KeyedSpec extends CheckedDedupe {
   readonly payload: string;
-  /** Calls and answers are numbered in the order in which they happen. */
+  /** A logical timestamp: calls and results are numbered in the order in which they occur. */
   readonly askedAt: number;
 }
 
-/** A live job of that queue as an open shows it. */
+/** A live job found in the keyed queue after an open. */
 export interface FoundKeyed {
   readonly id: number;
   readonly payload: string;
@@ -20,28 +20,28 @@ export interface FoundKeyed {
 
 interface Holder {
   readonly id: number;
-  /** The last that was confirmed, or that an open showed. */
+  /** The latest spec that was confirmed or found after an open. */
   spec: KeyedSpec;
-  /** It may have been created beside a leased one, to run once more. */
+  /** Whether runOnceMore may have created it alongside a leased job. */
   readonly isSecond: boolean;
-  /** Enqueues that were asked for after this did not meet it leased. */
+  /** Enqueues called after this logical time cannot have found the job leased. */
   leasedUntil: number;
   mayHaveEnded: boolean;
   mayHaveFreedKey: boolean;
-  /** When an answer said that it has given up its key. */
+  /** The logical time at which a result confirmed that the job released its key. */
   freedAt: number;
 }
 
-/** `ack` leaves a window standing; `drop` is a death, a cancellation or a removal. */
+/** `ack` leaves a dedupe window in place. `drop` means dead-lettered, cancelled or removed. */
 export type KeyedEnd = 'ack' | 'drop';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** Who holds which dedupe key with which payload, from calls and answers alone. */
+/** Models which job holds each dedupe key, and with which payload, using only calls and their results. */
 export class KeyLedger {
   readonly holders = new Map<number, Holder>();
   readonly #checks: Checks;
-  /** Without an answer, or answered as unknown. */
+  /** Enqueues that are pending or whose outcome is unknown. */
   #open: readonly KeyedSpec[] = [];
   #now = 0;
 
@@ -63,14 +63,14 @@ export class KeyLedger {
     return spec;
   }
 
-  /** Every crash state from now on must have the job that is named: that is how an answer before the sync is found out. */
+  /** From now on every crash state must contain the returned job, which detects results sent before the sync. */
   answered(spec: KeyedSpec, id: number, outcome: Enqueued['outcome']): void {
     this.close(spec);
     if (outcome === 'created') this.#created(spec, id);
     else this.#met(spec, id, outcome);
   }
 
-  /** Nothing more will come of it. */
+  /** Marks an enqueue as no longer pending. */
   close(spec: KeyedSpec): void {
     this.#open = this.#open.filter((other) => other !== spec);
   }
@@ -78,9 +78,13 @@ export class KeyLedger {
   delivered(id: number, payload: string): void {
     const holder = this.holders.get(id);
     const isEarly = this.#open.some((spec) => spec.payload === payload);
-    this.#checks.that(3, !isEarly, () => `job ${id} runs as ${payload} before that was answered`);
     this.#checks.that(
-      12,
+      'durable before visible',
+      !isEarly,
+      () => `job ${id} runs with ${payload} before that was confirmed`,
+    );
+    this.#checks.that(
+      'one job per key',
       holder?.spec.payload === payload,
       () => `job ${id} runs as ${payload}, not as ${holder?.spec.payload}`,
     );
@@ -91,7 +95,7 @@ export class KeyLedger {
     this.holders.get(id)!.leasedUntil = ++this.#now;
   }
 
-  /** @returns what to call if the answer says that it was done */
+  /** @returns a callback to run if the result confirms that the job ended */
   endAsked(id: number, end: KeyedEnd): () => void {
     const holder = this.holders.get(id)!;
     const frees = end === 'drop' || holder.spec.forMs === 0;
@@ -102,20 +106,24 @@ export class KeyLedger {
     };
   }
 
-  /** Changes nothing. */
+  /** Checks the recovered jobs without updating the ledger. */
   checkReopened(found: readonly FoundKeyed[]): void {
     const live = found.map((job) => this.#asFound(job));
     for (const { id, spec, mayHaveEnded } of this.holders.values()) {
       const isThere = mayHaveEnded || live.some((job) => job.id === id);
-      this.#checks.that(1, isThere, () => `job ${id} was named as the holder of ${spec.key}, and is gone`);
+      this.#checks.that('no loss', isThere, () => `job ${id} was named as the holder of ${spec.key}, and is gone`);
     }
     for (const { id, spec, isSecond } of live) {
       const older = live.find((other) => other.id < id && other.spec.key === spec.key);
-      this.#checks.that(12, older === undefined || isSecond, () => `jobs ${older?.id} and ${id} hold ${spec.key}`);
+      this.#checks.that(
+        'one job per key',
+        older === undefined || isSecond,
+        () => `jobs ${older?.id} and ${id} hold ${spec.key}`,
+      );
     }
   }
 
-  /** What the open found is how things are from now on. A window outlasts its job. */
+  /** Makes the recovered jobs the new baseline. A dedupe window outlives its job. */
   adoptReopened(found: readonly FoundKeyed[]): void {
     const live = found.map((job) => this.#asFound(job));
     for (const { id, spec } of this.holders.values()) if (spec.forMs === 0) this.holders.delete(id);
@@ -126,11 +134,15 @@ export class KeyLedger {
 
   #created(spec: KeyedSpec, id: number): void {
     const isSecond = spec.onConflict === 'runOnceMore';
-    this.#checks.that(7, !this.holders.has(id), () => `id ${id} is used again`);
+    this.#checks.that('ids', !this.holders.has(id), () => `ID ${id} is reused`);
     for (const other of this.holders.values()) {
       if (other.spec.key !== spec.key) continue;
       const isAllowed = other.mayHaveFreedKey || (isSecond && other.leasedUntil > spec.askedAt);
-      this.#checks.that(12, isAllowed, () => `job ${id} is created while job ${other.id} holds ${spec.key}`);
+      this.#checks.that(
+        'one job per key',
+        isAllowed,
+        () => `job ${id} is created while job ${other.id} holds ${spec.key}`,
+      );
     }
     this.holders.set(id, waitingHolder(id, spec, isSecond));
   }
@@ -138,24 +150,36 @@ export class KeyLedger {
   #met(spec: KeyedSpec, id: number, outcome: 'duplicate' | 'replaced'): void {
     const holder = this.holders.get(id);
     const holds = holder?.spec.key === spec.key && holder.freedAt > spec.askedAt;
-    this.#checks.that(12, holds, () => `job ${id} is named as ${outcome}, and does not hold ${spec.key}`);
+    this.#checks.that(
+      'one job per key',
+      holds,
+      () => `job ${id} is named as ${outcome}, and does not hold ${spec.key}`,
+    );
     const replaces = spec.onConflict === 'replace';
     const fits = outcome === 'replaced' ? replaces : !replaces || holder!.leasedUntil > spec.askedAt;
-    this.#checks.that(12, fits, () => `${spec.onConflict} of job ${id} is answered as ${outcome}`);
+    this.#checks.that('one job per key', fits, () => `${spec.onConflict} of job ${id} returned ${outcome}`);
     if (outcome === 'replaced') holder!.spec = spec;
   }
 
-  /** A live job is what was last confirmed, or what an enqueue without an answer has made of it. */
+  /** A live job must match its last confirmed spec or that of an unconfirmed enqueue. */
   #asFound({ id, payload }: FoundKeyed): Holder {
     const known = this.holders.get(id);
     const spec = [known?.spec, ...this.#open].find((one) => one?.payload === payload);
     if (known === undefined) {
-      this.#checks.that(2, spec !== undefined, () => `job ${id} (${payload}) was never created, or had ended`);
+      this.#checks.that(
+        'no phantom',
+        spec !== undefined,
+        () => `job ${id} (${payload}) was never created, or had ended`,
+      );
       const isSecond = this.#open.some(({ key, onConflict }) => key === spec!.key && onConflict === 'runOnceMore');
       return waitingHolder(id, spec!, isSecond);
     }
     const fits = spec === known.spec || (spec?.key === known.spec.key && spec.onConflict === 'replace');
-    this.#checks.that(12, fits, () => `job ${id} was confirmed as ${known.spec.payload}, and is ${payload}`);
+    this.#checks.that(
+      'one job per key',
+      fits,
+      () => `job ${id} was confirmed as ${known.spec.payload}, and is ${payload}`,
+    );
     return waitingHolder(id, spec!, known.isSecond);
   }
 }

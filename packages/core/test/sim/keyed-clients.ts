@@ -18,7 +18,9 @@ const ACTS: readonly JobAction[] = [
   { kind: 'reprioritise', priority: 1 },
 ];
 
-/** Producers, consumers and an operator of jobs with dedupe keys. The keys are few, so that most enqueues meet a holder. */
+/**
+ * Simulated producers, consumers and an operator for deduplicated jobs. There are few keys, so most enqueues conflict.
+ */
 export class KeyedClients {
   readonly #random: SeededRandom;
   readonly #payload: () => string;
@@ -44,7 +46,7 @@ export class KeyedClients {
     else this.#settle(process, random.pick(['ack', 'ack', 'ack', 'backoff', 'release', 'dead'] as const));
   }
 
-  /** One round of working off all that is there. @returns the ids of the jobs that had not ended before it */
+  /** Runs one round of draining. Returns the IDs of the jobs that were unfinished before it. */
   workOff(process: SimProcess): number[] {
     const left: number[] = [];
     for (const id of process.ledger.keys.holders.keys()) {

@@ -1,6 +1,6 @@
 import type { Standing } from './store-view.js';
 
-/** What was asked for. */
+/** A job as the producer requested it. */
 export interface JobSpec {
   readonly queue: string;
   readonly name: string;
@@ -11,24 +11,24 @@ export interface JobSpec {
   readonly runAtMs: number;
   readonly expiresAtMs: number | undefined;
   readonly isDelayed: boolean;
-  /** Made of another job by an operator. */
+  /** Whether an operator cloned it from another job. */
   readonly isClone?: boolean;
 }
 
 export type KnownStanding = Standing | 'removed';
 
-/** How a job stood after a commit: as an open would show it, if nothing later were left. */
+/** A job's state after a commit, as recovery would find it if all later commits were lost. */
 export interface Stand {
-  /** The commit that carries it, or a later one that came with it. */
+  /** The commit that contains the change, or a later one written with it. */
   readonly seq: number;
   readonly state: KnownStanding;
   readonly attempts: number;
 }
 
-/** Why a job that was delivered may be delivered again. */
-export type RepeatReason = 'expired' | 'failed' | 'released' | 'process ended' | 'redriven' | 'taken back';
+/** Why a delivered job may be delivered again. */
+export type RepeatReason = 'expired' | 'failed' | 'released' | 'process ended' | 'redriven' | 'rolled back';
 
-/** A call about a job that has no answer yet. */
+/** A call on a job that has not returned yet. */
 export type OpenCall =
   | 'ack'
   | 'fail'
@@ -40,11 +40,11 @@ export type OpenCall =
   | 'transfer'
   | 'redrive';
 
-/** What the outside knows of one job. */
+/** What clients know about one job. */
 export class KnownJob {
   readonly id: number;
   readonly spec: JobSpec;
-  /** Its stands since the last one that is surely on the disk. */
+  /** The job's versions, starting with the last one known to be durable. */
   stands: Stand[];
   priority: number;
   queue: string;
@@ -53,16 +53,16 @@ export class KnownJob {
   runAtMs: number;
   expiresAtMs: number | undefined;
   repeat: RepeatReason | undefined;
-  /** The job was answered, not only seen. */
+  /** Whether its enqueue was confirmed, as opposed to the job being found after an open. */
   answered = true;
-  /** Nothing has moved it in the order of its queue. */
+  /** Whether it still has its original position in the queue. */
   ordered: boolean;
   openCalls: OpenCall[] = [];
-  /** Its time had come before somebody set the clock back. */
+  /** Whether it became due before the clock was set back. */
   wasDue: boolean;
-  /** A claim that was cancelled may have had it: it need not expire any more. */
+  /** A cancelled claim may have leased it, in which case it no longer expires. */
   wasOffered = false;
-  /** Acts were under way up to this commit, and which ones carried them is not known. */
+  /** Actions were in flight up to this commit, and it is unknown which commits contain them. */
   vagueUpToSeq = 0;
 
   constructor(id: number, spec: JobSpec, seq: number) {
@@ -86,14 +86,14 @@ export class KnownJob {
     this.wasDue = false;
   }
 
-  /** How it stood after that commit. */
+  /** Returns the job's version after commit `seq`. */
   at(seq: number): Stand {
     let found = this.stands[0]!;
     for (const stand of this.stands) if (stand.seq <= seq) found = stand;
     return found;
   }
 
-  /** All up to this commit is on the disk. */
+  /** Discards the versions that are superseded by a durable one. */
   settleUpTo(durableSeq: number): void {
     if (this.stands.length === 1) return;
     const last = this.stands.findLastIndex(({ seq }) => seq <= durableSeq);

@@ -2,46 +2,48 @@ import type { Checks } from './invariants.js';
 import { KeyLedger } from './key-ledger.js';
 import { type JobSpec, KnownJob, type OpenCall } from './known-job.js';
 
-/** An enqueue that was not answered: its jobs appear together, once, or never. */
+/** An unconfirmed enqueue. Its jobs must appear all together and once, or not at all. */
 export interface OpenEnqueue {
   readonly specs: readonly JobSpec[];
-  /** Calls for it that may still be carried out: a request can be repeated. */
+  /** The number of calls in flight for it, since a request can be repeated. */
   calls: number;
-  /** It was answered as unknown, or its process ended. */
+  /** Its outcome was reported as unknown, or its process ended. */
   isOver: boolean;
 }
 
-/** An enqueue that may be repeated under its id, and is carried out once. */
+/** An enqueue with a request ID, which takes effect once however often it is repeated. */
 export interface KnownRequest {
   readonly id: string;
   readonly specs: readonly JobSpec[];
-  /** The earliest wall clock time at which it was called. */
+  /** The earliest wall-clock time at which it was called. */
   firstWallMs: number;
-  /** What it was answered, or what an open showed. */
+  /** The first job ID, from its result or from an open. */
   firstId: number | undefined;
 }
 
-/** All that was asked of a store and answered by it, over all its processes: what the promises are measured by. */
+/**
+ * Records every call to a store and every result, across all of its processes. The invariants are checked against it.
+ */
 export class Ledger {
   readonly checks: Checks;
   readonly keys: KeyLedger;
   readonly jobs = new Map<number, KnownJob>();
   readonly openEnqueues = new Set<OpenEnqueue>();
-  /** The latest ones. */
+  /** The most recent requests. */
   requests: KnownRequest[] = [];
-  /** Payloads that must never be seen: their enqueue was rejected, or an open found that it had not been carried out. */
+  /** Payloads that must never appear, because their enqueue was rejected or an open showed that it was not applied. */
   readonly never = new Set<string>();
-  /** Claims without an answer: each may have leased jobs. */
+  /** Claims in flight. Each may have leased jobs. */
   openClaims = 0;
-  /** Who is paused for certain; `undefined` while an answer is missing. */
+  /** Paused queues. `open` means that the state is uncertain, as while a pause or resume is in flight. */
   readonly paused = new Map<string, { readonly untilMs: number | undefined } | 'open'>();
-  /** The disk does not give every payload: a job that comes first may be passed over, and is dead. */
+  /** Payload reads can fail, so the next job in order may be skipped or dead-lettered. */
   readsFail = false;
   lastToken = 0;
   lastEpoch = 0;
-  /** Every id that was answered or seen is at most this. */
+  /** The highest ID returned or observed. */
   highestId = 0;
-  /** All up to this commit is on the disk, as far as was told. */
+  /** The last commit that the store reported as durable. */
   durableSeq = 0;
 
   constructor(checks: Checks, keys = new KeyLedger(checks)) {
@@ -60,7 +62,7 @@ export class Ledger {
     return Object.assign(copy, { openClaims, lastToken, lastEpoch, highestId, durableSeq });
   }
 
-  /** @returns what it is known as until it is answered; the same for a request that is called again meanwhile */
+  /** @returns the pending enqueue, which is shared by concurrent repeats of a request */
   enqueueBegins(specs: readonly JobSpec[]): OpenEnqueue {
     const known = [...this.openEnqueues].find((open) => open.specs === specs);
     const open = known ?? { specs, calls: 0, isOver: false };
@@ -70,11 +72,11 @@ export class Ledger {
     return open;
   }
 
-  /** @param seq everything up to this commit is durable */
+  /** @param seq the last durable commit */
   enqueueAnswered(open: OpenEnqueue, firstId: number, seq: number): void {
     const { specs } = open;
     this.openEnqueues.delete(open);
-    this.checks.that(7, firstId > this.highestId, () => `id ${firstId} follows ${this.highestId}`);
+    this.checks.that('ids', firstId > this.highestId, () => `ID ${firstId} follows ${this.highestId}`);
     for (const [index, spec] of specs.entries()) {
       this.jobs.set(firstId + index, new KnownJob(firstId + index, spec, seq));
     }
@@ -82,16 +84,16 @@ export class Ledger {
     this.#noteRequest(specs, firstId);
   }
 
-  /** A request was made again after its first answer. */
+  /** Checks the result of a request that was repeated after it had succeeded. */
   requestRepeated({ id, firstId }: KnownRequest, answered: number): void {
     this.checks.that(
-      12,
+      'one job per key',
       answered === firstId,
-      () => `${id} was answered with job ${firstId}, and now with ${answered}`,
+      () => `${id} first returned job ${firstId}, and now returns ${answered}`,
     );
   }
 
-  /** A job that an open showed, whose enqueue had no answer. */
+  /** Records a job that an open found although its enqueue was never confirmed. */
   knowSeen(id: number, spec: JobSpec, { specs }: OpenEnqueue, seq: number): KnownJob {
     const job = new KnownJob(id, spec, seq);
     this.jobs.set(id, job);
@@ -116,7 +118,7 @@ export class Ledger {
     for (const { payload } of open.specs) this.never.add(payload);
   }
 
-  /** An open showed which of the calls without an answer were carried out. */
+  /** Call this after an open: the enqueues that are still pending were not applied. */
   closeOpenEnqueues(): void {
     for (const open of [...this.openEnqueues]) this.#forbid(open);
   }
@@ -127,19 +129,19 @@ export class Ledger {
     for (const job of this.jobs.values()) job.settleUpTo(seq);
   }
 
-  /** What came after this commit never was, but for what is surely on the disk. */
+  /** Rolls back the commits after `seq`, except for those known to be durable. */
   takeBackAfter(seq: number): void {
     const lastSeq = Math.max(seq, this.durableSeq);
     for (const job of this.jobs.values()) {
       const kept = job.stands.filter((stand, index) => index === 0 || stand.seq <= lastSeq);
-      if (kept.length < job.stands.length) job.repeat = 'taken back';
+      if (kept.length < job.stands.length) job.repeat = 'rolled back';
       job.stands = kept;
-      // The numbers of the commits that are gone are given out again, and mean nothing any more.
+      // The lost commits' sequence numbers will be reused, so this bound is meaningless.
       if (job.vagueUpToSeq > lastSeq) job.vagueUpToSeq = Number.POSITIVE_INFINITY;
     }
   }
 
-  /** The wall clock is set: jobs that were due may have been seen to be. */
+  /** Call this before the wall clock changes: the store may already have seen these jobs as due. */
   clockIsSet(wallMs: number): void {
     for (const job of this.jobs.values()) if (job.runAtMs <= wallMs) job.wasDue = true;
     for (const [queue, pause] of this.paused)

@@ -1,6 +1,6 @@
 import type { SimProcess } from './sim-process.js';
 
-/** What happened to the processes of lives. */
+/** Statistics about the processes of all runs. */
 export class LifeTally {
   lives = 0;
   withKeys = 0;

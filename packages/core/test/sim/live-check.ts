@@ -3,7 +3,7 @@ import { SimFileSystem } from './sim-file-system.js';
 import type { SimProcess } from './sim-process.js';
 import { detailsOf, viewStore } from './store-view.js';
 
-/** Between two turns: a replay of what was written makes the same jobs, whole, as the engine has in memory. */
+/** Checks between turns that replaying the log reproduces exactly the jobs in the engine's memory. */
 export function compareWithReplay({ world, engine, files }: SimProcess): void {
   const { readFailures } = files;
   files.readFailures = 0;
@@ -16,11 +16,18 @@ export function compareWithReplay({ world, engine, files }: SimProcess): void {
   files.readFailures = readFailures;
   for (const id of quiet) {
     const [one, other] = [canonical(wanted.get(id)), canonical(found.get(id))];
-    world.checks.that(19, one === other, () => `job ${id} is\n${one}\nand a replay makes it\n${other}`);
+    world.checks.that(
+      'compaction changes nothing',
+      one === other,
+      () => `job ${id} is\n${one}\nand a replay makes it\n${other}`,
+    );
   }
 }
 
-/** Whether a job is ready yet is up to the clock, how many are before it to live leases, and where its record lies to compaction. */
+/**
+ * Omits what can legitimately differ: readiness (the clock), queue position (live leases) and record location
+ * (compaction).
+ */
 function canonical(job: JobDetail | undefined): string {
   if (job === undefined) return 'unknown';
   const { record: _, state, updatedAtMs, lastError: __, ahead: ___, ...rest } = job;

@@ -7,7 +7,7 @@ import { type FaultPlan, SimFileSystem } from './sim-file-system.js';
 const KIND = 1;
 export const DIRECTORY = '/log';
 
-/** What the test knows to have been written: one number a record, and how it lies in frames. */
+/** The model's view of a record: its identifying value, its frame and its location. */
 interface WrittenRecord {
   readonly value: number;
   readonly seq: number;
@@ -19,26 +19,28 @@ interface WrittenRecord {
 export type End = 'crash' | 'kill' | 'failure' | 'closed';
 
 /**
- * A log through many processes on one simulated disk, beside a model of it: the list of records that were written, up to where they
- * were written by a call that returned, and up to where they were durable. After each open the log must hold a prefix of the list
- * that is cut between frames and holds all that is promised.
+ * Runs a log through many processes on one simulated disk and compares it with a model: the list of records, how many
+ * were successfully written, and how many are durable. After each open, the log must contain a prefix of the list that
+ * ends on a frame boundary and includes every guaranteed record.
  */
 export class LogLife {
   readonly disk: SimDisk;
   readonly random: SeededRandom;
   readonly segmentBytes: number;
-  /** Processes that opened the log or ended while they did. */
+  /** The number of processes that attempted to open the log. */
   opens = 0;
   torn = 0;
   rotations = 0;
   #records: WrittenRecord[] = [];
-  /** Records that a write returned for; those behind may be there or not. */
+  /** The number of records whose write returned. Later ones may or may not exist. */
   #written = 0;
   #durable = 0;
   #nextValue = 1;
   #lastEpoch = 0;
   #storeId: string | undefined;
-  /** What the last sync in the background said. Its owner ends then: pages of a failed sync may read as they were before. */
+  /**
+   * The last background sync's error. It ends the process, because reads after a failed sync may return stale pages.
+   */
   #failed: Error | undefined;
 
   constructor(disk: SimDisk, random: SeededRandom, segmentBytes: number) {
@@ -47,7 +49,7 @@ export class LogLife {
     this.segmentBytes = segmentBytes;
   }
 
-  /** One process: opens, works, and ends in some way. @returns how, and what the open found */
+  /** Runs one process: opens the log, works and ends at random. Returns how it ended and what recovery found. */
   live(turns: number, plan?: FaultPlan): { end: End; recovery: LogRecovery | undefined; steps: number } {
     const system = new SimFileSystem(this.disk, this.random, plan);
     system.shortWrites = this.random.chance(0.2);
@@ -63,12 +65,12 @@ export class LogLife {
     }
   }
 
-  /** What the last open found, and what was written since. */
+  /** The records found by the last open, plus those written since. */
   get values(): readonly number[] {
     return this.#records.map(({ value }) => value);
   }
 
-  /** After an end of the machine: what is not durable may be lost. */
+  /** Simulates a power failure, which may lose anything that is not durable. */
   powerLost(): void {
     this.disk.crash(this.random);
     this.#written = this.#durable;
@@ -105,9 +107,11 @@ export class LogLife {
       if (expected.location !== location)
         throw new Error(`record ${value} is at ${location}, not ${expected.location}`);
     });
-    if (found.length < this.#written) throw new Error(`${found.length} of ${this.#written} promised records are left`);
+    if (found.length < this.#written)
+      throw new Error(`only ${found.length} of ${this.#written} guaranteed records remain`);
     const [last, next] = [records[found.length - 1], records[found.length]];
-    if (last !== undefined && next !== undefined && last.seq === next.seq) throw new Error('a frame came back in part');
+    if (last !== undefined && next !== undefined && last.seq === next.seq)
+      throw new Error('only part of a frame was recovered');
     this.#records = records.slice(0, found.length);
     this.#written = found.length;
     this.#durable = found.length;
@@ -115,10 +119,10 @@ export class LogLife {
 
   #checkIdentity(log: SegmentedLog): void {
     const storeId = Buffer.from(log.storeId).toString('hex');
-    // A store whose first open never returned may begin again with another id.
-    if (this.#lastEpoch > 0 && storeId !== this.#storeId) throw new Error('the store has another id');
+    // If the first open never completed, the store may start again with a new ID.
+    if (this.#lastEpoch > 0 && storeId !== this.#storeId) throw new Error('the store ID changed');
     if (log.epoch <= this.#lastEpoch) throw new Error(`epoch ${log.epoch} follows ${this.#lastEpoch}`);
-    if (log.idFloor < this.#written) throw new Error('the id floor went back');
+    if (log.idFloor < this.#written) throw new Error('the ID floor decreased');
     this.#storeId = storeId;
     this.#lastEpoch = log.epoch;
   }
@@ -196,7 +200,7 @@ export class LogLife {
     }
     if (!(error instanceof StoreFailedError || error instanceof StoreOpenError)) throw error;
     if (log !== undefined) this.#checkPoisoned(log);
-    // A sync that fails may drop what was written; only what was durable is promised.
+    // A failed sync may drop written data, so only durable records are guaranteed.
     this.#written = this.#durable;
     if (this.random.chance(0.5)) this.powerLost();
     return 'failure';
@@ -204,7 +208,7 @@ export class LogLife {
 
   #checkPoisoned(log: SegmentedLog): void {
     for (const call of [() => log.write(1), () => log.writeIdle(), () => log.syncNow(), () => log.sync(() => {})]) {
-      if (!throwsStoreFailed(call)) throw new Error('a failed log went on');
+      if (!throwsStoreFailed(call)) throw new Error('a poisoned log accepted a call');
     }
     log.abandon();
   }
@@ -219,7 +223,7 @@ function throwsStoreFailed(call: () => unknown): boolean {
   }
 }
 
-/** 4 to about 300 bytes that follow from the number; now and then a large one. */
+/** Derives a body of 4 to 300 bytes from the value; every 37th has 3000. */
 function bodyOf(value: number): Uint8Array {
   const length = value % 37 === 0 ? 3000 : 4 + ((value * 7919) % 297);
   const body = new Uint8Array(length);

@@ -6,28 +6,31 @@ import { DEPTH } from './crash-states.js';
 import { chooseSeed } from './seeded-random.js';
 import { type Figures, Simulation } from './simulation.js';
 
-const EXIT = { kept: 0, broken: 1, usage: 2 } as const;
+const EXIT = { passed: 0, failed: 1, usage: 2 } as const;
 const STDERR = 2;
 const PROGRESS_MS = 30_000;
 
 const USAGE = `npm run simulate -- [options]
 
-  --states <n>   crash states; default 100000
-  --seed <n>     the same lives as in the run that printed it; default: a new one
-  --minutes <n>  ends earlier when so much time has passed
-  --threads <n>  share the states, each with a seed of its own from --seed on; default 1
+  --states <n>   number of crash states to check (default: 100000)
+  --seed <n>     replay the simulation that printed this seed (default: random)
+  --minutes <n>  stop early after this many minutes
+  --threads <n>  split the states across threads, with consecutive seeds starting at --seed (default: 1)
 
-Exit codes: ${EXIT.kept} every invariant held, ${EXIT.broken} one was violated, ${EXIT.usage} usage.
+Exit codes: ${EXIT.passed} every invariant held, ${EXIT.failed} an invariant was violated, ${EXIT.usage} invalid arguments.
 `;
 
-/** What one thread tries. */
+/** One thread's share of the work. */
 interface Share {
   readonly seed: number;
   readonly states: number;
   readonly minutes: number;
 }
 
-/** @param entry the file that calls `runShare` in a thread @returns the exit code */
+/**
+ * @param entry the file that calls `runShare` in a worker thread
+ * @returns the exit code
+ */
 export async function main(programArguments: readonly string[], entry: string): Promise<number> {
   const { values } = parseArgs({
     args: [...programArguments],
@@ -51,7 +54,7 @@ export async function main(programArguments: readonly string[], entry: string): 
     Number.isNaN(seed)
   ) {
     console.log(USAGE);
-    return values.help ? EXIT.kept : EXIT.usage;
+    return values.help ? EXIT.passed : EXIT.usage;
   }
   const startMs = performance.now();
   const shares = Array.from({ length: threads }, (_, index) => ({
@@ -62,7 +65,7 @@ export async function main(programArguments: readonly string[], entry: string): 
   const all = new Simulation(seed, DEPTH);
   for (const figures of await Promise.all(shares.map((share) => inThread(entry, share)))) all.add(figures);
   console.log(`${all.summary()}\ntook ${seconds(performance.now() - startMs)} s`);
-  return all.violations.size === 0 ? EXIT.kept : EXIT.broken;
+  return all.violations.size === 0 ? EXIT.passed : EXIT.failed;
 }
 
 async function inThread(entry: string, share: Share): Promise<Figures> {
@@ -71,7 +74,7 @@ async function inThread(entry: string, share: Share): Promise<Figures> {
   return figures;
 }
 
-/** A violation does not end the run: the next life is another one. */
+/** Continues after a violation, since each run is independent. */
 export function runShare({ seed, states, minutes }: Share): Figures {
   const simulation = new Simulation(seed, DEPTH);
   const startMs = performance.now();
@@ -92,7 +95,7 @@ export function runShare({ seed, states, minutes }: Share): Figures {
   return simulation;
 }
 
-/** The console of a thread waits for its event loop, to which this one does not return. */
+/** Writes directly to stderr, because a worker's console needs the event loop and the simulation never yields. */
 function say(line: string): void {
   writeSync(STDERR, `${line}\n`);
 }

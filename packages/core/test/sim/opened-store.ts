@@ -8,15 +8,15 @@ import { viewStore } from './store-view.js';
 
 const DEAF = { onFatal: () => {}, onLeasesDue: () => {} };
 
-/** Opens a store and looks at all of it. A crash is never a reason to refuse. */
+/** Opens a store and reads its entire contents. A crash must never cause the open to be rejected. */
 export function openAndLook(world: SimWorld, loss: Loss): Reopened {
   try {
     const engine = world.open(new SimFileSystem(world.disk, world.random), DEAF);
-    world.checks.that(18, true, () => '');
+    world.checks.that('corruption detection', true, () => '');
     return lookAt(engine, world, loss);
   } catch (error) {
     if (!(error instanceof HoldfastError)) throw error;
-    throw Object.assign(new InvariantViolation(18, error.message), { cause: error });
+    throw Object.assign(new InvariantViolation('corruption detection', error.message), { cause: error });
   }
 }
 
@@ -31,14 +31,14 @@ export function lookAt(engine: LogEngine, world: SimWorld, loss: Loss): Reopened
   for (const { name, counts } of engine.queues()) {
     for (const [state, count] of Object.entries(counts)) {
       const found = recount.get(`${name} ${state}`) ?? 0;
-      checks.that(13, found === count, () => `${name} counts ${count} ${state} jobs, and ${found} are there`);
+      checks.that('conservation', found === count, () => `${name} counts ${count} ${state} jobs, but lists ${found}`);
     }
   }
   const payloadOf = (id: number) => String(engine.job(`${engine.storeTag}-${id.toString(36)}`)?.payload);
   return { view, loss, latestWallMs, payloadOf };
 }
 
-/** An open whose process is to end at a step. @returns whether it ended there, or was through before */
+/** Opens a store with a planned crash. Returns whether the crash happened before the open finished. */
 export function endsInOpen(world: SimWorld, files: SimFileSystem): boolean {
   try {
     world.open(files, DEAF);

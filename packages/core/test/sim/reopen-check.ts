@@ -5,30 +5,30 @@ import { UNREADABLE } from './silent-ends.js';
 import type { Loss } from './sim-world.js';
 import type { StoreView, ViewedJob } from './store-view.js';
 
-/** What an open found, and after what. */
+/** What an open found, and what the preceding crash may have lost. */
 export interface Reopened {
   readonly view: StoreView;
   readonly loss: Loss;
-  /** The latest that the wall clock has shown. */
+  /** The highest value that the wall clock has reached. */
   readonly latestWallMs: number;
-  /** The payload of a job that the ledger does not know. */
+  /** Reads the payload of a job that is not in the ledger. */
   payloadOf(id: number): string;
 }
 
-/** An open found this: is everything there that was promised, and nothing else? Changes nothing. */
+/** Checks that an open found everything that was guaranteed, and nothing else. Does not update the ledger. */
 export function checkReopened(ledger: Ledger, found: Reopened): Map<number, OpenEnqueue> {
   const { checks } = ledger;
   const { view, loss } = found;
   const { foundSeq } = view;
   const floor = ledger.durableSeq - 1;
-  checks.that(17, foundSeq >= floor, () => `commit ${foundSeq} is the last, and ${floor} was durable`);
+  checks.that('committed prefix', foundSeq >= floor, () => `commit ${foundSeq} is the last, and ${floor} was durable`);
   for (const job of ledger.jobs.values()) {
     const last = job.now;
     const isKept = loss === 'unsynced' || last.seq <= foundSeq || last.seq <= ledger.durableSeq;
     checks.that(
-      11,
+      'only power loss rolls back',
       isKept,
-      () => `job ${job.id} is taken back to commit ${foundSeq}, but nothing else than the process ended`,
+      () => `job ${job.id} was rolled back to commit ${foundSeq} without a power failure`,
     );
     checkJob(ledger, job, found);
   }
@@ -47,10 +47,10 @@ function checkPause({ checks, paused }: Ledger, queue: string, { view, latestWal
   if (known === 'open') return;
   const shown = view.pauses.get(queue);
   const isPaused = shown !== undefined;
-  // A pause that has ended by itself holds again where the clock was set back since.
+  // A pause that has expired takes effect again if the clock is set back.
   const mayHaveEnded = [known, shown].some((pause) => (pause?.untilMs ?? Number.POSITIVE_INFINITY) <= latestWallMs);
-  const say = () => `${queue} is ${isPaused ? '' : 'not '}paused, but an operator was told otherwise`;
-  checks.that(24, isPaused === (known !== undefined) || mayHaveEnded, say);
+  const say = () => `${queue} is ${isPaused ? '' : 'not '}paused, contrary to the result that an operator received`;
+  checks.that('actions persist', isPaused === (known !== undefined) || mayHaveEnded, say);
 }
 
 function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
@@ -63,26 +63,42 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   const say = () =>
     `job ${id} was ${stand.state} after ${stand.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.stands)} durable ${ledger.durableSeq} ${found.loss})`;
   if (job.vagueUpToSeq > view.foundSeq) {
-    checks.that(1, row !== undefined || mayVanish(job, job.now), say);
+    checks.that('no loss', row !== undefined || mayVanish(job, job.now), say);
     return;
   }
   const isOver = (spec.expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs && stand.state === 'waiting';
-  checks.that(job.answered ? 1 : 3, row !== undefined || mayVanish(job, stand) || isOver, say);
+  checks.that(
+    job.answered ? 'no loss' : 'durable before visible',
+    row !== undefined || mayVanish(job, stand) || isOver,
+    say,
+  );
   if (row === undefined) return;
-  // A transfer that has no answer yet may be on the disk or not.
+  // An unconfirmed transfer may or may not have been stored.
   const queue = job.openCalls.includes('transfer') ? row.queue : job.queue;
   const text = [row.queue, row.name, row.maxAttempts, row.payloadBytes];
   const wanted = [queue, spec.name, spec.maxAttempts, Buffer.byteLength(spec.payload)];
-  checks.that(2, String(text) === String(wanted), () => `job ${id} is ${String(text)}, not ${String(wanted)}`);
-  checks.that(5, row.state !== 'leased', () => `job ${id} is leased after an open`);
+  checks.that(
+    'no phantom',
+    String(text) === String(wanted),
+    () => `job ${id} is ${String(text)}, not ${String(wanted)}`,
+  );
+  checks.that('fencing', row.state !== 'leased', () => `job ${id} is leased after an open`);
   const calls = job.openCalls;
-  checks.that(4, stand.state !== 'completed' || row.state === 'completed', say);
-  checks.that(24, stand.state !== 'removed', say);
-  checks.that(24, stand.state !== 'cancelled' || row.state === 'cancelled', say);
-  checks.that(24, row.state !== 'cancelled' || stand.state === 'cancelled' || isOver || calls.includes('cancel'), say);
-  checks.that(21, row.state !== 'completed' || stand.state === 'completed' || calls.includes('ack'), say);
+  checks.that('ack is final', stand.state !== 'completed' || row.state === 'completed', say);
+  checks.that('actions persist', stand.state !== 'removed', say);
+  checks.that('actions persist', stand.state !== 'cancelled' || row.state === 'cancelled', say);
+  checks.that(
+    'actions persist',
+    row.state !== 'cancelled' || stand.state === 'cancelled' || isOver || calls.includes('cancel'),
+    say,
+  );
+  checks.that(
+    'accurate errors',
+    row.state !== 'completed' || stand.state === 'completed' || calls.includes('ack'),
+    say,
+  );
   const isMoved = calls.includes('redrive') || (left.state === 'leased' && calls.length > 0);
-  checks.that(9, stand.state !== 'dead' || row.state === 'dead' || isMoved, say);
+  checks.that('dead only at max', stand.state !== 'dead' || row.state === 'dead' || isMoved, say);
   checkDeath(ledger, job, stand, row, say);
   checkAttempts(ledger, job, stand, row, say);
 }
@@ -96,7 +112,7 @@ function checkDeath(
 ): void {
   if (row.state !== 'dead' || stand.state === 'dead' || row.lastError?.class === UNREADABLE) return;
   const isLast = row.attempts === spec.maxAttempts && (openClaims > 0 || openCalls.includes('fail'));
-  checks.that(9, isLast || openCalls.includes('fail'), say);
+  checks.that('dead only at max', isLast || openCalls.includes('fail'), say);
 }
 
 function checkAttempts(
@@ -109,10 +125,10 @@ function checkAttempts(
   const least = openCalls.includes('redrive') ? 0 : stand.attempts - (openCalls.includes('release') ? 1 : 0);
   const isUnread = row.lastError?.class === UNREADABLE;
   const most = stand.attempts + (openClaims > 0 || isUnread ? 1 : 0);
-  checks.that(8, row.attempts >= least && row.attempts <= most, say);
+  checks.that('attempts', row.attempts >= least && row.attempts <= most, say);
 }
 
-/** A lease does not outlive its process: the attempt has ended. */
+/** A lease does not survive its process, so the open ends the attempt. */
 function asOpened({ spec }: KnownJob, stand: Stand): Stand {
   if (stand.state !== 'leased') return stand;
   const { maxAttempts } = spec;
@@ -121,13 +137,16 @@ function asOpened({ spec }: KnownJob, stand: Stand): Stand {
 
 const ENDS: readonly OpenCall[] = ['ack', 'cancel', 'remove'];
 
-/** Ended jobs are remembered up to a number; others go only if somebody said so. */
+/** Finished jobs may be dropped by retention. Others may disappear only if a pending call could have ended them. */
 function mayVanish({ openCalls }: KnownJob, { state }: Stand): boolean {
   if (state === 'removed' || state === 'completed' || state === 'cancelled') return true;
   return openCalls.some((call) => ENDS.includes(call));
 }
 
-/** Jobs that the ledger has no answer for: of an enqueue that was under way, all together, once. */
+/**
+ * Checks the jobs that are not in the ledger: each must belong to a pending enqueue that was applied completely and
+ * once.
+ */
 function checkUnknown(ledger: Ledger, { view, payloadOf, latestWallMs }: Reopened): Map<number, OpenEnqueue> {
   const { checks, openEnqueues, never } = ledger;
   const met = new Map<number, OpenEnqueue>();
@@ -135,29 +154,37 @@ function checkUnknown(ledger: Ledger, { view, payloadOf, latestWallMs }: Reopene
   for (const [id, row] of view.jobs) {
     if (ledger.jobs.has(id) || row.queue === KEYED_QUEUE) continue;
     const payload = payloadOf(id);
-    checks.that(21, !never.has(payload), () => `job ${id} (${payload}) was rejected, or had not been there before`);
-    checks.that(21, !seen.has(payload), () => `payload ${payload} is there twice`);
+    checks.that(
+      'accurate errors',
+      !never.has(payload),
+      () => `job ${id} (${payload}) was rejected, or was absent after an earlier open`,
+    );
+    checks.that('accurate errors', !seen.has(payload), () => `payload ${payload} is stored twice`);
     seen.add(payload);
     const open = [...openEnqueues].find(({ specs }) => specs.some((spec) => spec.payload === payload));
-    checks.that(2, open !== undefined, () => `job ${id} (${payload}) was never enqueued`);
+    checks.that('no phantom', open !== undefined, () => `job ${id} (${payload}) was never enqueued`);
     const spec = open!.specs.find((one) => one.payload === payload)!;
     const text = [row.queue, row.name, row.priority, row.maxAttempts];
     const wanted = [spec.queue, spec.name, spec.priority, spec.maxAttempts];
-    checks.that(2, String(text) === String(wanted), () => `job ${id} is ${String(text)}, not ${String(wanted)}`);
-    checks.that(7, id > ledger.highestId || open!.isOver, () => `id ${id} is used again`);
+    checks.that(
+      'no phantom',
+      String(text) === String(wanted),
+      () => `job ${id} is ${String(text)}, not ${String(wanted)}`,
+    );
+    checks.that('ids', id > ledger.highestId || open!.isOver, () => `ID ${id} is reused`);
     met.set(id, open!);
   }
   for (const open of new Set(met.values())) {
-    // One that nobody could start in time may have been cancelled and forgotten before its enqueue was answered.
+    // An expired job may have been cancelled and dropped by retention before its enqueue was confirmed.
     const isOver = ({ expiresAtMs }: JobSpec) => (expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs;
     const missing = open.specs.filter((spec) => !seen.has(spec.payload) && !isOver(spec)).length;
-    const say = () => `${missing} of ${open.specs.length} jobs of one enqueue are not there, and others are`;
-    checks.that(17, missing === 0, say);
+    const say = () => `${missing} of the ${open.specs.length} jobs of one enqueue are missing`;
+    checks.that('committed prefix', missing === 0, say);
   }
   return met;
 }
 
-/** What the open found is how things are from now on: nothing that it shows may be lost. */
+/** Makes the recovered state the new baseline. Nothing in it may be lost afterwards. */
 export function adoptReopened(ledger: Ledger, found: Reopened): void {
   const met = checkReopened(ledger, found);
   const { view } = found;

@@ -1,4 +1,4 @@
-// npm run simulate -- [options]. The simulator and the engine are TypeScript: Vite reads them as the tests' runner does.
+// Entry point of `npm run simulate -- [options]`. Loads the TypeScript sources through Vite, as Vitest does.
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { runnerImport } from 'vite';
 

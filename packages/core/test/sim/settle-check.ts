@@ -16,7 +16,7 @@ export type SettleCall =
 
 const ACTS: readonly OpenCall[] = ['cancel', 'remove', 'redrive'];
 
-/** A call with a token was answered: was it the live lease's, and only then `ok`? */
+/** Checks the result of a call with a lease token: it must be `ok` exactly when the token is the active lease's. */
 export function settled(
   ledger: Ledger,
   id: number,
@@ -31,13 +31,13 @@ export function settled(
   const isLive = job?.now.state === 'leased' && job.token === token;
   const isRepeat = call.kind === 'ack' && job?.now.state === 'completed' && job.token === token;
   checks.that(
-    5,
+    'fencing',
     answer !== 'ok' || isLive || isRepeat || isVague,
-    () => `${call.kind} of job ${id} passes with a token that is not its lease's`,
+    () => `${call.kind} of job ${id} succeeded with a stale token`,
   );
   const isDoubtful = isVague || (job?.openCalls.some((open) => ACTS.includes(open)) ?? false);
-  const say = () => `the lease of job ${id} is gone ${(job?.deadlineMs ?? 0) - at.monotonicMs} ms before its end`;
-  checks.that(16, answer === 'ok' || !isLive || isDoubtful, say);
+  const say = () => `the lease of job ${id} ended ${(job?.deadlineMs ?? 0) - at.monotonicMs} ms early`;
+  checks.that('lease time', answer === 'ok' || !isLive || isDoubtful, say);
   if (answer === 'ok' && isLive && job !== undefined) apply(job, call, at);
 }
 
@@ -65,11 +65,14 @@ function attemptEnded(job: KnownJob, then: Ending, reason: 'failed' | 'expired',
   job.repeat = reason;
 }
 
-/** The application has answered, and leases that were past their deadline when it was asked have ended, each as a failure. */
+/**
+ * Records the application's reply to a ping: each lease that was overdue when the ping was sent ends as a failed
+ * attempt.
+ */
 export function leasesExpired(ledger: Ledger, askedMs: number, at: Moment): number {
   const over = ledger.leased.filter(({ deadlineMs }) => deadlineMs <= askedMs);
   for (const job of over) {
-    // An act without an answer may have ended it before.
+    // A pending action may already have ended the lease.
     if (!job.openCalls.some((open) => ACTS.includes(open))) attemptEnded(job, 'backoff', 'expired', at);
     else {
       job.vagueUpToSeq = Number.POSITIVE_INFINITY;
@@ -79,7 +82,7 @@ export function leasesExpired(ledger: Ledger, askedMs: number, at: Moment): numb
   return over.length;
 }
 
-/** States in which a call may leave a job. */
+/** The states in which each call may leave a job. */
 const AFTER: Record<OpenCall, readonly (JobDetail['state'] | undefined)[]> = {
   ack: ['completed'],
   fail: ['scheduled', 'ready', 'dead'],
@@ -92,7 +95,7 @@ const AFTER: Record<OpenCall, readonly (JobDetail['state'] | undefined)[]> = {
   redrive: ['ready'],
 };
 
-/** An act was answered; the store shows the job as `found` now. */
+/** Checks the result of an action against `found`, the job as the store now shows it. */
 export function acted(
   ledger: Ledger,
   job: KnownJob,
@@ -106,7 +109,7 @@ export function acted(
   const isFinal = call === 'cancel' || call === 'remove';
   const hasEnded = found === undefined || found.state === 'cancelled';
   const say = () => `${call} of job ${job.id} was done, and it is ${found?.state}`;
-  checks.that(24, !isFinal || done === 0 || hasEnded, say);
+  checks.that('actions persist', !isFinal || done === 0 || hasEnded, say);
   if (call === 'redrive' && done > 0) job.repeat = 'redriven';
   if (done > 0) job.ordered = false;
   const isOpen = job.openCalls.length > 0;
@@ -114,11 +117,15 @@ export function acted(
   const state = standingOf(found?.state);
   const isUnchanged = state === before.state || (found === undefined && isForgettable(before.state));
   const isExpired = state === 'cancelled' && job.expiresAtMs !== undefined;
-  // A waiting claim has got it in this very turn, or could not read it, and is answered next.
+  // A waiting claim leased the job in this same turn, or failed to read it, and its result comes next.
   const isClaimed = ledger.openClaims > 0 && (state === 'leased' || found?.lastError?.class === UNREADABLE);
   const isUnclear = isOpen || isClaimed || job.vagueUpToSeq > 0;
   const isExplained = isUnchanged || isExpired || isUnclear || AFTER[call].includes(found?.state);
-  checks.that(24, isExplained, () => `job ${job.id} was ${before.state}, and after ${call} it is ${found?.state}`);
+  checks.that(
+    'actions persist',
+    isExplained,
+    () => `job ${job.id} was ${before.state}, and after ${call} it is ${found?.state}`,
+  );
   job.stands = [{ seq: ledger.durableSeq, state, attempts: found?.attempts ?? before.attempts }];
   job.vagueUpToSeq = isOpen ? Number.POSITIVE_INFINITY : at.seq;
   if (found === undefined) return;

@@ -2,10 +2,10 @@ import type { JobDetail } from '@holdfast/contract';
 import type { KnownJob } from './known-job.js';
 import type { SimProcess } from './sim-process.js';
 
-/** The error of a job whose payload the disk did not give when it was to be handed out. */
+/** The error class of an attempt whose payload could not be read during a claim. */
 export const UNREADABLE = 'PayloadUnreadable';
 
-/** Some jobs or attempts end without a call about them: nobody started them in time, or their payload could not be read. */
+/** Records state changes that no call caused: jobs that expired, and attempts whose payload was unreadable. */
 export function noteSilentEnds(process: SimProcess): void {
   const { ledger, files, world, writtenSeq } = process;
   for (const job of ledger.jobs.values()) {
@@ -19,7 +19,7 @@ export function noteSilentEnds(process: SimProcess): void {
   }
 }
 
-/** Its attempt has failed as any other: the disk may give the payload at the next one. */
+/** Counts as an ordinary failed attempt, since the next read may succeed. */
 function noteUnread(job: KnownJob, { state, attempts, runAtMs }: JobDetail, seq: number): void {
   job.change(seq, state === 'dead' ? 'dead' : 'waiting', attempts);
   job.runAtMs = runAtMs;

@@ -24,7 +24,7 @@ export const QUEUES = ['mail', 'sms'] as const;
 const NAMES = ['send', 'log'] as const;
 const HANDLES_KEPT = 40;
 const REQUESTS_KEPT = 8;
-/** A request is remembered for longer than that. */
+/** Requests are repeated only within this time, which is shorter than the store retains them. */
 const REPEATED_MS = 20 * 3_600_000;
 const FINGERPRINT = '5a'.repeat(16);
 const BY = { actor: 'olga' };
@@ -36,7 +36,9 @@ interface Handle {
   readonly token: number;
 }
 
-/** Producers, consumers and an operator, who live longer than any process of the store: they keep their old tokens and try them. */
+/**
+ * Simulated producers, consumers and an operator. They outlive the store's processes, and keep trying their old tokens.
+ */
 export class SimClients {
   readonly random: SeededRandom;
   readonly keyed: KeyedClients;
@@ -46,7 +48,7 @@ export class SimClients {
   readonly #prefix: string;
   #payloads = 0;
 
-  /** @param prefix of their payloads: no two clients of a store have the same */
+  /** @param prefix makes these clients' payloads unique within the store */
   constructor({ random, settings }: SimWorld, prefix = '') {
     this.random = random;
     this.keyed = new KeyedClients(random, () => this.#payload());
@@ -54,13 +56,13 @@ export class SimClients {
     this.#prefix = prefix;
   }
 
-  /** A process has ended, and with it what waited there. */
+  /** Drops the claims that were waiting in the ended process. */
   processEnded(): void {
     this.#waiting = [];
     this.keyed.processEnded();
   }
 
-  /** One call of somebody. */
+  /** Makes one random call. */
   call(process: SimProcess): void {
     const { random } = this;
     if (this.#settings.hasKeys && random.chance(0.4)) {
@@ -80,7 +82,7 @@ export class SimClients {
     const { random } = this;
     const { ledger, world } = process;
     const nowMs = world.clock.now();
-    // The latest time: a clock that was set forward by a day made the store forget, also where it was set back since.
+    // Use the clock's maximum: a forward jump expires requests even if the clock is later set back.
     const latestMs = world.latestWallMs;
     const repeatable = ledger.requests.filter(
       ({ firstWallMs }) => latestMs - firstWallMs < REPEATED_MS && firstWallMs - nowMs < REPEATED_MS,
@@ -115,7 +117,7 @@ export class SimClients {
     process.engine.enqueue(inColumns(jobsOf(specs, world.clock.now())), done);
   }
 
-  /** Makes a request, or makes it again: it is carried out once. */
+  /** Sends or repeats a request, which must take effect only once. */
   #request(process: SimProcess, request: KnownRequest): void {
     const { ledger, world } = process;
     const nowMs = world.clock.now();
@@ -167,7 +169,7 @@ export class SimClients {
     if (this.#handles.length > HANDLES_KEPT) this.#handles.shift();
   }
 
-  /** With the token of a lease, of one that has ended, or of one that never was. */
+  /** Settles a job with an active, stale or invalid token. */
   settle(
     process: SimProcess,
     kind = this.random.pick(['ack', 'ack', 'fail', 'release', 'extend', 'note'] as const),
@@ -184,7 +186,7 @@ export class SimClients {
     const { ledger, engine } = process;
     const job = ledger.jobs.get(id);
     const call = this.#settleCall(kind);
-    // Neither of the two ends a lease.
+    // `extend` and `note` do not end a lease.
     const ending = call.kind === 'extend' || call.kind === 'note' ? undefined : call.kind;
     if (job !== undefined && ending !== undefined) ledger.begin(job, ending);
     const end = () => {
@@ -224,7 +226,7 @@ export class SimClients {
     return { progress: random.pick([undefined, '0.5', '{"step":2}']), lines, droppedLines: random.pick([0, 0, 2]) };
   }
 
-  /** Something that an operator does to one job, or to one that is not there. */
+  /** Applies a random operator action to a job, occasionally one that has been removed. */
   act(process: SimProcess): void {
     const { random } = this;
     const { ledger } = process;
@@ -244,7 +246,7 @@ export class SimClients {
     const text = `${process.engine.storeTag}-${job.id.toString(36)}`;
     const done = process.answer<ActionOutcome>(
       (outcome) => {
-        // What has become of it is seen by the next open.
+        // The next open checks the outcome.
         if (process.isClosing) return;
         const found = process.readJob(job.id);
         acted(ledger, job, kind, outcome.done, found, process.moment);
@@ -277,7 +279,7 @@ export class SimClients {
     this.#lastPause.set(queue, order);
     if (isPause) {
       const done = process.answer<QueuePause>(() => {
-        // It may have ended before it was answered.
+        // The pause may have expired before its result arrived.
         const isOver = untilMs !== undefined && untilMs <= world.latestWallMs;
         if (isLast() && !isOver) ledger.paused.set(queue, { untilMs });
       });
@@ -297,7 +299,10 @@ export class SimClients {
     else if (this.random.chance(0.5)) this.clone(process);
   }
 
-  /** What it had leased is given back, so others may have passed it by, and it counts as started: it no longer expires. */
+  /**
+   * A cancelled claim releases its jobs. Others may have overtaken them, and they count as started, so they no longer
+   * expire.
+   */
   #cancelClaim({ ledger }: SimProcess): void {
     this.#waiting.splice(this.random.below(this.#waiting.length), 1)[0]!.cancel();
     for (const job of ledger.jobs.values()) {
@@ -312,7 +317,7 @@ export class SimClients {
     if (ledger.jobs.size === 0) return;
     const original = this.#pickJob(ledger);
     const { spec, openCalls } = original;
-    // Which priority it would have, or which queue, is not known.
+    // The clone's priority or queue would be unknown.
     if (openCalls.includes('reprioritise') || openCalls.includes('transfer')) return;
     const copy: JobSpec = {
       ...spec,
@@ -352,12 +357,12 @@ export class SimClients {
     };
   }
 
-  /** Of a request, which may be carried out later than it was first called. */
+  /** A spec without delay or expiry, for requests, which may take effect later than their first call. */
   #plainSpec(process: SimProcess): JobSpec {
     return { ...this.#spec(process), isDelayed: false, runAtMs: process.world.clock.now(), expiresAtMs: undefined };
   }
 
-  /** No two are alike, and now and then one is long. */
+  /** Returns a unique payload, occasionally a long one. */
   #payload(length = this.#payloadLength()): string {
     return `"${this.#prefix}${this.#payloads++} ${'p'.repeat(length)}"`;
   }

@@ -10,7 +10,7 @@ type NameChange =
   | { readonly kind: 'remove'; readonly name: string }
   | { readonly kind: 'rename'; readonly from: string; readonly to: string; readonly inode: SimInode };
 
-/** Names become durable only when their directory is synced; a crash keeps any of the changes since, or the first ones. */
+/** Directory entries become durable only on sync. A crash keeps a prefix or a random subset of the unsynced changes. */
 export class SimDirectory {
   readonly current: Names = new Map();
   #durable: Names = new Map();
@@ -25,7 +25,7 @@ export class SimDirectory {
     for (const change of this.#unsynced.splice(0)) apply(this.#durable, change);
   }
 
-  /** @param copies files that were copied already: one can have several names over time */
+  /** @param copies the inodes already copied, since one inode can appear under several names */
   copy(copies: Copies): SimDirectory {
     const copy = new SimDirectory();
     for (const [name, inode] of this.current) copy.current.set(name, copyOf(inode, copies));
@@ -61,17 +61,17 @@ function apply(names: Names, change: NameChange): void {
   names.set(change.to, change.inode);
 }
 
-/** A disk, and what the operating system keeps of it in memory. Outlives the processes that use it. */
+/** A simulated disk together with the operating system's cache. It outlives the processes that use it. */
 export class SimDisk {
   readonly directories = new Map<string, SimDirectory>();
-  /** What all files together may have. */
+  /** The limit on the total size of all files. */
   capacityBytes = Number.POSITIVE_INFINITY;
-  /** Held locks, by path. They end with their process. */
+  /** The paths of held locks, which are released when the process ends. */
   readonly locks = new Set<string>();
-  /** Open files, by handle. They are closed with their process. */
+  /** Open files by handle, which are closed when the process ends. */
   readonly handles = new Map<object, SimInode>();
 
-  /** The same disk with the same unsynced changes, and no process on it. */
+  /** Copies the disk, including its unsynced changes but not its locks or handles. */
   copy(): SimDisk {
     const copy = new SimDisk();
     const copies: Copies = new Map();
@@ -86,7 +86,7 @@ export class SimDisk {
     return found;
   }
 
-  /** The machine loses its power: all that was not synced is up to chance. */
+  /** Simulates a power failure: unsynced changes survive at random. */
   crash(random: SeededRandom): void {
     this.kill();
     for (const directory of this.directories.values()) directory.crash(random);
@@ -95,7 +95,7 @@ export class SimDisk {
     }
   }
 
-  /** The process ends; what it wrote stays readable, and stays unsynced. */
+  /** Simulates a process kill: written data stays readable but unsynced. */
   kill(): void {
     this.locks.clear();
     this.handles.clear();
@@ -114,13 +114,13 @@ export class SimDisk {
     return used;
   }
 
-  /** What may still be written; `undefined` on a disk without end. */
+  /** `undefined` if the capacity is unlimited. */
   get freeBytes(): number | undefined {
     if (this.capacityBytes === Number.POSITIVE_INFINITY) return undefined;
     return Math.max(0, this.capacityBytes - this.usedBytes);
   }
 
-  /** All files by path, for comparing. */
+  /** Returns the contents of all files by path, for comparisons. */
   contents(): Map<string, string> {
     const result = new Map<string, string>();
     for (const [path, directory] of this.directories) {

@@ -5,14 +5,14 @@ import type { SeededRandom } from './seeded-random.js';
 import { SimDirectory, type SimDisk, systemError } from './sim-disk.js';
 import { SimInode } from './sim-inode.js';
 
-/** Thrown where the process ends. Nothing of it runs on: whoever catches it starts a new process on the same disk. */
+/** Thrown at a simulated crash. The catcher must discard the process and start a new one on the same disk. */
 export class ProcessEnded extends Error {}
 
-/** What goes wrong at a step. `end`: the process or the machine ends in the middle of it. */
+/** The fault to inject at a step. `end` crashes the process or machine in the middle of it. */
 export type Fault = 'end' | 'EIO' | 'ENOSPC';
 
 export interface FaultPlan {
-  /** Counts every step that changes the disk, from 0. */
+  /** A zero-based index among the steps that change the disk. */
   readonly atStep: number;
   readonly fault: Fault;
 }
@@ -20,29 +20,29 @@ export interface FaultPlan {
 /** A step that changes the disk. */
 export type StepKind = 'create' | 'link' | 'rename' | 'remove' | 'syncDirectory' | 'truncate' | 'write' | 'sync';
 
-/** Looks at the disk at one moment. `torn`: a write is half done. */
+/** Observes the disk at an I/O event. `torn` means that a write is partly done. */
 export type Watch = (kind: StepKind, torn: boolean) => void;
 
 /**
- * One process's view of a simulated disk. Steps that change the disk are counted, and one of them can fail on purpose. A sync in the
- * background ends when the test calls `finishSyncs`.
+ * One process's view of a simulated disk. It counts the steps that change the disk and can inject a fault at one of
+ * them. Background syncs complete when the test calls `finishSyncs`.
  */
 export class SimFileSystem implements FileSystem {
   steps = 0;
-  /** An open file can never be replaced on this disk, as on Windows. With this, it cannot be removed either. */
+  /** As on Windows, an open file can never be replaced. If this is set, it cannot be removed either. */
   pinsOpenFiles = false;
-  /** Writes are taken in parts, at random. */
+  /** Enables random short writes and reads. */
   shortWrites = false;
   plan: FaultPlan | undefined;
-  /** A read fails as often as this. */
+  /** The probability that a read fails. */
   readFailures = 0;
-  /** Called before each step that changes the disk, and now and then in the middle of a write. */
+  /** Called before each step that changes the disk, and sometimes in the middle of a write. */
   watch: Watch | undefined;
-  /** Called before each read: a slow disk lets time pass. */
+  /** Called before each read, for example to advance the clock on a slow disk. */
   reading: (() => void) | undefined;
-  /** Called after each write, but not for room that is made ahead. */
+  /** Called after each write, except for preallocation. */
   wrote: ((bytes: number) => void) | undefined;
-  /** Called when a step or a read fails on purpose, or for want of room. */
+  /** Called when an operation fails because of an injected fault or a full disk. */
   failed: ((kind: StepKind | 'read', code: string, path: string) => void) | undefined;
   readonly disk: SimDisk;
   readonly random: SeededRandom;
@@ -90,7 +90,7 @@ export class SimFileSystem implements FileSystem {
     return new SimLogFile(this, inode, path);
   }
 
-  /** The disk has links. */
+  /** Whether hard links are supported. */
   canLink = true;
 
   link(from: string, to: string): void {
@@ -107,7 +107,7 @@ export class SimFileSystem implements FileSystem {
     const inode = source.current.get(basename(from));
     if (inode === undefined) throw systemError('ENOENT', from);
     if (this.disk.isOpen(to)) throw systemError('EPERM', to);
-    // A segment on its way out: a failure costs nothing that was promised, as that of a removal.
+    // Renaming a retired segment counts as a removal, because its failure is equally harmless.
     this.step(to.endsWith(GONE_SUFFIX) ? 'remove' : 'rename', from, () => {
       if (dirname(from) === dirname(to)) {
         source.change({ kind: 'rename', from: basename(from), to: basename(to), inode });
@@ -125,7 +125,7 @@ export class SimFileSystem implements FileSystem {
     this.step('remove', path, () => directory.change({ kind: 'remove', name: basename(path) }));
   }
 
-  /** At once: whatever the log does meanwhile has nothing to do with it. */
+  /** Removes the file immediately, since the log does not depend on the timing. */
   removeInBackground(path: string): void {
     try {
       this.remove(path);
@@ -149,15 +149,15 @@ export class SimFileSystem implements FileSystem {
     return { isAt: (at) => this.disk.locks.has(at), unlock: () => this.disk.locks.delete(path) };
   }
 
-  /** What the disk says that a sync in the background took, without the way to it. */
+  /** The latency to report for background syncs. */
   syncTookMs: number | undefined;
 
-  /** The syncs that were begun in the background end now. */
+  /** Completes all pending background syncs. */
   finishSyncs(): void {
     for (const finish of this.#syncs.splice(0)) finish();
   }
 
-  /** Whether syncs have ended well by the time that somebody wants to know. */
+  /** If set, `tellSyncs` completes the pending syncs. */
   syncsArePrompt = false;
 
   tellSyncs(): void {
@@ -168,7 +168,7 @@ export class SimFileSystem implements FileSystem {
     this.#syncs.push(finish);
   }
 
-  /** Does one step, or what the plan makes of it: `broken` leaves it half done. */
+  /** Runs one step, or injects the planned fault. `broken` applies the step's partial effect. */
   step(kind: StepKind, path: string, whole: () => void, broken?: (fault: Fault) => void): void {
     this.alive();
     this.watch?.(kind, false);
@@ -188,13 +188,13 @@ export class SimFileSystem implements FileSystem {
     return systemError(code, path);
   }
 
-  /** The log may have wrapped the ProcessEnded that it met. */
+  /** Use this to detect a crash, because the log may wrap ProcessEnded in another error. */
   get ended(): boolean {
     return this.#ended;
   }
 
   alive(): void {
-    if (this.#ended) throw new ProcessEnded('The process had ended before.');
+    if (this.#ended) throw new ProcessEnded('The process has already ended.');
   }
 }
 
@@ -260,7 +260,7 @@ class SimLogFile implements LogFile {
     return taken;
   }
 
-  /** A full disk takes the beginning of a write, or nothing of it. @throws ENOSPC */
+  /** Returns how many bytes fit. A full disk accepts a prefix of the write or throws ENOSPC. */
   #asFits(position: number, wanted: number): number {
     const { disk, random } = this.#system;
     const room = this.#inode.current.length + (disk.freeBytes ?? Number.POSITIVE_INFINITY) - position;

@@ -14,13 +14,12 @@ interface UnsyncedCut {
 type UnsyncedChange = UnsyncedWrite | UnsyncedCut;
 
 /**
- * The contents of one file, twice: what a reader sees now (`current`, the page cache) and what the disk surely holds (`durable`).
- * Between them lies the list of changes since the last sync.
+ * One file's contents in the page cache (`current`) and on disk (`durable`), plus the unsynced changes between them.
  *
- * The disk is weaker than any real one: after a crash each 512-byte sector holds any of its versions since the last sync, or garbage
- * where a write was going on, and the file ends anywhere between its durable and its newest end. Where it was cut it may be whole again,
- * whatever was written behind the cut since. One thing is promised, as by all
- * disks that queues and databases run on: bytes that were synced survive a write beside them in the same sector.
+ * The model is harsher than any real disk. After a crash, each 512-byte sector holds any of its versions since the last
+ * sync, or garbage where a write was in progress, and the size is anywhere between the durable and the latest size. A
+ * truncation may be undone regardless of later writes. The only guarantee, which all databases rely on, is that synced
+ * bytes survive a write to other bytes of the same sector.
  */
 export class SimInode {
   current: Uint8Array = new Uint8Array(0);
@@ -42,7 +41,6 @@ export class SimInode {
     this.#changes++;
   }
 
-  /** The same file on another disk. */
   copy(): SimInode {
     const copy = new SimInode();
     copy.current = this.current.slice();
@@ -52,12 +50,12 @@ export class SimInode {
     return copy;
   }
 
-  /** All changes so far: what a sync that begins now covers. */
+  /** The number of changes so far, which a sync that starts now covers. */
   get changes(): number {
     return this.#changes;
   }
 
-  /** Makes the first `changes` of all changes durable, as far as they are not yet. */
+  /** Makes the first `changes` changes durable. */
   sync(changes = this.#changes): void {
     const before = this.#changes - this.#unsynced.length;
     for (const change of this.#unsynced.splice(0, Math.max(0, changes - before))) {
@@ -66,8 +64,8 @@ export class SimInode {
   }
 
   /**
-   * A sync that fails. In all three ways the system forgets that the pages were dirty, so that the next sync succeeds without writing them:
-   * the new contents can still be read, or are gone at once, or some sectors had arrived.
+   * Simulates a failed sync. The pages are marked clean, so the next sync succeeds without writing them. At random, the
+   * new contents stay readable, vanish immediately, or partly reach the disk.
    */
   failSync(random: SeededRandom): void {
     const way = random.below(3);
@@ -76,7 +74,7 @@ export class SimInode {
     if (way === 1) this.current = this.#durable.slice();
   }
 
-  /** The machine lost its power. */
+  /** Simulates a power failure. */
   crash(random: SeededRandom): void {
     this.current = this.#survivor(random);
     this.#durable = this.current.slice();
@@ -91,7 +89,7 @@ export class SimInode {
   }
 }
 
-/** As an orderly file system leaves it: whole changes, the last one cut. */
+/** Applies a prefix of the changes, the last one partially, as a file system with ordered writes would. */
 function prefix(durable: Uint8Array, changes: readonly UnsyncedChange[], random: SeededRandom): Uint8Array {
   const count = random.below(changes.length + 1);
   let image: Uint8Array = durable.slice();
@@ -101,7 +99,7 @@ function prefix(durable: Uint8Array, changes: readonly UnsyncedChange[], random:
   return put(image, half.position, half.bytes.subarray(0, random.below(half.bytes.length + 1)));
 }
 
-/** Each sector and each cut as chance has it. */
+/** Applies each sector and each truncation at random. */
 function mixture(durable: Uint8Array, changes: readonly UnsyncedChange[], random: SeededRandom): Uint8Array {
   let image: Uint8Array = durable.slice();
   let writes: UnsyncedWrite[] = [];

@@ -16,35 +16,39 @@ import { SimProcess } from './sim-process.js';
 import { type Loss, SimWorld, type WorldSettings } from './sim-world.js';
 
 const PROCESSES = 5;
-/** Where payloads are large, since each crash state copies and reads them. */
+/** Fewer processes for runs with large payloads, which every crash state has to copy and read. */
 const LARGE_PROCESSES = 2;
-/** Beyond these the engine takes other ways: buffers grow, frames and syncs count as large, reads and compaction go in pieces. */
+/**
+ * Payload sizes above which the engine takes different paths: buffers grow, frames and syncs count as large, and reads
+ * and compaction are chunked.
+ */
 const THRESHOLDS_KIB = [16, 64, 128, 256];
 const TURNS = 24;
 const HOUR_MS = 3_600_000;
-/** Calls that are made to a store that has failed. */
+/** The number of calls made to a failed store. */
 const PROBES = 6;
 
 /**
- * One store over several processes on one machine. Clients call, syncs end late, time passes, stands still and jumps, disks fail and
- * fill up, processes end in every way, also while they open; and at each I/O event the crash states branch off.
+ * One randomized run: a store used by successive processes on one machine. Clients make calls, syncs complete late, the
+ * clock stalls and jumps, the disk fails and fills up, and processes crash, even while opening. Crash states are forked
+ * at every I/O event.
  */
 export class SimLife {
   readonly world: SimWorld;
-  /** Made of all answers: the same seed gives the same number. */
+  /** A hash of all results. The same seed must give the same hash. */
   transcript = 0;
   readonly #tally: LifeTally;
   readonly #clients: SimClients;
   readonly #ledger: Ledger;
   readonly #states: CrashStates;
-  /** A sync has failed: the page cache may show what is not on the disk, or less. */
+  /** Set after a failed sync, when the page cache and the disk may disagree. */
   #hasLostPages = false;
-  /** What the last end may have taken. */
+  /** What the last crash may have lost. */
   #loss: Loss = 'kept';
-  /** Of the present process. */
+  /** Faults injected into the current process. */
   #faults = 0;
   #process: SimProcess | undefined;
-  /** What a crash state has shown. */
+  /** The first error found in a crash state. */
   #broken: unknown;
   #wasClosed = false;
 
@@ -67,7 +71,7 @@ export class SimLife {
     this.#live(false);
   }
 
-  /** One process, from the tries to open to its end. */
+  /** Runs one process, from its attempts to open the store until it ends. */
   #live(isRough: boolean): void {
     let process: SimProcess | undefined;
     for (let tries = 0; process === undefined; tries++) process = this.#open(isRough && tries < 3);
@@ -102,11 +106,11 @@ export class SimLife {
     return process;
   }
 
-  /** All that this open has found is durable. */
+  /** Updates the ledger: everything that the open found is now durable. */
   #adopt(process: SimProcess): void {
     const ledger = this.#ledger;
     const { epoch } = process;
-    ledger.checks.that(7, epoch > ledger.lastEpoch, () => `epoch ${epoch} follows ${ledger.lastEpoch}`);
+    ledger.checks.that('ids', epoch > ledger.lastEpoch, () => `epoch ${epoch} follows ${ledger.lastEpoch}`);
     ledger.lastEpoch = epoch;
     const { readFailures } = process.files;
     process.files.readFailures = 0;
@@ -119,13 +123,17 @@ export class SimLife {
     this.#process = process;
   }
 
-  /** What is there to be found, before an open that may itself be cut off. */
+  /** Checks a fork's recoverable state first, because the real open may itself crash. */
   #lookAhead(): void {
     const { world } = this;
     const found = openAndLook(world.fork(), this.#loss);
     checkReopened(this.#ledger, found);
     const { view } = found;
-    world.checks.that(18, !this.#wasClosed || view.recovery === 'clean', () => 'a store that was closed opens unclean');
+    world.checks.that(
+      'corruption detection',
+      !this.#wasClosed || view.recovery === 'clean',
+      () => 'a cleanly closed store was recovered as unclean',
+    );
     this.#wasClosed = false;
     this.#ledger.takeBackAfter(view.foundSeq);
     this.#states.takeBackAfter(view.foundSeq);
@@ -154,7 +162,7 @@ export class SimLife {
     try {
       this.#states.at(this.world, this.#ledger, kind, torn);
     } catch (error) {
-      // The engine is in the midst of a call, and takes it for an error of its disk.
+      // Save the error, because the engine is mid-call and will mistake it for a disk error.
       this.#broken ??= error;
       throw error;
     }
@@ -164,12 +172,15 @@ export class SimLife {
     this.#faults++;
     this.#tally.count(`${code} on ${kind}`);
     if (kind === 'sync') this.#hasLostPages = true;
-    // A file that cannot be removed, or not be read, costs nothing that was promised; nor does a reserve that cannot be filled.
+    // Failing to read or remove a file, or to fill the reserve, loses no guaranteed data.
     const isHarmless = kind === 'read' || kind === 'remove' || (kind !== 'truncate' && path.endsWith(RESERVE_NAME));
     if (!isHarmless && code === 'EIO' && this.#process !== undefined) this.#process.diskFailed = true;
   }
 
-  /** Large jobs in frames of their own, each a little longer: one just fits, or just does not, where the one before has been. */
+  /**
+   * Writes large jobs of increasing size in separate frames, so that one barely fits or overflows the buffer left by
+   * the previous one.
+   */
   #stretchBuffers(process: SimProcess): void {
     const { largeBytes } = this.world.settings;
     if (largeBytes === undefined) return;
@@ -195,11 +206,11 @@ export class SimLife {
     if (random.chance(0.1)) compareWithReplay(process);
   }
 
-  /** Others on the same disk take all or most of what is free, or make room. */
+  /** Simulates other programs filling or freeing the disk. */
   #changeRoom(): void {
     const { random, disk, settings } = this.world;
     const freeBytes = random.pick([0, random.below(settings.reserveBytes), Number.POSITIVE_INFINITY]);
-    this.#tally.count(Number.isFinite(freeBytes) ? 'disk filled by others' : 'room made');
+    this.#tally.count(Number.isFinite(freeBytes) ? 'disk filled externally' : 'disk space freed');
     disk.capacityBytes = disk.usedBytes + freeBytes;
   }
 
@@ -213,7 +224,7 @@ export class SimLife {
     else if (way < 86) this.#jump(random.pick([-1, 1]) * random.below(12 * HOUR_MS));
   }
 
-  /** Nothing fails any more. */
+  /** Drains the store with no further faults. */
   #drain(process: SimProcess): void {
     process.files.watch = undefined;
     drain(process, this.#clients);
@@ -235,7 +246,11 @@ export class SimLife {
     const { random } = this.world;
     const { files } = process;
     const isExplained = process.fatal === undefined || files.ended || this.#faults > 0;
-    this.world.checks.that(23, isExplained, () => `the store fails on a healthy disk: ${process.fatal?.message}`);
+    this.world.checks.that(
+      'liveness',
+      isExplained,
+      () => `the store fails on a healthy disk: ${process.fatal?.message}`,
+    );
     if (process.fatal !== undefined) this.#probe(process);
     this.#tally.noteEnd(process);
     this.transcript = (this.transcript * 31 + process.transcript) >>> 0;
@@ -245,7 +260,7 @@ export class SimLife {
     this.#clients.processEnded();
   }
 
-  /** A store that has failed answers every call, and none as well. */
+  /** Checks that a failed store completes every call, and none successfully. */
   #probe(process: SimProcess): void {
     process.diskFailed = true;
     for (let probe = 0; probe < PROBES; probe++) this.#clients.call(process);
@@ -280,7 +295,7 @@ export class SimLife {
   }
 }
 
-/** In a crash state: whoever comes next finds a store that goes on as if nothing had been. */
+/** Continues from a crash state, checking that the store works normally for the next process. */
 function liveOn(world: SimWorld, ledger: Ledger, loss: Loss): void {
   const process = new SimProcess(world, ledger, new SimFileSystem(world.disk, world.random));
   adoptReopened(ledger, lookAt(process.engine, world, loss));

@@ -7,19 +7,19 @@ import { leasesExpired } from './settle-check.js';
 import type { SimFileSystem } from './sim-file-system.js';
 import type { SimWorld } from './sim-world.js';
 
-/** One process with an open store: passes calls on, and holds every answer against the ledger. */
+/** One process with an open store. It forwards calls and checks every result against the ledger. */
 export class SimProcess {
   readonly world: SimWorld;
   readonly ledger: Ledger;
   readonly files: SimFileSystem;
   readonly engine: LogEngine;
-  /** The engine has said that its log failed. */
+  /** Set when the engine reports that its log has failed. */
   fatal: HoldfastError | undefined;
-  /** The disk has refused something that an engine must not go on after. */
+  /** Set after a disk error that the engine must treat as fatal. */
   diskFailed = false;
-  /** When the engine asked first whether the application is alive, and was not answered yet. */
+  /** When the engine sent the first liveness ping that the application has not yet replied to. */
   #askedMs: number | undefined;
-  /** Changed by every answer: the same seed gives the same number. */
+  /** A hash of all results. The same seed must give the same hash. */
   transcript = 0;
   calls = 0;
   refusedAsFull = 0;
@@ -27,7 +27,7 @@ export class SimProcess {
   #writtenSeq = 0;
   #closing = false;
 
-  /** @throws what an open throws, or ProcessEnded */
+  /** @throws any error from opening the store, or ProcessEnded */
   constructor(world: SimWorld, ledger: Ledger, files: SimFileSystem) {
     this.world = world;
     this.ledger = ledger;
@@ -60,7 +60,7 @@ export class SimProcess {
     return { wallMs: clock.now(), monotonicMs: clock.monotonicMs(), seq: this.writtenSeq };
   }
 
-  /** The last commit that was written; once the engine has ended, the last that was known. */
+  /** The last commit written or, once the engine has stopped, the last one known. */
   get writtenSeq(): number {
     if (!this.#closing && this.fatal === undefined && !this.diskFailed) {
       this.#writtenSeq = Number(this.engine.storage().segments.at(-1)!.lastSeq);
@@ -68,7 +68,7 @@ export class SimProcess {
     return this.#writtenSeq;
   }
 
-  /** What a call is given to answer to. @param heard is told of answers that are no errors; `failed` of the others */
+  /** Returns a completion callback that checks the result, then passes it to the success or failure handler. */
   answer<Answer>(heard: (answer: Answer) => void, failed: (error: HoldfastError) => void = () => {}): Done<Answer> {
     let answers = 0;
     const { checks } = this.ledger;
@@ -76,20 +76,20 @@ export class SimProcess {
     this.#unanswered++;
     return (error, answer) => {
       this.#unanswered--;
-      checks.that(23, ++answers === 1, () => `a call is answered ${answers} times`);
+      checks.that('liveness', ++answers === 1, () => `a call completed ${answers} times`);
       this.note(error?.code ?? JSON.stringify(answer));
       if (error !== undefined) {
         if (error.code === 'STORE_FULL') this.refusedAsFull++;
         failed(error);
         return;
       }
-      checks.that(22, !this.diskFailed, () => 'a call is answered as well after the disk had failed');
+      checks.that('poison', !this.diskFailed, () => 'a call succeeded after the disk had failed');
       this.#noteDurable();
       heard(answer as Answer);
     };
   }
 
-  /** The disk is healthy while somebody only looks. */
+  /** Reads a job for the checker, with read failures disabled. */
   readJob(id: number): JobDetail | undefined {
     const { readFailures } = this.files;
     this.files.readFailures = 0;
@@ -110,7 +110,7 @@ export class SimProcess {
     this.#noteDurable();
   }
 
-  /** Time passes, and the engine's timers with it. */
+  /** Advances the clock and runs the engine's timers. */
   advance(ms: number): void {
     this.world.clock.advanceNow(ms);
     this.world.noteWall();
@@ -118,20 +118,20 @@ export class SimProcess {
     if (this.fatal === undefined && !this.diskFailed) this.#checkAsked();
   }
 
-  /** Whoever speaks for the application is asked as soon as a lease is over, though nobody claims. */
+  /** Checks that the engine pings the application as soon as a lease is overdue, even if there are no claims. */
   #checkAsked(): void {
     const { monotonicMs } = this.moment;
     const over = this.ledger.leased.find(
       ({ deadlineMs, openCalls }) => deadlineMs < monotonicMs && openCalls.length === 0,
     );
     this.ledger.checks.that(
-      16,
+      'lease time',
       over === undefined || this.leasesDue,
-      () => `the lease of job ${over?.id} is over, and nobody asks`,
+      () => `the lease of job ${over?.id} is overdue, but the engine sent no ping`,
     );
   }
 
-  /** The application is alive: leases that nobody had extended when it was asked end. A turn of its own. */
+  /** Replies to the ping in a separate turn, which expires the leases that were overdue when it was sent. */
   expireLeases(): number {
     const askedMs = this.#askedMs ?? Number.NEGATIVE_INFINITY;
     this.#askedMs = undefined;
@@ -140,7 +140,7 @@ export class SimProcess {
     return this.fatal === undefined ? leasesExpired(this.ledger, askedMs, this.moment) : 0;
   }
 
-  /** Closes in order. @returns whether that came to its end without an error */
+  /** Closes the store. Returns whether that succeeded. */
   close(): boolean {
     let closed = 0;
     this.#closing = true;
@@ -150,14 +150,14 @@ export class SimProcess {
       this.finishSyncs();
       if (closed === 0) this.advance(1);
     }
-    this.ledger.checks.that(23, closed === 1, () => `close was answered ${closed} times`);
+    this.ledger.checks.that('liveness', closed === 1, () => `close completed ${closed} times`);
     this.checkAllAnswered();
     return this.fatal === undefined;
   }
 
-  /** After an end that the engine knows of. */
+  /** Call this after the engine has closed or failed. */
   checkAllAnswered(): void {
-    this.ledger.checks.that(23, this.#unanswered === 0, () => `${this.#unanswered} calls have no answer`);
+    this.ledger.checks.that('liveness', this.#unanswered === 0, () => `${this.#unanswered} calls never completed`);
   }
 
   note(text: string): void {

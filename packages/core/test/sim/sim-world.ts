@@ -8,23 +8,23 @@ import type { SimFileSystem } from './sim-file-system.js';
 
 export const DIRECTORY = '/store';
 
-/** What an end may take: nothing that was written, or anything that was not synced. */
+/** What a crash may lose: nothing (`kept`), or anything that was not synced. */
 export type Loss = 'kept' | 'unsynced';
 
-/** What stays the same over a life, and differs from life to life. */
+/** Settings that are chosen once per run. */
 export interface WorldSettings {
   readonly segmentBytes: number;
-  /** 0: a full disk is an error as any other. */
+  /** With 0, a full disk is an ordinary write error. */
   readonly reserveBytes: number;
   readonly compactionStepJobs: number;
   readonly completedKept: number;
-  /** A part of the calls is about jobs with dedupe keys. */
+  /** Whether some calls use dedupe keys. */
   readonly hasKeys: boolean;
-  /** Some payloads are about so long; `undefined` where all are small. */
+  /** The approximate size of occasional large payloads; `undefined` if all are small. */
   readonly largeBytes: number | undefined;
 }
 
-/** A machine: its disk, its clock, its chance. Processes come and go on it. */
+/** A simulated machine with a disk, a clock and a random source, on which processes start and end. */
 export class SimWorld {
   readonly random: SeededRandom;
   readonly settings: WorldSettings;
@@ -41,18 +41,18 @@ export class SimWorld {
     this.latestWallMs = this.clock.now();
   }
 
-  /** The same machine with another fate, at the same time. Nothing that happens to it is felt here. */
+  /** Returns an independent copy of the machine with a different random seed. */
   fork(disk = this.disk): SimWorld {
     this.noteWall();
     const fork = new SimWorld(this.random.below(2 ** 32), this.settings, this.checks, this.clock.now());
     fork.disk = disk.copy();
-    // Whoever comes next has made room.
+    // Assume that disk space is freed before the next process starts.
     fork.disk.capacityBytes = Number.POSITIVE_INFINITY;
     fork.latestWallMs = this.latestWallMs;
     return fork;
   }
 
-  /** `kept`: the process ends. `unsynced`: the machine loses its power. */
+  /** `kept` kills the process; `unsynced` simulates a power failure. */
   end(loss: Loss): void {
     this.clock.dropTimers();
     if (loss === 'kept') this.disk.kill();
@@ -68,7 +68,7 @@ export class SimWorld {
     this.latestWallMs = Math.max(this.latestWallMs, this.clock.now());
   }
 
-  /** @throws what an open throws */
+  /** @throws any error from opening the store */
   open(files: SimFileSystem, heard: Pick<EngineOptions, 'onFatal' | 'onLeasesDue'>): LogEngine {
     const { segmentBytes, reserveBytes, compactionStepJobs, completedKept } = this.settings;
     return LogEngine.open({

@@ -1,29 +1,28 @@
 import { expect, it } from 'vitest';
 import { DEPTH } from './crash-states.js';
+import { INVARIANTS } from './invariants.js';
 import { chooseSeed } from './seeded-random.js';
 import { Simulation, seedOfLife } from './simulation.js';
 
 const STATES = Number(process.env.HOLDFAST_STATES ?? 20_000);
 const seed = chooseSeed();
 
-// With low priority beside the other tests it lasts as long as all of them.
+// The timeout is long because this test runs at low priority alongside all the others.
 it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 4_800_000 }, () => {
   const simulation = new Simulation(seed, DEPTH);
   while (simulation.states.states < STATES) simulation.liveOnce();
   console.log(simulation.summary());
   const { states, lives, checks } = simulation;
-  // The lives are rough enough; a few of them may happen to be calm.
+  // Check that the faults were frequent enough. A short simulation may fall below these thresholds by chance.
   if (STATES < 20_000) return;
   expect(states.duringOpen).toBeGreaterThan(STATES / 50);
   expect(states.refused).toBeGreaterThan(STATES / 1000);
   expect(states.livedOn).toBeGreaterThan(STATES / 5000);
   expect(lives.movedJobs).toBeGreaterThan(STATES / 1000);
-  expect([...checks.counts.keys()].sort((one, other) => one - other)).toEqual(
-    Array.from({ length: 24 }, (_, index) => index + 1),
-  );
+  expect([...checks.counts.keys()].sort()).toEqual(INVARIANTS.toSorted());
 });
 
-it('lives the same life again from the same seed', { timeout: 1_800_000 }, () => {
+it('is deterministic for a given seed', { timeout: 1_800_000 }, () => {
   const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
   const [first, second, other] = [seed, seed, seed + 1].map((lifeSeed) => {
     const simulation = new Simulation(lifeSeed, none);
@@ -34,19 +33,21 @@ it('lives the same life again from the same seed', { timeout: 1_800_000 }, () =>
   expect(other).not.toBe(first);
 });
 
-it('adds up all figures of two simulations, with their violations', { timeout: 1_800_000 }, () => {
+it('merges the statistics and violations of two simulations', { timeout: 1_800_000 }, () => {
   const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
   const [one, sum] = [new Simulation(seed, none), new Simulation(seed, none)];
   one.liveOnce();
-  one.violations.set(5, 1);
+  one.violations.set('fencing', 1);
   sum.add(structuredClone(one));
   expect(sum.summary()).toBe(one.summary());
   sum.add(structuredClone(one));
-  const doubled = [2 * one.states.states, 2 * one.checks.counts.get(17)!, 2];
-  expect([sum.states.states, sum.checks.counts.get(17), sum.violations.get(5)]).toEqual(doubled);
+  const doubled = [2 * one.states.states, 2 * one.checks.counts.get('committed prefix')!, 2];
+  expect([sum.states.states, sum.checks.counts.get('committed prefix'), sum.violations.get('fencing')]).toEqual(
+    doubled,
+  );
 });
 
-it('shares no life with the simulations of other seeds nearby', () => {
+it('shares no run seeds with simulations that have nearby seeds', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => seed + index);
   const lives = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, life) => seedOfLife(one, life)));
   expect(new Set(lives).size).toBe(lives.length);

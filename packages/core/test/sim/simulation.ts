@@ -3,27 +3,27 @@ import { Checks, INVARIANTS, type Invariant, InvariantViolation } from './invari
 import { LifeTally } from './life-tally.js';
 import { SimLife } from './sim-life.js';
 
-/** Odd, and far from a fraction with small terms: steps of this length fall far from each other, and from those of seeds nearby. */
+/** The golden-ratio increment. Its multiples are spread evenly, far from each other and from those of nearby seeds. */
 const LIFE_STEP = 0x9e37_79b9;
 
 /**
- * The seed of a life; the first one has that of its simulation, so it can be lived again alone. Simulations with seeds beside each other have no
- * life in common, so that several runs try as many states as their figures add up to.
+ * Returns the seed of a run. The first run uses the simulation's own seed, so any run can be replayed alone.
+ * Simulations with adjacent seeds share no runs, so their state counts can be added.
  */
 export function seedOfLife(seed: number, life: number): number {
   return (seed + Math.imul(life, LIFE_STEP)) >>> 0;
 }
 
-/** All that a simulation has counted: plain data, which can cross threads. */
+/** A simulation's statistics, as plain data that can be sent between threads. */
 export type Figures = Pick<Simulation, 'checks' | 'states' | 'lives' | 'violations'>;
 
-/** Lives that follow from `seed`, one after the other, each with its crash states. */
+/** A sequence of randomized runs derived from `seed`, each with its crash states. */
 export class Simulation {
   readonly seed: number;
   readonly checks = new Checks();
   readonly states = new StateTally();
   readonly lives = new LifeTally();
-  /** How often each was violated; `error`: what no invariant speaks of. */
+  /** Violation counts by invariant. `error` counts unexpected exceptions. */
   readonly violations = new Map<Invariant | 'error', number>();
   readonly #depth: Depth;
 
@@ -33,8 +33,8 @@ export class Simulation {
   }
 
   /**
-   * @returns a number made of all that was answered in this life
-   * @throws an Error that names the seed of the life, caused by what was violated
+   * @returns a hash of all results in this run
+   * @throws an Error that names the run's seed, with the violation as its cause
    */
   liveOnce(): number {
     const seed = seedOfLife(this.seed, this.lives.lives);
@@ -45,12 +45,12 @@ export class Simulation {
       const invariant = error instanceof InvariantViolation ? error.invariant : 'error';
       this.violations.set(invariant, (this.violations.get(invariant) ?? 0) + 1);
       const what = error instanceof Error ? error.message : String(error);
-      throw new Error(`HOLDFAST_SEED=${seed} shows it again in its first life: ${what}`, { cause: error });
+      throw new Error(`Replay with HOLDFAST_SEED=${seed}: ${what}`, { cause: error });
     }
     return life.transcript;
   }
 
-  /** Counts what another one has tried, too. */
+  /** Adds another simulation's statistics to this one's. */
   add(other: Figures): void {
     addTally(this.checks, other.checks);
     addTally(this.states, other.states);
@@ -61,29 +61,28 @@ export class Simulation {
   summary(): string {
     const { states, lives } = this;
     return [
-      `seed ${this.seed}: ${states.states} crash states in ${lives.lives} lives, ${lives.processes} processes, ${lives.calls} calls`,
-      `lives with dedupe keys: ${lives.withKeys}; with large payloads: ${lives.withLargePayloads}; with a reserve: ${lives.withReserve} (calls refused as full: ${lives.refusedAsFull})`,
-      `crashes: ${states.killed} processes killed, ${states.powerCut} power cuts, ${states.duringOpen} ends of an open at one of its steps`,
-      `opened twice: ${states.openedTwice}; a bit changed: ${states.damaged} (refused: ${states.refused}); went on: ${states.livedOn}`,
-      `compaction: ${lives.movedJobs} jobs written again, ${lives.freedBytes} bytes freed; leases expired: ${lives.expired}`,
+      `seed ${this.seed}: ${states.states} crash states in ${lives.lives} runs, ${lives.processes} processes, ${lives.calls} calls`,
+      `runs with dedupe keys: ${lives.withKeys}; with large payloads: ${lives.withLargePayloads}; with a disk reserve: ${lives.withReserve} (calls rejected with STORE_FULL: ${lives.refusedAsFull})`,
+      `crashes: ${states.killed} process kills, ${states.powerCut} power failures, ${states.duringOpen} during recovery`,
+      `opened twice: ${states.openedTwice}; bit flipped: ${states.damaged} (rejected: ${states.refused}); drained after a crash: ${states.livedOn}`,
+      `compaction: ${lives.movedJobs} jobs rewritten, ${lives.freedBytes} bytes freed; leases expired: ${lives.expired}`,
       `crashed at I/O events: ${listed(states.events)}`,
-      `faults in lives: ${listed(lives.faults)}`,
+      `faults and events: ${listed(lives.faults)}`,
       ...this.#invariants(),
     ].join('\n');
   }
 
   #invariants(): string[] {
-    const rows = Object.entries(INVARIANTS).map(([text, name]) => {
-      const number = Number(text) as Invariant;
-      const count = String(this.checks.counts.get(number) ?? 0).padStart(12);
-      return `${text.padStart(3)}  ${name.padEnd(28)}${count} checks, ${this.violations.get(number) ?? 0} violations`;
+    const rows = INVARIANTS.map((name) => {
+      const count = String(this.checks.counts.get(name) ?? 0).padStart(12);
+      return `  ${name.padEnd(28)}${count} checks, ${this.violations.get(name) ?? 0} violations`;
     });
     const errors = this.violations.get('error') ?? 0;
-    return errors === 0 ? rows : [...rows, `     ${errors} lives ended with an error that no invariant speaks of`];
+    return errors === 0 ? rows : [...rows, `  ${errors} runs ended with an unexpected error`];
   }
 }
 
-/** Of objects whose fields are all counts, or maps of counts. */
+/** Adds `other` to `sum`. Every field must be a count or a map of counts. */
 function addTally<Tally extends object>(sum: Tally, other: Tally): void {
   for (const [name, value] of Object.entries(other)) {
     const own = Reflect.get(sum, name);

@@ -6,7 +6,7 @@ import { parseId } from '../../src/identity.js';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log/format/segment-header.js';
 import type { SimDisk } from './sim-disk.js';
 
-/** `waiting`: scheduled or ready, which of the two is up to the clock. */
+/** `waiting` covers both scheduled and ready, which differ only by the clock. */
 export type Standing = 'waiting' | 'leased' | 'completed' | 'dead' | 'cancelled';
 
 export interface ViewedJob extends Omit<JobRow, 'id' | 'state'> {
@@ -15,16 +15,15 @@ export interface ViewedJob extends Omit<JobRow, 'id' | 'state'> {
   readonly state: Standing;
 }
 
-/** Everything that a store shows of itself. */
+/** Everything that a store exposes about its contents. */
 export interface StoreView {
   readonly jobs: ReadonlyMap<number, ViewedJob>;
   readonly pauses: ReadonlyMap<string, QueuePause>;
-  /** The number of the last commit that an open found. Its own come after it. */
+  /** The last commit that the open found, excluding those that it wrote itself. */
   readonly foundSeq: number;
-  /** Whether the last owner had closed the log. */
   readonly recovery: RecoveryReport['kind'];
   readonly isTorn: boolean;
-  /** Two stores with the same text have the same jobs, and go on alike. */
+  /** A canonical form. Stores with equal text have the same jobs and behave the same. */
   readonly text: string;
 }
 
@@ -39,7 +38,7 @@ const STANDING: Record<JobState, Standing> = {
 
 const PROCESS_ENDED = processEndedError('').class;
 
-/** What an engine shows now; right after its open, what that found. */
+/** Reads an engine's current contents. Right after an open, these are the recovered contents. */
 export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   const jobs = new Map<number, ViewedJob>();
   for (const row of allRows(engine)) {
@@ -48,7 +47,7 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   }
   const pauses = new Map<string, QueuePause>();
   for (const { name, paused } of engine.queues()) if (paused !== undefined) pauses.set(name, paused);
-  // The others end by themselves, and when that is seen is up to the clock.
+  // Omit timed pauses, whose visibility depends on the clock.
   const endless = [...pauses].filter(([, { untilMs }]) => untilMs === undefined);
   const lines = [...jobs.values()].sort((one, other) => one.id - other.id).map(lineOf);
   const { segments, recovery } = engine.storage();
@@ -57,24 +56,24 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   return { jobs, pauses, foundSeq, recovery: recovery.kind, isTorn: recovery.tornTail !== undefined, text };
 }
 
-/** A row has it only until its retry is due, which is up to the clock. */
+/** Restores `lastError`, which a row includes only until its retry is due. */
 function withLastError(engine: LogEngine, row: JobRow): JobRow {
   if (row.state !== 'ready' || row.attempts === 0) return row;
   const lastError = engine.job(row.id)?.attemptLog.findLast(({ error }) => error !== undefined)?.error;
   return lastError === undefined ? row : { ...row, lastError };
 }
 
-/** The first segment of an open follows a SEAL, and that follows the last commit. */
+/** An open's first segment follows a SEAL, which follows the last commit; hence `firstSeq - 2`. */
 function foundBy(segments: readonly SegmentReport[], epoch: number, disk: SimDisk): number {
   for (const { file } of segments) {
     const { current } = disk.directory(dirname(file)).current.get(basename(file))!;
     const header = decodeSegmentHeader(current.subarray(0, SEGMENT_HEADER_BYTES), file);
     if (header.epoch === epoch) return header.firstSeq - 2;
   }
-  throw new Error(`no segment is of epoch ${epoch}`);
+  throw new Error(`no segment has epoch ${epoch}`);
 }
 
-/** All jobs whole, for comparing a store with what a replay makes of it. */
+/** Reads full job details, for comparing a store with its replay. */
 export function detailsOf(engine: LogEngine, ids: Iterable<number>): Map<number, JobDetail | undefined> {
   return new Map([...ids].map((id) => [id, engine.job(`${engine.storeTag}-${id.toString(36)}`)]));
 }
@@ -88,7 +87,7 @@ export function* allRows(engine: LogEngine): Generator<JobRow> {
   } while (cursor !== undefined);
 }
 
-/** When a job whose lease an open ended is tried again depends on when that open was. */
+/** Omits the retry time of a job whose lease was ended by recovery, because it depends on when recovery ran. */
 function lineOf(job: ViewedJob): string {
   const { id, queue, name, state, priority, attempts, maxAttempts, runAtMs, expiresAtMs, payloadBytes } = job;
   const time = job.lastError?.class === PROCESS_ENDED ? 'after its process' : runAtMs;

@@ -14,7 +14,7 @@ async function openStore(): Promise<JobStore> {
   return store;
 }
 
-/** As a handler that computes for a long time: no timer and no message of this thread is served. */
+/** Simulates a CPU-bound handler: no timers or messages are processed on this thread. */
 function blockThisThread(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
@@ -39,7 +39,7 @@ function ref({ id, token }: LeasedJob) {
 }
 
 describe('an application whose event loop is blocked', () => {
-  it('T1: keeps its leases meanwhile: an ack three lease lengths late is in time', async () => {
+  it('keeps its leases, so an ack three lease durations late succeeds', async () => {
     const store = await openStore();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
@@ -49,21 +49,21 @@ describe('an application whose event loop is blocked', () => {
     expect((await store.metrics()).applicationStallMsMax).toBeGreaterThan(1500);
   });
 
-  it('extends by the timers that it is late for before its leases are looked at', async () => {
+  it('runs its overdue extension timers before its leases are checked', async () => {
     const store = await openStore();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
     const timer = setInterval(() => void store.extend([{ ...ref(job!), leaseMs: 1000 }]), 333);
     onTestFinished(() => clearInterval(timer));
     blockThisThread(3000);
-    // An answer of the store may come in the turn that was blocked, before the timers.
+    // A store result may arrive in the blocked turn, before the timers run.
     await vi.waitFor(async () => expect((await store.leases(1))[0]?.extensions).toBeGreaterThanOrEqual(1));
     await untilPonged(store);
     expect(await store.leaseExpiries()).toEqual([]);
     expect((await store.leases(1))[0]?.id).toBe(job!.id);
   });
 
-  it('gets the whole lease of a job that arrived while it was blocked', async () => {
+  it('gets the full lease of a job that arrived while it was blocked', async () => {
     const store = await openStore();
     const claim = store.claim({ ...CLAIM, waitMs: 60_000 });
     void store.enqueue([JOB]);
@@ -75,7 +75,7 @@ describe('an application whose event loop is blocked', () => {
     expect(await store.ack([ref(job!)])).toEqual(['ok']);
   });
 
-  it('loses no lease when an extension was on its way as it was blocked', async () => {
+  it('keeps a lease whose extension was in flight when it blocked', async () => {
     const store = await openStore();
     let extensions = 0;
     let finish = () => {};
@@ -83,7 +83,7 @@ describe('an application whose event loop is blocked', () => {
       finish = resolve;
     });
     const worker = startWorker({
-      // Blocked after the extension was sent and before its answer is heard: the next extension is overdue then, too.
+      // Block after the extension is sent but before its result arrives, so that the next extension is overdue too.
       store: {
         ...workerStore(store),
         extend(items) {
@@ -102,7 +102,7 @@ describe('an application whose event loop is blocked', () => {
     await worker.close();
   });
 
-  it('loses leases that it does not extend while it is alive', async () => {
+  it('loses leases that it fails to extend while responsive', async () => {
     const store = await openStore();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
@@ -114,7 +114,7 @@ describe('an application whose event loop is blocked', () => {
 });
 
 describe('an application whose thread pool is full', () => {
-  it('commits all the same', async () => {
+  it('still commits', async () => {
     const store = await openStore();
     let hashing = 4;
     const hashes = Array.from(

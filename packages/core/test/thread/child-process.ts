@@ -3,10 +3,10 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 
-/** A Node process that runs one of the programs in `children/` and says what it does, a line each. */
+/** Runs a program from `children/` in a Node process and collects its output lines. */
 export class Child {
   readonly lines: string[] = [];
-  /** Code or signal. */
+  /** Resolves to the exit code or signal. */
   readonly ended: Promise<number | NodeJS.Signals>;
   readonly #process: ChildProcess;
   #onLine: () => void = () => {};
@@ -27,7 +27,7 @@ export class Child {
     return this.#process.pid ?? 0;
   }
 
-  /** Resolves when it has said the line, or so many lines; rejects when it ends without. */
+  /** Resolves once the child has printed this line, or this many lines. Rejects if it exits first. */
   async until(reached: string | number): Promise<void> {
     const isReached = () => (typeof reached === 'string' ? this.lines.includes(reached) : this.lines.length >= reached);
     const said = new Promise<true>((resolve) => {

@@ -22,7 +22,7 @@ async function reportOf(program: string, ...programArguments: readonly string[])
   return JSON.parse(child.lines[0]!);
 }
 
-it('starts a job that kills its process as often as it has attempts, and then keeps it as dead', SLOW, async () => {
+it('retries a job that kills its process up to maxAttempts, then dead-letters it', SLOW, async () => {
   const directory = scratchDirectory();
   const first = await open(directory);
   const backoff = { kind: 'fixed', baseMs: 0 } as const;
@@ -37,7 +37,7 @@ it('starts a job that kills its process as often as it has attempts, and then ke
   expect(await (await open(directory)).job(job!.id)).toMatchObject({ state: 'dead', attempts: 3 });
 });
 
-it.for(['EMFILE', 'EACCES'])('fails with the reason at %s, loses nothing, and comes back', SLOW, async (code, test) => {
+it.for(['EMFILE', 'EACCES'])('reports %s, loses nothing and recovers', SLOW, async (code, test) => {
   test.skip(code === 'EMFILE' && findProgram('prlimit') === undefined, 'prlimit is not installed');
   expect(await reportOf('be-refused.mjs', scratchDirectory(), code)).toEqual({
     code: 'STORE_FAILED',
@@ -47,7 +47,7 @@ it.for(['EMFILE', 'EACCES'])('fails with the reason at %s, loses nothing, and co
   });
 });
 
-it('opens a log in less memory than its payloads have', SLOW, async () => {
+it('opens a log using less memory than the size of its payloads', SLOW, async () => {
   const directory = scratchDirectory();
   const store = await openLogStore({ directory });
   const jobs = Array.from({ length: 8 }, () => ({ queue: 'mail', name: 'send', payload: new Uint8Array(MEBIBYTE) }));
@@ -59,7 +59,7 @@ it('opens a log in less memory than its payloads have', SLOW, async () => {
   });
 });
 
-it('refuses a copy made file by file while it ran, unless that has all jobs of before the copy', SLOW, async () => {
+it('rejects a file-by-file copy of a running store unless it has every earlier job', SLOW, async () => {
   const directory = scratchDirectory();
   const store = await open(directory);
   const waiting: string[] = [];
@@ -73,7 +73,7 @@ it('refuses a copy made file by file while it ran, unless that has all jobs of b
       await churn(store, round % 3);
       copyUnlessGone(join(directory, name), join(copy, name));
     }
-    // Where every file went before its turn there is no copy to speak of.
+    // The copy is empty if compaction removed every file before it could be copied.
     if (readdirSync(copy).length > 0) verdicts.add(await verdictOn(copy, waiting));
   }
   expect([...verdicts].sort()).toEqual(['refused', 'whole']);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** A directory of its own for the test that runs now; removed when that has ended. */
+/** Creates a temporary directory that is removed when the current test finishes. */
 export function scratchDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'holdfast-thread-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));

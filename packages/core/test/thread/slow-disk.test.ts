@@ -5,15 +5,15 @@ import { expect, it } from 'vitest';
 import { scratchDirectory } from './scratch-directory.js';
 
 const PROGRAM = fileURLToPath(new URL('children/work-on-slow-disk.mjs', import.meta.url));
-/** To start a segment takes several syncs on the engine's own thread: together more than the lease of the program, a second. */
+/** A rotation runs several syncs on the engine thread. At this latency, they exceed the program's one-second lease. */
 const SYNC_MS = 400;
 const SLOW_SYNCS = [
   ...['-f', '--seccomp-bpf', '-o', '/dev/null', '-e', 'trace=fsync,fdatasync'],
   ...['-e', `inject=fsync,fdatasync:delay_enter=${SYNC_MS * 1000}`],
 ];
 
-it('loses no lease and fails no call while syncs hold the engine up', { timeout: 120_000 }, async (test) => {
-  test.skip(spawnSync('strace', [...SLOW_SYNCS, 'true']).status !== 0, 'strace is absent, or may not trace here');
+it('loses no lease and fails no call while slow syncs block the engine', { timeout: 120_000 }, async (test) => {
+  test.skip(spawnSync('strace', [...SLOW_SYNCS, 'true']).status !== 0, 'strace is not installed or not permitted');
   const command = [...SLOW_SYNCS, process.execPath, PROGRAM, scratchDirectory()];
   const { stdout } = await promisify(execFile)('strace', command, { signal: test.signal });
   expect(JSON.parse(stdout)).toEqual({

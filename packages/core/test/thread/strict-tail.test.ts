@@ -6,7 +6,10 @@ import { scratchDirectory } from './scratch-directory.js';
 
 const PAYLOAD = '"the last one"';
 
-/** As if its process had been killed right after the answer, and the disk had changed the job since. @returns the file */
+/**
+ * Simulates a kill right after an enqueue was confirmed, followed by corruption of that job. Returns the segment's
+ * path.
+ */
 async function leaveDamagedLastCommit(directory: string): Promise<string> {
   const store = await openLogStore({ directory });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: PAYLOAD }]);
@@ -19,7 +22,7 @@ async function leaveDamagedLastCommit(directory: string): Promise<string> {
   return file;
 }
 
-it('refuses an ambiguous tail with strictTail and leaves it as it is; an open without cuts it and says so', async () => {
+it('rejects an ambiguous tail unchanged with strictTail, and truncates and reports it otherwise', async () => {
   const directory = scratchDirectory();
   const file = await leaveDamagedLastCommit(directory);
   const before = readFileSync(file);

@@ -12,7 +12,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** A store, and a way to its engine's thread that no application has. */
+/** Opens a store and returns a test-only way to terminate its engine thread. */
 async function openWithThread() {
   const unref = vi.spyOn(Worker.prototype, 'unref');
   const directory = scratchDirectory();
@@ -23,7 +23,7 @@ async function openWithThread() {
   return { store, directory, healths, endThread: () => (unref.mock.contexts.at(-1) as Worker).terminate() };
 }
 
-/** A store whose lock is removed may notice that, and have its directory again, before another one has opened it. */
+/** Retries, because the first store may notice that its lock file is gone and reacquire the directory first. */
 async function takeOver(directory: string) {
   for (;;) {
     rmSync(join(directory, 'lock'), { force: true });
@@ -35,8 +35,8 @@ async function takeOver(directory: string) {
   }
 }
 
-describe('an engine thread that is ended under load', () => {
-  it('leaves no call without an answer, loses no answered job, and comes back', async () => {
+describe('an engine thread that is terminated under load', () => {
+  it('settles every call, loses no confirmed job and restarts', async () => {
     const { store, healths, endThread } = await openWithThread();
     const ids: string[] = [];
     const errors: unknown[] = [];
@@ -64,7 +64,7 @@ describe('an engine thread that is ended under load', () => {
     expect(found.filter((job) => job === undefined)).toEqual([]);
   });
 
-  it('answers acks of leases from before as stale', async () => {
+  it('rejects acks of earlier leases as stale', async () => {
     const { store, endThread } = await openWithThread();
     await store.enqueue([JOB]);
     const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
@@ -73,12 +73,12 @@ describe('an engine thread that is ended under load', () => {
     expect(await store.ack([{ id: job!.id, token: job!.token }])).toEqual(['stale']);
     const found = await store.job(job!.id);
     expect(found?.attempts).toBe(1);
-    // A machine that is slow enough has let its delay go by.
+    // On a slow machine, the retry delay may already have elapsed.
     expect(['scheduled', 'ready']).toContain(found?.state);
   });
 
-  it.each(['gone', 'empty', 'of another store'])(
-    'takes no directory for its own that is %s by then, and goes on when its own is back',
+  it.each(['gone', 'empty', 'another store'])(
+    'does not reopen a directory that is now %s, and resumes once the original is restored',
     async (by) => {
       const other = scratchDirectory();
       await (await openLogStore({ directory: other })).close();
@@ -88,7 +88,7 @@ describe('an engine thread that is ended under load', () => {
       onTestFinished(() => rmSync(away, { recursive: true, force: true }));
       renameSync(directory, away);
       if (by === 'empty') mkdirSync(directory);
-      if (by === 'of another store') renameSync(other, directory);
+      if (by === 'another store') renameSync(other, directory);
       await endThread();
       const enqueued = store.enqueue([JOB]);
       await vi.waitUntil(() => healths.length >= 2, { timeout: 50_000 });
@@ -102,7 +102,7 @@ describe('an engine thread that is ended under load', () => {
     },
   );
 
-  it('answers nothing as well once its lock was removed and another store owns its directory', async () => {
+  it('stays failed while another store owns its directory after the lock file was removed', async () => {
     const { store, directory, healths } = await openWithThread();
     const [job] = await store.enqueue([JOB]);
     const lock = join(directory, 'lock');

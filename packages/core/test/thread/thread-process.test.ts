@@ -4,7 +4,7 @@ import { Child } from './child-process.js';
 import { scratchDirectory } from './scratch-directory.js';
 
 describe('a store and its process', () => {
-  it('is refused to a second process, which is told the pid of the first', async () => {
+  it("rejects a second process and reports the first one's PID", async () => {
     const directory = scratchDirectory();
     const holder = new Child('hold-store.mjs', directory);
     await holder.until('open');
@@ -15,7 +15,7 @@ describe('a store and its process', () => {
     await store.close();
   });
 
-  it('has every answered job after a kill, and counts what was started', async () => {
+  it('keeps every confirmed job after a kill, and counts the interrupted attempt', async () => {
     const directory = scratchDirectory();
     const child = new Child('enqueue-until-killed.mjs', directory);
     await child.until(2000);
@@ -30,13 +30,13 @@ describe('a store and its process', () => {
     expect(jobs.filter((job) => job?.state !== 'ready')).toEqual([]);
   });
 
-  it('lets the process end after close', async () => {
+  it('lets the process exit after close', async () => {
     const child = new Child('close-and-end.mjs', scratchDirectory());
     expect(await child.ended).toBe(0);
     expect(child.lines).toEqual(['closed, 0 claimed']);
   });
 
-  it('lets the process end also when nobody closed it, and has lost nothing', async () => {
+  it('lets the process exit without close, and loses nothing', async () => {
     const directory = scratchDirectory();
     const child = new Child('forget-to-close.mjs', directory);
     expect(await child.ended).toBe(0);
@@ -51,7 +51,7 @@ describe('a store and its process', () => {
     expect(child.lines).toEqual(['claimed 1']);
   });
 
-  it('keeps the process alive while a call waits for a lost engine', async () => {
+  it('keeps the process alive while a call waits for the engine to restart', async () => {
     const child = new Child('lose-thread.mjs', scratchDirectory());
     expect(await child.ended).toBe(0);
     expect(child.lines).toEqual(['enqueued ready, open']);

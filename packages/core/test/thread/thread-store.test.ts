@@ -15,13 +15,13 @@ async function openStore(directory = scratchDirectory()): Promise<LogStore> {
   return store;
 }
 
-/** A megabyte of bytes is compared a thousand times faster as one text. */
+/** Comparing a megabyte as one string is about a thousand times faster than comparing it byte by byte. */
 function comparable(payload: Payload): readonly [string, string] {
   return typeof payload === 'string' ? ['text', payload] : ['bytes', Buffer.from(payload).toString('base64')];
 }
 
 describe('a store on its own thread', () => {
-  it('takes a job from enqueue over claim to ack', async () => {
+  it('enqueues, claims and acks a job', async () => {
     const store = await openStore();
     const [job] = await store.enqueue([{ ...JOB, priority: 3, maxAttempts: null }]);
     const claimed = await store.claim({ ...CLAIM, limit: 10 });
@@ -75,7 +75,7 @@ describe('a store on its own thread', () => {
     expect((await lease()).attempt).toBe(1);
   });
 
-  it('keeps hostile payloads as they are', async () => {
+  it('preserves unusual payloads exactly', async () => {
     const payloads: Payload[] = [
       '',
       '𝕳😀\u0000\n"',
@@ -95,7 +95,7 @@ describe('a store on its own thread', () => {
     expect(details.map((detail) => comparable(detail!.payload))).toEqual(payloads.map(comparable));
   });
 
-  it('answers a thousand calls in flight, each with its own job', async () => {
+  it('returns the right job to each of a thousand concurrent calls', async () => {
     const store = await openStore();
     const producer = async (number: number) => {
       const ids: string[] = [];
@@ -115,7 +115,7 @@ describe('a store on its own thread', () => {
     }
   });
 
-  it('wakes a waiting claim at once', async () => {
+  it('wakes a waiting claim immediately', async () => {
     const store = await openStore();
     // The first commit of a store also starts its sync thread, which is not measured here.
     await store.enqueue([{ ...JOB, queue: 'other' }]);
@@ -129,7 +129,7 @@ describe('a store on its own thread', () => {
     expect(tookMs).toBeLessThan(5000);
   });
 
-  it('ends a waiting claim by its signal and gives its job to the next', async () => {
+  it('aborts a waiting claim by its signal and leaves the job for the next claim', async () => {
     const store = await openStore();
     const abort = new AbortController();
     const claim = store.claim({ ...CLAIM, limit: 1, waitMs: 60_000, signal: abort.signal });
@@ -140,7 +140,7 @@ describe('a store on its own thread', () => {
     expect(await store.claim({ ...CLAIM, limit: 1 })).toHaveLength(1);
   });
 
-  it('hands leases back when it is closed, uncounted', async () => {
+  it('releases leases on close without counting an attempt', async () => {
     const directory = scratchDirectory();
     const first = await openStore(directory);
     await first.enqueue([JOB]);
@@ -151,7 +151,7 @@ describe('a store on its own thread', () => {
     expect(await store.claim({ ...CLAIM, limit: 1 })).toMatchObject([{ attempt: 1 }]);
   });
 
-  it('takes a file URL', async () => {
+  it('accepts a file URL', async () => {
     const directory = scratchDirectory();
     const store = await openLogStore({ directory: pathToFileURL(join(directory, 'a b')) });
     onTestFinished(() => store.close());
@@ -159,7 +159,7 @@ describe('a store on its own thread', () => {
   });
 });
 
-describe('a store that cannot be opened says why', () => {
+describe('opening a store fails with a specific error', () => {
   it('when this process has it open already', async () => {
     const directory = scratchDirectory();
     await openStore(directory);
@@ -186,12 +186,12 @@ describe('a store that cannot be opened says why', () => {
     ['An option name in openLogStore', { directory: 'x', segmentbytes: 1_000_000 } as never],
     ['retention.dead.count', { directory: 'x', retention: { dead: { count: -1 } } }],
     ['openTimeoutMs', { directory: 'x', openTimeoutMs: 0.5 }],
-  ])('when an option can never work: %s', async (argument, options) => {
+  ])('when an option is invalid: %s', async (argument, options) => {
     await expect(openLogStore(options)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', argument });
   });
 });
 
-it('makes no backup in its own directory, whichever of the two is named through a link', async () => {
+it('rejects a backup into its own directory, even through symbolic links', async () => {
   const parent = scratchDirectory();
   const directory = scratchDirectory();
   for (const name of ['one', 'other']) symlinkSync(directory, join(parent, name));
@@ -202,7 +202,7 @@ it('makes no backup in its own directory, whichever of the two is named through 
   expect(readdirSync(directory)).not.toContain('backups');
 });
 
-it('makes a backup of itself while it is written to', async () => {
+it('makes a backup while writes continue', async () => {
   const directory = scratchDirectory();
   const target = join(directory, 'backup');
   const store = await openLogStore({ directory: join(directory, 'log'), segmentBytes: 64 * 1024 });
@@ -224,7 +224,7 @@ it('makes a backup of itself while it is written to', async () => {
   await again.close();
 });
 
-it('tells what happens in it to those who listen', async () => {
+it('emits job events to listeners', async () => {
   const store = await openStore();
   const stop = new AbortController();
   const events = store.events({ kinds: ['completed', 'dead'], signal: stop.signal });

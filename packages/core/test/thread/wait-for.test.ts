@@ -12,7 +12,7 @@ async function queueThatKeepsNothing(): Promise<Queue> {
   return new Queue('mail', { store });
 }
 
-it('resolves 10,000 waits although no completed job is kept', { timeout: 60_000 }, async () => {
+it('resolves 10,000 waits even though no completed job is retained', { timeout: 60_000 }, async () => {
   const queue = await queueThatKeepsNothing();
   const payloads = Array.from({ length: 10_000 }, (_, index) => index);
   const jobs = await queue.enqueueMany(payloads.map((payload) => ({ name: 'send', payload })));
@@ -20,7 +20,7 @@ it('resolves 10,000 waits although no completed job is kept', { timeout: 60_000 
   expect(await queue.counts()).toMatchObject({ completed: 0, leased: 0, ready: 0 });
 });
 
-it('resolves a wait that begins in the turn in which the handler returns', { timeout: 60_000 }, async () => {
+it('resolves a wait that starts in the same turn in which the handler returns', { timeout: 60_000 }, async () => {
   const queue = await queueThatKeepsNothing();
   for (let payload = 0; payload < 100; payload++) {
     expect(await queue.waitFor((await queue.enqueue('send', payload)).id)).toBe(payload);

@@ -1,7 +1,7 @@
 import type { CheckReport } from './history/check-report.js';
 import type { StoreLife } from './machine/store-life.js';
 
-/** The figures of a history, for a summary line. */
+/** Extracts the statistics for a summary line. */
 export function checkFigures(report: CheckReport) {
   const { redeliveries } = report;
   return {
@@ -38,13 +38,13 @@ export function checkProblems({ problems, report }: StoreLife): string[] {
   ];
 }
 
-/** Figures as one figure. */
+/** Formats several statistics as one value. */
 export function joined(figures: Readonly<Record<string, number | string>>): string {
   const told = Object.entries(figures).map(([name, value]) => `${name}=${value}`);
   return `{ ${told.join(' · ')} }`;
 }
 
-/** What matters most of a history, as one figure. */
+/** Formats a history's key statistics as one value. */
 export function lifeInShort({ report }: StoreLife): string {
   const { enqueued, lost, deliveries, acked, again, violations } = checkFigures(report);
   return joined({ enqueued, lost, deliveries, acked, again, violations });

@@ -19,20 +19,20 @@ import { chooseSeed } from './seeded.mjs';
 
 const RIGS: readonly Rig[] = [kill, syscalls, power, sectors, noSpace, badSync, stall, openers, limits];
 
-const EXIT = { kept: 0, broken: 1, usage: 2, cannotRun: 3 } as const;
+const EXIT = { passed: 0, failed: 1, usage: 2, cannotRun: 3 } as const;
 const PROBLEMS_SHOWN = 20;
 
-const USAGE = `npm run torture -- <rig> [options]
-npm run torture -- probe      what this machine can do, and which rig needs it
+const USAGE = `npm run torture -- <scenario> [options]
+npm run torture -- probe      check which of the scenarios' prerequisites this machine meets
 
 ${RIGS.map(({ name, about }) => `  ${name.padEnd(10)} ${about}`).join('\n')}
 
-  --rounds <n>      how often
-  --seed <n>        the same moments and jobs as in the run that printed it
-  --fs <list>       file systems for the rigs that make disks: ext4, xfs, tmpfs
-  --in <directory>  where to work; default: the system's directory for temporary files
+  --rounds <n>      number of rounds
+  --seed <n>        repeat the timing and jobs of the run that printed this seed
+  --fs <list>       comma-separated file systems for scenarios that create disks: ext4, xfs, tmpfs
+  --in <directory>  working directory (default: the system's temporary directory)
 
-Exit codes: ${EXIT.kept} every promise was kept, ${EXIT.broken} one was broken, ${EXIT.usage} usage, ${EXIT.cannotRun} this machine cannot run the rig.
+Exit codes: ${EXIT.passed} passed, ${EXIT.failed} failed, ${EXIT.usage} invalid arguments, ${EXIT.cannotRun} this machine cannot run the scenario.
 `;
 
 /** @returns the exit code */
@@ -52,7 +52,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
   const rig = RIGS.find(({ name }) => name === positionals[0]);
   if (rig === undefined || values.help) {
     console.log(USAGE);
-    return values.help ? EXIT.kept : EXIT.usage;
+    return values.help ? EXIT.passed : EXIT.usage;
   }
   const scratch = mkdtempSync(join(values.in, `holdfast-${rig.name}-`));
   return run(rig, {
@@ -64,7 +64,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
   });
 }
 
-/** @returns whether all rigs can run in full */
+/** Prints the prerequisites and returns the exit code. */
 function tellAbilities(): number {
   console.log(machineInShort());
   const abilities = probe();
@@ -74,27 +74,27 @@ function tellAbilities(): number {
       `  ${missing === undefined ? 'yes' : 'NO '} ${ability.name.padEnd(20)} ${missing ?? ''} (${ability.neededBy})`,
     );
   }
-  return abilities.every(({ missing }) => missing === undefined) ? EXIT.kept : EXIT.cannotRun;
+  return abilities.every(({ missing }) => missing === undefined) ? EXIT.passed : EXIT.cannotRun;
 }
 
 async function run(rig: Rig, settings: RigSettings): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => {
-      console.log(`torture ${rig.name} was ended by ${signal}; its files are in ${settings.scratch}`);
+      console.log(`torture ${rig.name} was interrupted by ${signal}; its files are in ${settings.scratch}`);
       cleanUp();
-      process.exit(EXIT.broken);
+      process.exit(EXIT.failed);
     });
   }
   console.log(`torture ${rig.name}: seed ${settings.seed}, in ${settings.scratch}`);
   const startedMs = Date.now();
   try {
     const outcome = await rig.run(settings);
-    for (const problem of outcome.problems.slice(0, PROBLEMS_SHOWN)) console.log(`BROKEN ${problem}`);
+    for (const problem of outcome.problems.slice(0, PROBLEMS_SHOWN)) console.log(`VIOLATION ${problem}`);
     console.log(summary(rig, settings, outcome, Date.now() - startedMs));
     cleanUp();
-    if (outcome.problems.length > 0) return EXIT.broken;
+    if (outcome.problems.length > 0) return EXIT.failed;
     rmSync(settings.scratch, { recursive: true, force: true });
-    return EXIT.kept;
+    return EXIT.passed;
   } catch (error) {
     if (!(error instanceof CannotRunError)) throw error;
     console.log(`torture ${rig.name} cannot run here: ${error.message}`);
@@ -108,11 +108,11 @@ async function run(rig: Rig, settings: RigSettings): Promise<number> {
 function summary(rig: Rig, { seed, scratch }: RigSettings, { figures, problems }: RigOutcome, tookMs: number): string {
   const all = { ...figures, seed, commit: commit(), seconds: Math.round(tookMs / 1000) };
   const told = Object.entries(all).map(([name, value]) => `${name}=${value}`);
-  const verdict = problems.length === 0 ? 'kept' : `BROKEN (${problems.length} problems; files kept in ${scratch})`;
+  const verdict = problems.length === 0 ? 'passed' : `FAILED (${problems.length} problems; files kept in ${scratch})`;
   return `torture ${rig.name} ${verdict}: ${told.join(' · ')}`;
 }
 
-/** Of the sources, with a plus where something was changed since. */
+/** Returns the current commit, followed by a plus sign if the sources have uncommitted changes. */
 function commit(): string {
   try {
     const git = (...gitArguments: string[]) =>

@@ -1,21 +1,21 @@
-/** What somebody at a terminal may choose. */
+/** A scenario's settings, from the command line. */
 export interface RigSettings {
   readonly rounds: number | undefined;
   readonly seed: number;
-  /** Where the rig works; removed afterwards if all was well. */
+  /** The working directory, which is removed if the scenario passes. */
   readonly scratch: string;
   readonly fileSystems: readonly string[];
   readonly say: (line: string) => void;
 }
 
 export interface RigOutcome {
-  /** For the summary line, in this order. */
+  /** Statistics for the summary line, in order. */
   readonly figures: Readonly<Record<string, number | string>>;
-  /** Empty if every promise was kept. */
+  /** Empty if the scenario passed. */
   readonly problems: readonly string[];
 }
 
-/** The outcome of a rig that has several parts. */
+/** Merges the outcomes of a scenario's parts. */
 export function together(outcomes: readonly RigOutcome[]): RigOutcome {
   return {
     figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
@@ -29,5 +29,5 @@ export interface Rig {
   run(settings: RigSettings): Promise<RigOutcome>;
 }
 
-/** This machine lacks something: not a failure, but nothing was tested either. */
+/** A prerequisite is missing. This is not a failure, but nothing was tested. */
 export class CannotRunError extends Error {}

@@ -1,4 +1,5 @@
-// npm run torture -- <rig> [options]. The rigs are TypeScript: Vite reads them as the tests' runner does. What they torture is dist.
+// Entry point of `npm run torture -- <scenario> [options]`. Loads the scenarios through Vite, as Vitest does. The code
+// under test comes from dist.
 import { runnerImport } from 'vite';
 
 /** @type {{ module: { main(programArguments: readonly string[]): Promise<number> } }} */

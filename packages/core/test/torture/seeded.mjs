@@ -1,4 +1,4 @@
-/** The same numbers for the same seed (mulberry32). Plain JavaScript, so that the processes under torture draw as the rigs do. */
+/** A seeded random generator (mulberry32). It is plain JavaScript so that the child processes can use it too. */
 export class Seeded {
   #state;
 
@@ -7,7 +7,7 @@ export class Seeded {
     this.#state = seed >>> 0;
   }
 
-  /** From [0, 1). */
+  /** Returns a number in [0, 1). */
   fraction() {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -17,7 +17,7 @@ export class Seeded {
   }
 
   /**
-   * A whole number from [0, end).
+   * Returns an integer in [0, end).
    * @param {number} end
    */
   below(end) {
@@ -39,7 +39,7 @@ export class Seeded {
   }
 }
 
-/** HOLDFAST_SEED replays a run; otherwise a new one is chosen. Whoever chooses prints it. */
+/** Returns HOLDFAST_SEED if it is set, otherwise a random seed. The caller should print it. */
 export function chooseSeed() {
   const given = process.env.HOLDFAST_SEED;
   return given === undefined ? Math.floor(Math.random() * 2 ** 32) : Number(given);

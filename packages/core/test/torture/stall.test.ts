@@ -5,7 +5,7 @@ import { shortRun } from './short-run.js';
 
 const seed = chooseSeed();
 
-it(`runs no job twice because its process was stopped or blocked (seed ${seed})`, { timeout: 300_000 }, async () => {
+it(`does not run a job twice when its process is stopped or blocked (seed ${seed})`, { timeout: 300_000 }, async () => {
   const { problems } = await shortRun({ name: 'stall', run: holdThroughStalls }, seed, 3);
   expect(problems).toEqual([]);
 });

@@ -64,27 +64,27 @@ export class DiskSpace {
   readonly fileSystem: FileSystem;
   readonly #options: DiskSpaceOptions;
   readonly #reserve: DiskReserve;
-  readonly #floorBytes: number;
+  readonly #headroomBytes: number;
   /** Bytes of new data that can still be admitted; Infinity if the OS does not report free space. */
-  #roomBytes = 0;
+  #admissibleBytes = 0;
   #freeBytes: number | undefined;
   /** As of the last refresh: free space plus the reserve, and how much of that the owner needs. */
-  #leftBytes = Number.POSITIVE_INFINITY;
+  #remainingBytes = Number.POSITIVE_INFINITY;
   #neededBytes = 0;
-  #toldExhausted = false;
+  #reportedExhausted = false;
   /** Bytes admitted but not yet written. */
-  #promisedBytes = 0;
+  #admittedBytes = 0;
   /** Bytes written since the last refresh. */
-  #unseenBytes = 0;
+  #writtenSinceRefresh = 0;
   /** The active segment's size at the last opportunity to rotate it, and the bytes written since. */
   #tailBytes = 0;
   #burstBytes = 0;
-  #refusedBytes = Number.NEGATIVE_INFINITY;
-  #lookAfterBytes = 0;
-  #lookedMs = 0;
+  #rejectedBytes = Number.NEGATIVE_INFINITY;
+  #refreshAfterBytes = 0;
+  #refreshedMs = 0;
   #fullSinceMs: number | undefined;
-  #roomySinceMs = Number.NEGATIVE_INFINITY;
-  #isWavering = false;
+  #recoveredAtMs = Number.NEGATIVE_INFINITY;
+  #isFlapping = false;
   #retryMs = RETRY_MS_MIN;
   #stepAtMs: number;
 
@@ -92,14 +92,14 @@ export class DiskSpace {
     const { fileSystem, directory, random, reserveBytes } = options;
     this.#options = options;
     this.#reserve = new DiskReserve(fileSystem, directory, random, reserveBytes);
-    this.#floorBytes = Math.floor(reserveBytes * HEADROOM_FRACTION);
+    this.#headroomBytes = Math.floor(reserveBytes * HEADROOM_FRACTION);
     this.fileSystem = fileSystemWithReserve(fileSystem, {
       wrote: (bytes) => this.#wrote(bytes),
-      mayPreallocate: (bytes) => reserveBytes === 0 || bytes <= this.#roomBytes,
-      giveUp: () => this.#giveUpReserve(),
+      mayPreallocate: (bytes) => reserveBytes === 0 || bytes <= this.#admissibleBytes,
+      giveUp: () => this.#releaseReserve(),
     });
     this.#stepAtMs = options.monotonicMs() + FIRST_STEP_MS;
-    if (reserveBytes > 0) this.#look();
+    if (reserveBytes > 0) this.#refresh();
   }
 
   get isFull(): boolean {
@@ -111,7 +111,7 @@ export class DiskSpace {
    * during that time.
    */
   get isWavering(): boolean {
-    return this.#isWavering;
+    return this.#isFlapping;
   }
 
   /**
@@ -119,7 +119,7 @@ export class DiskSpace {
    * be rejected without `isFull` ever becoming true.
    */
   get isShort(): boolean {
-    return this.isFull || this.#roomBytes < this.#refusedBytes;
+    return this.isFull || this.#admissibleBytes < this.#rejectedBytes;
   }
 
   /**
@@ -127,7 +127,7 @@ export class DiskSpace {
    * reopen the log.
    */
   get isExhausted(): boolean {
-    return this.#leftBytes < this.#options.reserveBytes * EXHAUSTED_FRACTION;
+    return this.#remainingBytes < this.#options.reserveBytes * EXHAUSTED_FRACTION;
   }
 
   /**
@@ -137,7 +137,7 @@ export class DiskSpace {
   get segmentBytes(): number {
     const { segmentBytes, reserveBytes } = this.#options;
     if (reserveBytes === 0) return segmentBytes;
-    const halfBytes = (this.#leftBytes - this.#unseenBytes) / 2;
+    const halfBytes = (this.#remainingBytes - this.#writtenSinceRefresh) / 2;
     return Math.min(segmentBytes, Math.max(halfBytes, reserveBytes * SEGMENT_FRACTION_MIN));
   }
 
@@ -148,11 +148,11 @@ export class DiskSpace {
   get copyableBytes(): number {
     const { reserveBytes } = this.#options;
     if (reserveBytes === 0) return Number.POSITIVE_INFINITY;
-    const leftBytes = this.#leftBytes - this.#unseenBytes;
+    const remainingBytes = this.#remainingBytes - this.#writtenSinceRefresh;
     // The tail exceeds this cap only if other programs took the space. The next sync rotates it, and only a write
     // triggers a sync, so writes must remain possible.
-    const tailBytes = Math.min(this.#tailBytes, (leftBytes + this.#burstBytes) / 2) + this.#burstBytes;
-    return (leftBytes - tailBytes - reserveBytes * COPY_SPARE_FRACTION) / 2;
+    const tailBytes = Math.min(this.#tailBytes, (remainingBytes + this.#burstBytes) / 2) + this.#burstBytes;
+    return (remainingBytes - tailBytes - reserveBytes * COPY_SPARE_FRACTION) / 2;
   }
 
   /** Whether the next sync should not be delayed, because little more can be written before it. */
@@ -173,7 +173,7 @@ export class DiskSpace {
 
   /** Free space, not counting the reserve; `undefined` if the OS does not report it. */
   freeBytes(): number | undefined {
-    this.#look();
+    this.#refresh();
     return this.#freeBytes;
   }
 
@@ -182,8 +182,8 @@ export class DiskSpace {
    * copy a minimum-size segment.
    */
   available(): number {
-    this.#look();
-    return this.#leftBytes - this.#options.reserveBytes * SEGMENT_FRACTION_MIN;
+    this.#refresh();
+    return this.#remainingBytes - this.#options.reserveBytes * SEGMENT_FRACTION_MIN;
   }
 
   /**
@@ -191,8 +191,8 @@ export class DiskSpace {
    * leave the disk exhausted.
    */
   spare(): number {
-    this.#look();
-    return this.#leftBytes - 2 * this.#floorBytes;
+    this.#refresh();
+    return this.#remainingBytes - 2 * this.#headroomBytes;
   }
 
   /**
@@ -201,15 +201,17 @@ export class DiskSpace {
    */
   beyond(part: number): number {
     const { reserveBytes } = this.#options;
-    return reserveBytes === 0 ? Number.POSITIVE_INFINITY : this.#leftBytes - this.#unseenBytes - reserveBytes * part;
+    return reserveBytes === 0
+      ? Number.POSITIVE_INFINITY
+      : this.#remainingBytes - this.#writtenSinceRefresh - reserveBytes * part;
   }
 
   /** Refreshes the free space now, and notifies the owner if the disk has become full or exhausted. */
   check(): void {
     if (this.#options.reserveBytes === 0) return;
-    this.#look();
-    if (this.#roomBytes <= 0) this.#setFull();
-    this.#tellExhausted();
+    this.#refresh();
+    if (this.#admissibleBytes <= 0) this.#setFull();
+    this.#reportExhausted();
   }
 
   /**
@@ -219,18 +221,18 @@ export class DiskSpace {
   admits(bytes: number, frameBytes: number): boolean {
     if (this.#options.reserveBytes === 0) return true;
     if (this.isFull) return false;
-    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#lookedMs >= RECHECK_MS) {
-      this.#look();
+    if (!this.#fits(bytes, frameBytes) || this.#options.monotonicMs() - this.#refreshedMs >= RECHECK_MS) {
+      this.#refresh();
       if (!this.#fits(bytes, frameBytes)) {
         // Admission keeps the space from reaching zero, so a remainder that may be too small for any record counts as
         // full.
-        if (this.#roomBytes < this.#floorBytes) this.#setFull();
-        this.#refusedBytes = bytes;
+        if (this.#admissibleBytes < this.#headroomBytes) this.#setFull();
+        this.#rejectedBytes = bytes;
         return false;
       }
     }
-    this.#roomBytes -= bytes;
-    this.#promisedBytes += bytes;
+    this.#admissibleBytes -= bytes;
+    this.#admittedBytes += bytes;
     return true;
   }
 
@@ -238,22 +240,22 @@ export class DiskSpace {
   nextMs(): number {
     const { reserveBytes } = this.#options;
     if (this.isFull || this.#reserve.heldBytes < reserveBytes) return this.#stepAtMs;
-    return this.#isWavering ? this.#roomySinceMs + FLAP_WINDOW_MS : Number.POSITIVE_INFINITY;
+    return this.#isFlapping ? this.#recoveredAtMs + FLAP_WINDOW_MS : Number.POSITIVE_INFINITY;
   }
 
   /** When due, grows the reserve by one step or checks whether a full disk has free space again. */
   step(): void {
     const nowMs = this.#options.monotonicMs();
     if (nowMs < this.nextMs()) return;
-    if (this.#isWavering && !this.isFull) this.#calmDown();
-    this.#look();
-    const wanted = this.isFull ? this.#floorBytes : 0;
-    const grown = this.#roomBytes + this.#neededBytes >= wanted ? this.#grow() : 'diskFull';
-    const isWhole = this.#reserve.heldBytes >= this.#options.reserveBytes;
+    if (this.#isFlapping && !this.isFull) this.#endFlapping();
+    this.#refresh();
+    const wanted = this.isFull ? this.#headroomBytes : 0;
+    const grown = this.#admissibleBytes + this.#neededBytes >= wanted ? this.#grow() : 'diskFull';
+    const isComplete = this.#reserve.heldBytes >= this.#options.reserveBytes;
     if (grown === 'diskFull') this.#setFull();
-    if (grown === 'yes' && isWhole && this.#roomBytes >= wanted) this.#setRoomy();
-    this.#tellExhausted();
-    const isWaiting = grown !== 'yes' || (isWhole && this.isFull);
+    if (grown === 'yes' && isComplete && this.#admissibleBytes >= wanted) this.#setRecovered();
+    this.#reportExhausted();
+    const isWaiting = grown !== 'yes' || (isComplete && this.isFull);
     this.#stepAtMs = nowMs + (isWaiting ? this.#retryMs : STEP_PAUSE_MS);
     this.#retryMs = isWaiting ? Math.min(2 * this.#retryMs, RETRY_MS_MAX) : RETRY_MS_MIN;
   }
@@ -271,7 +273,7 @@ export class DiskSpace {
   }
 
   #fits(bytes: number, frameBytes: number): boolean {
-    return bytes <= this.#roomBytes && frameBytes <= this.copyableBytes;
+    return bytes <= this.#admissibleBytes && frameBytes <= this.copyableBytes;
   }
 
   /** Returns `yes` if the reserve grew or is already complete. */
@@ -286,33 +288,34 @@ export class DiskSpace {
     }
   }
 
-  #giveUpReserve(): boolean {
+  #releaseReserve(): boolean {
     if (this.#options.reserveBytes === 0) return false;
     this.#setFull();
-    this.#lookAfterBytes = 0;
+    this.#refreshAfterBytes = 0;
     return this.#reserve.giveUp();
   }
 
   #wrote(bytes: number): void {
     if (this.#options.reserveBytes === 0) return;
-    this.#promisedBytes = 0;
-    this.#roomBytes -= bytes;
-    this.#lookAfterBytes -= bytes;
-    this.#unseenBytes += bytes;
+    this.#admittedBytes = 0;
+    this.#admissibleBytes -= bytes;
+    this.#refreshAfterBytes -= bytes;
+    this.#writtenSinceRefresh += bytes;
     this.#burstBytes += bytes;
-    if (this.#lookAfterBytes >= 0 && this.#options.monotonicMs() - this.#lookedMs < RECHECK_MS) return;
+    if (this.#refreshAfterBytes >= 0 && this.#options.monotonicMs() - this.#refreshedMs < RECHECK_MS) return;
     this.check();
   }
 
-  #look(): void {
+  #refresh(): void {
     const { fileSystem, directory, reserveBytes, monotonicMs } = this.#options;
-    this.#lookedMs = monotonicMs();
-    this.#unseenBytes = 0;
+    this.#refreshedMs = monotonicMs();
+    this.#writtenSinceRefresh = 0;
     this.#freeBytes = fileSystem.freeBytes(directory);
-    this.#leftBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
+    this.#remainingBytes = (this.#freeBytes ?? Number.POSITIVE_INFINITY) + this.#reserve.heldBytes;
     this.#neededBytes = this.#options.neededBytes?.() ?? 0;
-    this.#roomBytes = this.#leftBytes - reserveBytes - this.#floorBytes - this.#neededBytes - this.#promisedBytes;
-    this.#lookAfterBytes = Math.max(Math.min(RECHECK_BYTES_MIN, reserveBytes / 16), this.#roomBytes / 4);
+    this.#admissibleBytes =
+      this.#remainingBytes - reserveBytes - this.#headroomBytes - this.#neededBytes - this.#admittedBytes;
+    this.#refreshAfterBytes = Math.max(Math.min(RECHECK_BYTES_MIN, reserveBytes / 16), this.#admissibleBytes / 4);
   }
 
   #setFull(): void {
@@ -320,26 +323,26 @@ export class DiskSpace {
     this.#fullSinceMs = this.#options.now();
     this.#retryMs = RETRY_MS_MIN;
     this.#stepAtMs = this.#options.monotonicMs() + this.#retryMs;
-    if (this.#isWavering) return;
-    this.#isWavering = this.#options.monotonicMs() < this.#roomySinceMs + FLAP_WINDOW_MS;
+    if (this.#isFlapping) return;
+    this.#isFlapping = this.#options.monotonicMs() < this.#recoveredAtMs + FLAP_WINDOW_MS;
     this.#options.onFullChange?.(true);
   }
 
-  #tellExhausted(): void {
-    if (this.#toldExhausted === this.isExhausted) return;
-    this.#toldExhausted = this.isExhausted;
-    if (this.isFull || this.#isWavering) this.#options.onFullChange?.(true);
+  #reportExhausted(): void {
+    if (this.#reportedExhausted === this.isExhausted) return;
+    this.#reportedExhausted = this.isExhausted;
+    if (this.isFull || this.#isFlapping) this.#options.onFullChange?.(true);
   }
 
-  #setRoomy(): void {
+  #setRecovered(): void {
     if (!this.isFull) return;
     this.#fullSinceMs = undefined;
-    this.#roomySinceMs = this.#options.monotonicMs();
-    if (!this.#isWavering) this.#options.onFullChange?.(false);
+    this.#recoveredAtMs = this.#options.monotonicMs();
+    if (!this.#isFlapping) this.#options.onFullChange?.(false);
   }
 
-  #calmDown(): void {
-    this.#isWavering = false;
+  #endFlapping(): void {
+    this.#isFlapping = false;
     this.#options.onFullChange?.(false);
   }
 }

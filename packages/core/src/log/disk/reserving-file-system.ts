@@ -15,7 +15,7 @@ export interface Reserve {
  * Syncs are never retried, because the state after a failed sync is unknown.
  */
 export function fileSystemWithReserve(fileSystem: FileSystem, reserve: Reserve): FileSystem {
-  const again = <Result>(call: () => Result): Result => {
+  const retry = <Result>(call: () => Result): Result => {
     for (;;) {
       try {
         return call();
@@ -27,14 +27,14 @@ export function fileSystemWithReserve(fileSystem: FileSystem, reserve: Reserve):
   return {
     pinsOpenFiles: fileSystem.pinsOpenFiles === true,
     list: (directory) => fileSystem.list(directory),
-    createDirectory: (directory) => again(() => fileSystem.createDirectory(directory)),
+    createDirectory: (directory) => retry(() => fileSystem.createDirectory(directory)),
     realPath: (path) => fileSystem.realPath(path),
     open: (path, mode) => {
-      const file = again(() => fileSystem.open(path, mode));
-      return mode === 'read' ? file : withReserve(file, reserve, again);
+      const file = retry(() => fileSystem.open(path, mode));
+      return mode === 'read' ? file : withReserve(file, reserve, retry);
     },
-    link: (from, to) => again(() => fileSystem.link(from, to)),
-    rename: (from, to) => again(() => fileSystem.rename(from, to)),
+    link: (from, to) => retry(() => fileSystem.link(from, to)),
+    rename: (from, to) => retry(() => fileSystem.rename(from, to)),
     remove: (path) => fileSystem.remove(path),
     removeInBackground: (path) => fileSystem.removeInBackground(path),
     syncDirectory: (directory) => fileSystem.syncDirectory(directory),
@@ -44,13 +44,13 @@ export function fileSystemWithReserve(fileSystem: FileSystem, reserve: Reserve):
   };
 }
 
-function withReserve(file: LogFile, reserve: Reserve, again: <Result>(call: () => Result) => Result): LogFile {
+function withReserve(file: LogFile, reserve: Reserve, retry: <Result>(call: () => Result) => Result): LogFile {
   return {
     size: () => file.size(),
     dataEnd: () => file.dataEnd(),
     read: (into, position) => file.read(into, position),
     write: (bytes, position) => {
-      const count = again(() => file.write(bytes, position));
+      const count = retry(() => file.write(bytes, position));
       reserve.wrote(count);
       return count;
     },
@@ -62,7 +62,7 @@ function withReserve(file: LogFile, reserve: Reserve, again: <Result>(call: () =
       return count;
     },
     // On a copy-on-write file system, even truncation needs free space.
-    truncate: (bytes) => again(() => file.truncate(bytes)),
+    truncate: (bytes) => retry(() => file.truncate(bytes)),
     syncData: () => file.syncData(),
     syncDataInBackground: (done) => file.syncDataInBackground(done),
     sync: () => file.sync(),

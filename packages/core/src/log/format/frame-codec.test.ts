@@ -61,8 +61,8 @@ it.each<[string, Partial<FrameHeader>]>([
   ['has type RECORDS but no records', { recordCount: 0 }],
   ['exceeds the maximum frame size', { recordsBytes: 2 ** 32 - 1 }],
   ['has type SEAL but contains records', { type: FRAME_TYPE.seal }],
-])('rejects a header with a valid checksum that %s', (_what, wrong) => {
-  expect(decode(encode({ ...HEADER, ...wrong }))).toBeUndefined();
+])('rejects a header with a valid checksum that %s', (_what, overrides) => {
+  expect(decode(encode({ ...HEADER, ...overrides }))).toBeUndefined();
 });
 
 it('rejects unknown frame types, including zero', () => {

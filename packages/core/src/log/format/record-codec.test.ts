@@ -28,10 +28,10 @@ function walk(bytes: Uint8Array<ArrayBuffer>, count: number) {
   cursor.buffer = bytes;
   cursor.view = new DataView(bytes.buffer);
   const seen: number[][] = [];
-  const wrong = walkRecords(cursor, { start: 0, end: bytes.length, count, location: 1000 }, (record) => {
+  const overrides = walkRecords(cursor, { start: 0, end: bytes.length, count, location: 1000 }, (record) => {
     seen.push([record.kind, record.flags, record.bodyBytes, record.location, record.buffer[record.offset] ?? -1]);
   });
-  return { seen, wrong };
+  return { seen, wrong: overrides };
 }
 
 it('iterates over records of any size, including empty ones', () => {
@@ -56,9 +56,9 @@ it.each([
 it('reports a record length that exceeds the frame, without reading past it', () => {
   const { bytes, view } = makeRecords([5, 6]);
   view.setUint32(17, 0xffff_fff0, true);
-  const { seen, wrong } = walk(bytes, 2);
+  const { seen, wrong: overrides } = walk(bytes, 2);
   expect(seen).toHaveLength(1);
-  expect(wrong).toEqual({ at: 17, problem: 'a record is longer than its frame' });
+  expect(overrides).toEqual({ at: 17, problem: 'a record is longer than its frame' });
 });
 
 it('reports kind 0', () => {

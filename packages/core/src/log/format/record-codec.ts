@@ -53,10 +53,10 @@ export class RecordCursor implements FrameRecords {
 
   next(): boolean {
     const at = this.#nextAt;
-    const room = this.#end - at;
-    if (this.#left === 0 || room < RECORD_HEADER_BYTES) return false;
+    const remaining = this.#end - at;
+    if (this.#left === 0 || remaining < RECORD_HEADER_BYTES) return false;
     this.point(at, this.#origin + at);
-    if (this.kind === 0 || this.recordBytes > room) return false;
+    if (this.kind === 0 || this.recordBytes > remaining) return false;
     this.#nextAt = at + this.recordBytes;
     this.#left--;
     return true;
@@ -90,9 +90,10 @@ export class RecordCursor implements FrameRecords {
   /** Explains why `next` returned `false`. Returns `undefined` if the records filled the frame exactly. */
   wrong(): MalformedRecord | undefined {
     const at = this.#nextAt;
-    const room = this.#end - at;
-    if (this.#left === 0) return room === 0 ? undefined : { at, problem: 'a frame holds more bytes than its records' };
-    if (room < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than its header declares' };
+    const remaining = this.#end - at;
+    if (this.#left === 0)
+      return remaining === 0 ? undefined : { at, problem: 'a frame holds more bytes than its records' };
+    if (remaining < RECORD_HEADER_BYTES) return { at, problem: 'a frame holds fewer records than its header declares' };
     return { at, problem: this.kind === 0 ? 'a record has kind 0' : 'a record is longer than its frame' };
   }
 

@@ -32,10 +32,10 @@ function fillFrom(file: Pick<LogFile, 'read' | 'close'>, framesAt: number, ring:
     let position = framesAt;
     for (let chunk = ring.nextFree(); chunk !== undefined; chunk = ring.nextFree()) {
       const length = file.read(chunk.buffer, position);
-      const summed = verifiedBytes(chunk, length);
-      if (summed === 0) return;
-      ring.publish(position, position + summed);
-      position += summed;
+      const verified = verifiedBytes(chunk, length);
+      if (verified === 0) return;
+      ring.publish(position, position + verified);
+      position += verified;
     }
   } finally {
     file.close();

@@ -71,7 +71,7 @@ export class ChunkRing {
 
   publish(start: number, end: number): void {
     this.#bounds.set([start, end], 2 * (Atomics.load(this.#cells, CELL.filled) % this.#chunks.length));
-    this.#raise(CELL.filled);
+    this.#increment(CELL.filled);
   }
 
   /**
@@ -102,11 +102,11 @@ export class ChunkRing {
 
   /** Consumer: signals the producer to exit. */
   stop(): void {
-    this.#raise(CELL.stopped);
-    this.#raise(CELL.freed);
+    this.#increment(CELL.stopped);
+    this.#increment(CELL.freed);
   }
 
-  #raise(cell: number): void {
+  #increment(cell: number): void {
     Atomics.add(this.#cells, cell, 1);
     Atomics.notify(this.#cells, cell);
   }

@@ -19,7 +19,7 @@ export class Prefetch {
   readonly #timeoutMs: number;
   readonly #send: SendMemory | undefined;
   #segments = 0;
-  #hasPieces = false;
+  #hasChunks = false;
 
   /** @param timeoutMs how long to wait for a chunk before assuming that the other thread has died */
   constructor(ring: ChunkRing, timeoutMs: number, send?: SendMemory) {
@@ -30,7 +30,7 @@ export class Prefetch {
 
   /** Call this once for each segment, in order. */
   beginSegment(): void {
-    this.#hasPieces = !this.#ring.claimSegment(this.#segments++);
+    this.#hasChunks = !this.#ring.claimSegment(this.#segments++);
   }
 
   /** Frees the segment's remaining chunks. */
@@ -40,14 +40,14 @@ export class Prefetch {
 
   /** Returns the chunk that contains `position`, if any. Earlier chunks are freed and must no longer be used. */
   chunkAt(position: number): Chunk | undefined {
-    while (this.#hasPieces) {
+    while (this.#hasChunks) {
       const chunk = this.#ring.oldest(this.#timeoutMs);
       if (chunk === undefined) {
         this.stop();
         break;
       }
       if (position < chunk.end) return position >= chunk.start ? chunk : undefined;
-      this.#hasPieces = chunk.end > chunk.start;
+      this.#hasChunks = chunk.end > chunk.start;
       this.#ring.free();
     }
     return undefined;
@@ -61,7 +61,7 @@ export class Prefetch {
   }
 
   stop(): void {
-    this.#hasPieces = false;
+    this.#hasChunks = false;
     this.#ring.stop();
   }
 }

@@ -97,9 +97,9 @@ describe('changes after a snapshot was taken', () => {
       list: (of) => system.list(of),
       open: (file, mode) => {
         const opened = system.open(file, mode);
-        const after = <Result>(looked: Result): Result => {
+        const after = <Result>(result: Result): Result => {
           writeFileSync(file, ' more', { flag: 'a' });
-          return looked;
+          return result;
         };
         return Object.assign(Object.create(opened) as LogFile, {
           size: () => after(opened.size()),
@@ -127,14 +127,14 @@ describe('changes after a snapshot was taken', () => {
 it('rejects every write operation', () => {
   const snapshot = LogSnapshot.take(new NodeFileSystem(), directory);
   const file = snapshot.open(path(1), 'read');
-  const refusals = [
+  const writes = [
     () => snapshot.open(path(1), 'write'),
     () => snapshot.remove(),
     () => snapshot.lock(),
     () => file.write(new Uint8Array(1), 0),
     () => file.sync(),
   ];
-  for (const refused of refusals) expect(refused).toThrow('read-only');
+  for (const refused of writes) expect(refused).toThrow('read-only');
   snapshot.close();
 });
 

@@ -84,7 +84,7 @@ export class LogSnapshot implements FileSystem {
   }
 
   open(path: string, mode: 'read' | 'write' | 'create'): LogFile {
-    if (mode !== 'read') return refuse();
+    if (mode !== 'read') return throwReadOnly();
     const file = this.#files.get(path);
     if (file !== undefined) return file;
     if (!this.segmentNames.includes(basename(path))) throw missingSegment(path);
@@ -100,14 +100,14 @@ export class LogSnapshot implements FileSystem {
 
   tellSyncs(): void {}
 
-  readonly removeInBackground = refuse;
-  readonly createDirectory = refuse;
-  readonly realPath = refuse;
-  readonly link = refuse;
-  readonly rename = refuse;
-  readonly remove = refuse;
-  readonly syncDirectory = refuse;
-  readonly lock = refuse;
+  readonly removeInBackground = throwReadOnly;
+  readonly createDirectory = throwReadOnly;
+  readonly realPath = throwReadOnly;
+  readonly link = throwReadOnly;
+  readonly rename = throwReadOnly;
+  readonly remove = throwReadOnly;
+  readonly syncDirectory = throwReadOnly;
+  readonly lock = throwReadOnly;
 }
 
 class SnapshotFile implements LogFile {
@@ -156,16 +156,16 @@ class SnapshotFile implements LogFile {
     this.#file.close();
   }
 
-  readonly write = refuse;
-  readonly makeRoom = refuse;
-  readonly truncate = refuse;
-  readonly syncData = refuse;
-  readonly syncDataInBackground = refuse;
-  readonly sync = refuse;
-  readonly isAt = refuse;
+  readonly write = throwReadOnly;
+  readonly makeRoom = throwReadOnly;
+  readonly truncate = throwReadOnly;
+  readonly syncData = throwReadOnly;
+  readonly syncDataInBackground = throwReadOnly;
+  readonly sync = throwReadOnly;
+  readonly isAt = throwReadOnly;
 }
 
-function refuse(): never {
+function throwReadOnly(): never {
   throw new Error('A log snapshot is read-only.');
 }
 

@@ -7,16 +7,16 @@ const CONTENTS = Uint8Array.from({ length: 1_000_000 }, (_, index) => (index * 7
 
 /** An in-memory file that records the size of each read. */
 function countingFile(contents = CONTENTS) {
-  const asked: number[] = [];
+  const requested: number[] = [];
   const file = {
     read(into: Uint8Array, position: number) {
-      asked.push(into.length);
+      requested.push(into.length);
       const found = contents.subarray(position, position + into.length);
       into.set(found);
       return found.length;
     },
   } as LogFile;
-  return { file, asked };
+  return { file, asked: requested };
 }
 
 const record = (offset: number, bytes = RECORD_BYTES) => CONTENTS.subarray(offset, offset + bytes);
@@ -27,55 +27,55 @@ function read(ahead: ReadAhead, file: LogFile, offset: number, bytes: number, wr
 }
 
 it('reads ahead for several interleaved sequences', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (let step = 0; step < 20_000; step += RECORD_BYTES) {
     for (const offset of [step, step + 300_000, step + 600_000]) {
       expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
     }
   }
-  expect(asked.length).toBeLessThan(20);
+  expect(requested.length).toBeLessThan(20);
 });
 
 it('reads ahead only slightly for a short sequence, and not at all for distant records', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [0, 100, 200_000, 400_000]) read(ahead, file, offset, RECORD_BYTES);
-  expect(asked).toEqual([100, 400, 100, 100]);
+  expect(requested).toEqual([100, 400, 100, 100]);
 });
 
 it('reads sequential records in chunks, even with gaps between them', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 0; offset + RECORD_BYTES <= CONTENTS.length; offset += 3 * RECORD_BYTES) {
     expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
   }
-  expect(asked.length).toBeLessThan(24);
-  expect(Math.max(...asked)).toBe(64 * 1024);
+  expect(requested.length).toBeLessThan(24);
+  expect(Math.max(...requested)).toBe(64 * 1024);
 });
 
 it('reads records in descending order in chunks, down to the start of the file', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (let offset = 999_900; offset >= 0; offset -= 3 * RECORD_BYTES) {
     expect(Buffer.compare(read(ahead, file, offset, RECORD_BYTES), record(offset))).toBe(0);
   }
-  expect(asked.length).toBeLessThan(24);
-  expect(Math.max(...asked)).toBe(64 * 1024);
+  expect(requested.length).toBeLessThan(24);
+  expect(Math.max(...requested)).toBe(64 * 1024);
 });
 
 it('reads only the requested bytes for random access', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [600_000, 300_000, 0]) expect(read(ahead, file, offset, 50)).toEqual(record(offset, 50));
-  expect(asked).toEqual([50, 50, 50]);
+  expect(requested).toEqual([50, 50, 50]);
 });
 
 it('serves an earlier record from the cached chunk', () => {
-  const { file, asked } = countingFile();
+  const { file, asked: requested } = countingFile();
   const ahead = new ReadAhead();
   for (const offset of [0, 100, 400, 200]) expect(read(ahead, file, offset, 100)).toEqual(record(offset));
-  expect(asked.length).toBe(2);
+  expect(requested.length).toBe(2);
 });
 
 it('keeps files separate and never overwrites returned bytes', () => {

@@ -21,7 +21,7 @@ export class ReadWindow {
   #file: LogFile | undefined;
   #start = 0;
   #length = 0;
-  #showsPiece = false;
+  #usesPrefetchedChunk = false;
 
   constructor(prefetch?: Prefetch) {
     this.#prefetch = prefetch;
@@ -29,7 +29,7 @@ export class ReadWindow {
 
   /** Whether the prefetch thread has already verified the checksums of the frames in the window. */
   get isVerified(): boolean {
-    return this.#showsPiece;
+    return this.#usesPrefetchedChunk;
   }
 
   /** Switches to the start of another file. */
@@ -37,7 +37,7 @@ export class ReadWindow {
     this.#file = file;
     this.#start = 0;
     this.#length = 0;
-    if (size > this.#own.length && this.#own.length < WINDOW_BYTES) this.#showOwn(WINDOW_BYTES);
+    if (size > this.#own.length && this.#own.length < WINDOW_BYTES) this.#useOwnBuffer(WINDOW_BYTES);
   }
 
   /**
@@ -48,7 +48,7 @@ export class ReadWindow {
     const at = position - this.#start;
     if (at >= 0 && at + bytes <= this.#length) return at;
     const chunk = this.#prefetch?.chunkAt(position);
-    if (chunk !== undefined && position + bytes <= chunk.end) return this.#show(chunk, position);
+    if (chunk !== undefined && position + bytes <= chunk.end) return this.#useChunk(chunk, position);
     this.#moveTo(position, bytes);
     return bytes <= this.#length ? 0 : -1;
   }
@@ -65,9 +65,9 @@ export class ReadWindow {
     this.warmedBits = bits;
   }
 
-  #show(chunk: Chunk, position: number): number {
+  #useChunk(chunk: Chunk, position: number): number {
     this.bytesRead += chunk.end - Math.max(position, this.#start + this.#length);
-    this.#showsPiece = true;
+    this.#usesPrefetchedChunk = true;
     this.buffer = chunk.buffer;
     this.view = chunk.view;
     this.#start = chunk.start;
@@ -79,7 +79,7 @@ export class ReadWindow {
     const at = position - this.#start;
     const kept = at >= 0 && at < this.#length ? this.#length - at : 0;
     const old = this.buffer;
-    if (this.isVerified || bytes > old.length) this.#showOwn(bytes);
+    if (this.isVerified || bytes > old.length) this.#useOwnBuffer(bytes);
     if (kept > 0) this.buffer.set(old.subarray(at, at + kept), 0);
     this.#start = position;
     this.#length = kept;
@@ -95,9 +95,9 @@ export class ReadWindow {
     }
   }
 
-  #showOwn(bytes: number): void {
+  #useOwnBuffer(bytes: number): void {
     if (bytes > this.#own.length) this.#own = new Uint8Array(Math.ceil(bytes / WINDOW_BYTES) * WINDOW_BYTES);
-    this.#showsPiece = false;
+    this.#usesPrefetchedChunk = false;
     this.buffer = this.#own;
     this.view = new DataView(this.buffer.buffer);
   }

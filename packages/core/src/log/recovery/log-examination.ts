@@ -156,7 +156,7 @@ class Examiner {
       const dataEnd = isTail ? opened.dataEnd() : undefined;
       const reader = new FrameReader(opened, this.#window, { ...found.header, dataEnd });
       this.#visitFrames(found, reader);
-      if (isTail) this.#judgeTail(found, reader, hasUnusedSuccessor);
+      if (isTail) this.#validateTail(found, reader, hasUnusedSuccessor);
       else validateSealed(found, reader);
       const { position: end, last, lastCrc, size } = reader;
       return {
@@ -183,8 +183,9 @@ class Examiner {
       this.#cursor.enter({ start, end: start + header.recordsBytes, count: header.recordCount, location });
       this.#visitor.frameRecords?.(this.#cursor);
       while (this.#cursor.next()) this.#visitor.record?.(this.#cursor);
-      const wrong = this.#cursor.wrong();
-      if (wrong !== undefined) throw new LogCorruptError(found.file, header.offset + wrong.at - at, wrong.problem);
+      const malformed = this.#cursor.wrong();
+      if (malformed !== undefined)
+        throw new LogCorruptError(found.file, header.offset + malformed.at - at, malformed.problem);
       this.#records += header.recordCount;
       this.#prefetch?.prefault(this.#visitor.memoryAhead?.());
     }
@@ -193,7 +194,7 @@ class Examiner {
   /**
    * Distinguishes a torn tail from corruption. Returns if the tail can safely be truncated after its last valid frame.
    */
-  #judgeTail(found: FoundSegment, reader: FrameReader, hasUnusedSuccessor: boolean): void {
+  #validateTail(found: FoundSegment, reader: FrameReader, hasUnusedSuccessor: boolean): void {
     const { position, dataEnd, nextSeq } = reader;
     const lastType = reader.last?.type;
     if (lastType === FRAME_TYPE.seal) {

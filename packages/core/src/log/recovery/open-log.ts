@@ -29,11 +29,11 @@ export function openLog(options: LogOptions, replay: LogReplay): OpenedLog {
     try {
       const found = examineLog(fileSystem, directory, replayVisitor(replay), options.startPrefetch);
       const wanted = recoveryOptions(found, options, replay);
-      const doubt = checkAmbiguousTail(found, options);
+      const ambiguity = checkAmbiguousTail(found, options);
       space = new DiskSpace({ ...diskOptions(options), fileSystem, directory });
       const recovered = recover(found, { ...wanted, fileSystem: space.fileSystem });
       space.noteTail(recovered.active.end);
-      const recovery = { ...describe(found, recovered, options.monotonicMs() - startedMs), ...doubt };
+      const recovery = { ...describe(found, recovered, options.monotonicMs() - startedMs), ...ambiguity };
       return { lock, space, recovered, recovery };
     } catch (error) {
       space?.close();

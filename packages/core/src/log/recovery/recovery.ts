@@ -96,8 +96,8 @@ function removeLeftover(fileSystem: FileSystem, path: string): void {
 
 export function planSeal(header: Pick<FrameHeader, 'salt' | 'seq' | 'durableUpTo' | 'offset'>): PlannedSeal {
   const bytes = new Uint8Array(FRAME_HEADER_BYTES);
-  const whole = { ...header, type: FRAME_TYPE.seal, recordsBytes: 0, recordCount: 0, recordsCrc: 0 };
-  const crc = encodeFrameHeader(bytes, new DataView(bytes.buffer), 0, whole);
+  const complete = { ...header, type: FRAME_TYPE.seal, recordsBytes: 0, recordCount: 0, recordsCrc: 0 };
+  const crc = encodeFrameHeader(bytes, new DataView(bytes.buffer), 0, complete);
   return { bytes, offset: header.offset, seq: header.seq, crc };
 }
 

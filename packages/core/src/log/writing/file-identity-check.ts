@@ -15,7 +15,7 @@ export class FileIdentityCheck {
   readonly #directory: string;
   readonly #lock: FileLock;
   readonly #monotonicMs: () => number;
-  #lookedMs = Number.NEGATIVE_INFINITY;
+  #checkedMs = Number.NEGATIVE_INFINITY;
 
   constructor(directory: string, lock: FileLock, monotonicMs: () => number) {
     this.#directory = directory;
@@ -29,8 +29,8 @@ export class FileIdentityCheck {
    */
   check(active: SegmentWriter): void {
     const nowMs = this.#monotonicMs();
-    if (nowMs - this.#lookedMs < RECHECK_MS) return;
-    this.#lookedMs = nowMs;
+    if (nowMs - this.#checkedMs < RECHECK_MS) return;
+    this.#checkedMs = nowMs;
     const lockPath = join(this.#directory, LOCK_NAME);
     if (!this.#lock.isAt(lockPath)) throw replacedError(lockPath);
     const path = join(this.#directory, segmentName(active.header.segmentNumber));

@@ -20,9 +20,9 @@ export class Poison {
    * Runs an operation and poisons the log if it throws.
    * @param doing completes the message "The log could not …"
    */
-  guard(doing: string, act: () => void): void {
+  guard(doing: string, operation: () => void): void {
     try {
-      act();
+      operation();
     } catch (error) {
       throw this.failed(doing, error);
     }

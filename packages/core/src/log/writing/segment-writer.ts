@@ -36,23 +36,24 @@ export class SegmentWriter {
   readonly header: SegmentHeader;
   end = SEGMENT_HEADER_BYTES;
   /** An upper bound for the end of the preallocated zeros. There are none unless it exceeds `end`. */
-  #roomEnd = SEGMENT_HEADER_BYTES;
-  #roomBytes: number;
-  #roomBytesMax: number;
+  #preallocatedEnd = SEGMENT_HEADER_BYTES;
+  #preallocateBytes: number;
+  #preallocateBytesMax: number;
 
   /** @param segmentBytes the rotation size, which limits preallocation; 0 disables preallocation */
   constructor(file: LogFile, header: SegmentHeader, segmentBytes: number) {
     this.file = file;
     this.header = header;
-    this.#roomBytesMax = Math.min(PREALLOCATE_BYTES_MAX, Math.floor(segmentBytes / 4));
-    this.#roomBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#roomBytesMax);
+    this.#preallocateBytesMax = Math.min(PREALLOCATE_BYTES_MAX, Math.floor(segmentBytes / 4));
+    this.#preallocateBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#preallocateBytesMax);
   }
 
   append(frame: Uint8Array): void {
     writeFully(this.file, frame, this.end);
     this.end += frame.length;
-    if (frame.length > SMALL_FRAME_BYTES) this.#roomBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#roomBytesMax);
-    else if (this.end >= this.#roomEnd) this.#makeRoom();
+    if (frame.length > SMALL_FRAME_BYTES)
+      this.#preallocateBytes = Math.min(PREALLOCATE_BYTES_MIN, this.#preallocateBytesMax);
+    else if (this.end >= this.#preallocatedEnd) this.#preallocate();
   }
 
   /**
@@ -60,26 +61,26 @@ export class SegmentWriter {
    * durable.
    */
   appendLast(frame: Uint8Array): void {
-    if (this.#roomEnd > this.end) this.#cutRoom();
+    if (this.#preallocatedEnd > this.end) this.#truncatePreallocation();
     writeFully(this.file, frame, this.end);
     this.end += frame.length;
   }
 
   /** Syncs first: a crash can undo the truncation, and unsynced zeros could then reappear as garbage. */
-  #cutRoom(): void {
+  #truncatePreallocation(): void {
     this.file.syncData();
     this.file.truncate(this.end);
   }
 
-  #makeRoom(): void {
-    if (this.#roomBytes === 0) return;
-    const wanted = Math.ceil((this.end + this.#roomBytes) / PAGE_BYTES) * PAGE_BYTES - this.end;
+  #preallocate(): void {
+    if (this.#preallocateBytes === 0) return;
+    const wanted = Math.ceil((this.end + this.#preallocateBytes) / PAGE_BYTES) * PAGE_BYTES - this.end;
     // Set before the write, because a failed write may still have extended the file.
-    this.#roomEnd = this.end + wanted;
+    this.#preallocatedEnd = this.end + wanted;
     const made = this.file.makeRoom(wanted, this.end);
     // The disk is nearly full, so leave the remaining space for required writes.
-    if (made < wanted) this.#roomBytesMax = 0;
-    this.#roomBytes = Math.min(2 * this.#roomBytes, this.#roomBytesMax);
+    if (made < wanted) this.#preallocateBytesMax = 0;
+    this.#preallocateBytes = Math.min(2 * this.#preallocateBytes, this.#preallocateBytesMax);
   }
 }
 

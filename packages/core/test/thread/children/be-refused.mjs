@@ -1,4 +1,5 @@
-// Enqueues until the system refuses what the store needs, then lets it have that again. Says the error, and how many answered jobs are missing.
+// Provokes EMFILE or EACCES while enqueueing, then lifts the restriction. Prints the error and the number of confirmed
+// jobs that are missing.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, closeSync, openSync } from 'node:fs';
 import { StoreFailedError } from '@holdfast/contract';
@@ -13,7 +14,7 @@ const answered = await store.enqueue([JOB]);
 const failed = new Promise((resolve) => store.onHealthChange(({ status }) => status === 'failed' && resolve(status)));
 const giveBack = code === 'EMFILE' ? takeDescriptors() : takeRights();
 const refusal = await enqueueUntilRefused();
-// Nothing else holds the process while the store has no engine and no call.
+// Nothing else keeps the process alive while the store has no engine and no pending call.
 const hold = setInterval(() => {}, 1000);
 await failed;
 clearInterval(hold);
@@ -47,7 +48,7 @@ function takeDescriptors() {
 }
 
 function takeRights() {
-  // No mode keeps root out.
+  // File permissions do not apply to root.
   if (process.geteuid?.() === 0) {
     process.seteuid?.(NOBODY);
     return () => process.seteuid?.(0);

@@ -1,4 +1,4 @@
-// Uses a store, with a claim waiting, and closes it. Nothing here ends the process.
+// Closes a store while a claim is waiting. The process must then exit without `process.exit`.
 import { openLogStore } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '' });

@@ -1,4 +1,4 @@
-// Leases one job without ever settling it, then enqueues a hundred at a time, and says the id of each answered job.
+// Leases one job and never settles it, then enqueues 100 jobs at a time and prints each confirmed ID.
 import { openLogStore } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '' });

@@ -1,4 +1,5 @@
-// Leaves its worker open. With its one slot taken no claim waits, so only the job that runs holds the process.
+// Never closes its worker. The only slot is busy and no claim is waiting, so only the running job keeps the process
+// alive.
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 
 const [directory = '', kind] = process.argv.slice(2);

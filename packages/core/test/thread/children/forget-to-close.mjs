@@ -1,4 +1,4 @@
-// Enqueues and does nothing more. Nothing here ends the process or closes the store.
+// Enqueues a job and never closes the store. The process must still exit.
 import { openLogStore } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '' });

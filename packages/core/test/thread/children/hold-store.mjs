@@ -1,4 +1,4 @@
-// Opens the store, says so, and keeps it open.
+// Opens the store, prints "open" and keeps running.
 import { openLogStore } from '@holdfast/core';
 
 await openLogStore({ directory: process.argv[2] ?? '' });

@@ -1,4 +1,4 @@
-// Loses the engine's thread while nothing is under way, and only then enqueues: nothing but that call keeps this process alive.
+// Terminates the idle engine thread and then enqueues. Only that call keeps the process alive.
 import { Worker } from 'node:worker_threads';
 import { openLogStore } from '@holdfast/core';
 

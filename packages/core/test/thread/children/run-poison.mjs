@@ -1,4 +1,4 @@
-// Works on a queue whose job kills the process that runs it. Says each start, and ends by itself where no job is left to run.
+// Runs a job that kills its own process. Prints each attempt, and exits normally once the job is dead.
 import { writeSync } from 'node:fs';
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 

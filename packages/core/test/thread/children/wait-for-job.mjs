@@ -1,4 +1,4 @@
-// Only its waiting claim can keep this process alive until a job is there: the timer does not.
+// The timer is unref'd, so only the waiting claim keeps the process alive until the job arrives.
 import { openLogStore } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '' });

@@ -1,4 +1,4 @@
-// Opens a store and says how many jobs are ready, and the most memory that the process has held.
+// Opens a store and prints the number of ready jobs and the peak memory use.
 import { readFileSync } from 'node:fs';
 import { openLogStore, Queue } from '@holdfast/core';
 
@@ -7,7 +7,7 @@ const { ready } = await new Queue('mail', { store }).counts();
 console.log(JSON.stringify({ ready, residentMiB: mostKiB() / 1024 }));
 await store.close();
 
-/** On Linux `maxRSS` begins with what the parent held. */
+/** On Linux, `maxRSS` is inherited from the parent process, so read VmHWM instead. */
 function mostKiB() {
   if (process.platform !== 'linux') return process.resourceUsage().maxRSS;
   return Number(/VmHWM:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]);

@@ -1,4 +1,4 @@
-// Holds jobs under short leases while others fill one segment after the other. Says how often a job was started, and what came of it.
+// Holds a job under a short lease while forcing segment rotations. Prints how often the job started, and its result.
 import { openLogStore, Queue, startWorker } from '@holdfast/core';
 
 const store = await openLogStore({ directory: process.argv[2] ?? '', segmentBytes: 65_536, diskReserveBytes: 0 });

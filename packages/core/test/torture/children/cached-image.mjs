@@ -2,10 +2,13 @@ import { fstatSync, openSync, readSync, writeSync } from 'node:fs';
 
 /** @typedef {{ readonly position: number, readonly bytes: Buffer }} Write */
 
-/** The superblock of ext4 lies here: two sectors under one checksum. Torn, it needs fsck, whatever the store has done. */
+/**
+ * The ext4 superblock is in this range and spans two sectors under one checksum. Tearing it would require fsck
+ * regardless of what the store does.
+ */
 const UNTORN_BYTES = 4096;
 
-/** The image of a disk with a write cache: a write is read back at once, but is in the image only after a flush. */
+/** A disk image with a write cache: writes are readable immediately but reach the image only on flush. */
 export class CachedImage {
   #file;
   /** @type {Write[]} */
@@ -51,8 +54,8 @@ export class CachedImage {
   }
 
   /**
-   * Some sectors of the cache reach the image, in any order, and nothing does after them. Reads and writes go on in memory, so that
-   * the file system can be unmounted.
+   * Writes a random subset of the cached sectors to the image, in random order, and nothing afterwards. Reads and
+   * writes continue in memory so that the file system can be unmounted.
    * @param {import('../seeded.mjs').Seeded} random
    * @returns {import('../machine/write-cache.js').CacheLoss}
    */

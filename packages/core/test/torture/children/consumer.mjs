@@ -5,10 +5,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 /** @typedef {import('./recorded-store.mjs').LeaseRef} LeaseRef */
 
 const QUEUES = ['mail', 'pay', 'later'];
-/** Leases that are over: some are tried again to see them refused. */
+/** Some old leases are retried to check that they are rejected. */
 const OLD_LEASES_KEPT = 20;
 
-/** Claims jobs and ends their leases in every way that there is, right and wrong. */
+/** Claims jobs and ends their leases in every possible way, valid or not. */
 export class Consumer {
   #store;
   #random;
@@ -24,7 +24,7 @@ export class Consumer {
     this.#random = random;
   }
 
-  /** @param {readonly LeaseRef[]} oldLeases of an earlier process */
+  /** @param {readonly LeaseRef[]} oldLeases leases from an earlier process */
   async run(oldLeases) {
     const random = this.#random;
     this.#old.push(...oldLeases);
@@ -44,7 +44,7 @@ export class Consumer {
     }
   }
 
-  /** Acks all that there is, until nothing is left. */
+  /** Acks jobs until none are left. */
   async drain() {
     do {
       const jobs = await this.#store.claim({ queues: QUEUES, limit: 100, leaseMs: 5000, waitMs: 50 });
@@ -64,7 +64,7 @@ export class Consumer {
       else if (dice < 0.88) await this.#store.release([job]);
       else if (dice < 0.94) await this.#extendAndAck(job);
       else if (dice < 0.97) await this.#cancelAndAck(job);
-      // The rest is forgotten: its lease ends by itself.
+      // The remaining jobs are abandoned, so that their leases expire.
     }
     if (random.chance(0.2)) await pause(random.below(30));
     if (acks.length > 0) await this.#ack(acks);
@@ -87,7 +87,7 @@ export class Consumer {
     if (dead && answers?.[0] === 'ok') this.#store.dead.push(job.id);
   }
 
-  /** The ack comes too late then. @param {LeaseRef} job */
+  /** Acks a job after cancelling it, which must fail. @param {LeaseRef} job */
   async #cancelAndAck(job) {
     await this.#store.act('cancel', job.id);
     await this.#store.ack([job]);
@@ -106,7 +106,7 @@ export class Consumer {
     this.#old.splice(0, this.#old.length - OLD_LEASES_KEPT);
   }
 
-  /** A job that was held a while ago: by now it is anything, or leased by another. */
+  /** Cancels or removes a previously leased job, which may now be in any state. */
   async #cancelOld() {
     const job = this.#old[this.#random.below(this.#old.length)];
     if (job === undefined) return;

@@ -1,4 +1,4 @@
-// As much of the kernel's FUSE protocol (7.31, <linux/fuse.h>) as a loop device needs of the file that it lies in.
+// The subset of the kernel's FUSE protocol (7.31, <linux/fuse.h>) that a loop device needs from its backing file.
 import { execFileSync } from 'node:child_process';
 import { openSync, read, writeSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -32,14 +32,14 @@ const FILE_MODE = 0o100600;
 const NOTHING = Buffer.alloc(0);
 
 /**
- * Mounts a file system that is one file, over a file.
+ * Mounts a single-file file system over an existing file.
  * @param {string} path
- * @returns {number} the descriptor that its requests come from
+ * @returns {number} the descriptor from which to read its requests
  */
 export function mountOver(path) {
   const device = openSync('/dev/fuse', 'r+');
   const options = `fd=3,rootmode=${FILE_MODE.toString(8)},user_id=0,group_id=0`;
-  // Without helpers and without a look at the path: nobody answers yet.
+  // Skip mount helpers and path canonicalization, because nothing is serving requests yet.
   execFileSync('mount', ['-i', '-n', '-c', '-t', 'fuse', '-o', options, 'holdfast-torture', path], {
     stdio: ['ignore', 'ignore', 'inherit', device],
   });
@@ -47,7 +47,7 @@ export function mountOver(path) {
 }
 
 /**
- * Answers one request after the other, until the file is unmounted.
+ * Serves requests sequentially until the file is unmounted.
  * @param {number} device
  * @param {ServedFile} file
  */
@@ -97,14 +97,14 @@ function isUnmounted(error) {
  * @param {number} opcode
  * @param {Buffer} body
  * @param {ServedFile} file
- * @returns {Buffer | undefined} undefined for what the kernel has to do without
+ * @returns {Buffer | undefined} `undefined` for an unsupported operation
  */
 function answer(opcode, body, file) {
   switch (opcode) {
     case OPCODE.init:
       return struct(64, { 0: 7, 4: 31, 12: BIG_WRITES, 20: WRITE_BYTES_MAX });
     case OPCODE.getattr:
-      // Seconds for which this holds, inode, size, mode, links.
+      // Cache lifetime in seconds, inode, size, mode and link count.
       return struct(104, { 0: 3600, 16: 1, 24: file.size, 76: FILE_MODE, 80: 1 });
     case OPCODE.open:
       return struct(16, {});
@@ -125,7 +125,7 @@ function answer(opcode, body, file) {
 
 /**
  * @param {number} length
- * @param {Record<number, number>} fields numbers of 32 bits by their offsets; all else is zero
+ * @param {Record<number, number>} fields 32-bit values by offset; all other bytes are zero
  */
 function struct(length, fields) {
   const bytes = Buffer.alloc(length);

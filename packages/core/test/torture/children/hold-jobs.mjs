@@ -1,10 +1,10 @@
-// A worker holds jobs for as long as it is told to, and answers orders that come in as lines, each with a line of JSON:
-//   block <ms>        the event loop does nothing for so long
-//   expire <ms>       leases a job for so long, leaves it, and says after how many milliseconds the lease was ended
-//   delay <ms> [poll] enqueues a job with a delay and says how long after its enqueue it was claimed, by one waiting claim or by many short ones
-//   ready             enqueues a job and says how long it took to claim it
-//   wall              what this thread and the engine's thread hold for the time
-//   finish            lets all held jobs end and says how often each was started
+// A worker holds jobs until told to finish. Reads one command per line and replies to each with a line of JSON:
+//   block <ms>         blocks the event loop
+//   expire <ms>        leases a job, abandons it, and reports when the lease expired
+//   delay <ms> [poll]  enqueues a delayed job and reports when one waiting claim (or repeated polling) received it
+//   ready              enqueues a job and reports how long it took to claim
+//   wall               reports the wall-clock time on this thread and on the engine thread
+//   finish             completes the held jobs and reports how often they were started
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openLogStore, startWorker } from '@holdfast/core';
@@ -54,7 +54,7 @@ const orders = {
     const [job] = await claimOne('left', ms);
     const leasedMs = monotonicMs();
     for (;;) {
-      // Nobody claims: the engine has to notice by itself.
+      // No claim is running, so the engine must notice the expiry on its own.
       const { state } = (await store.job(job?.id ?? '')) ?? {};
       if (state !== 'leased') return { state, afterMs: monotonicMs() - leasedMs, atMostMs: monotonicMs() - askedMs };
       await pause(5);
@@ -102,7 +102,7 @@ const orders = {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [order = '', ms, how] = line.split(' ');
-  // Orders are carried out beside each other.
+  // Commands run concurrently.
   void Promise.resolve(orders[order]?.(Number(ms), how)).then((answer) => {
     process.stdout.write(`${JSON.stringify({ order, ...(typeof answer === 'object' ? answer : {}) })}\n`);
     if (order === 'finish') process.exit();

@@ -3,13 +3,13 @@ import process from 'node:process';
 
 /** @typedef {import('../history/history-event.js').HistoryEvent} HistoryEvent */
 
-/** CLOCK_MONOTONIC: the same in all processes of this machine. */
+/** CLOCK_MONOTONIC, which is shared by all processes on the machine. */
 export function monotonicMs() {
   const [seconds, nanoseconds] = process.hrtime();
   return seconds * 1000 + nanoseconds / 1e6;
 }
 
-/** Notes events outside the store's directory. What was noted survives this process: each line is one `write`. */
+/** Records events outside the store's directory. Each line is a single `write`, so it survives a kill. */
 export class Journal {
   #file;
   #lines = 0;
@@ -27,13 +27,13 @@ export class Journal {
     writeSync(this.#file, `${JSON.stringify(event)}\n`);
     this.#lines++;
     if (this.#lines < this.#endAtLine) return;
-    // EXIT_UNCLOSED of machine/life-plan.ts.
+    // EXIT_UNCLOSED in machine/life-plan.ts.
     if (this.#endBy === 'exit') process.exit(7);
     process.kill(process.pid, 'SIGKILL');
   }
 
   /**
-   * Ends this process right after it has noted so many lines more: between a note and what it is about.
+   * Ends this process right after `lines` more lines, between recording a call and making it.
    * @param {number} lines
    * @param {'kill' | 'exit'} by
    */

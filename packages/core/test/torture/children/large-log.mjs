@@ -1,6 +1,6 @@
-// <directory> fill <jobs>   enqueues so many jobs of 16 KiB, and ends without closing the store
-// <directory> drain         opens and says so; after a line, claims and acks all jobs and says in JSON what it found
-// <directory> hoard         reads all files of the store and keeps them, as an open must not
+// <directory> fill <jobs>  enqueues jobs of 16 KiB and exits without closing the store
+// <directory> drain        prints "open", waits for a line, then claims and acks all jobs and prints a JSON report
+// <directory> hoard        loads all of the store's files into memory, which opening the store must not do
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// One life of a store's process. Its whole plan is the JSON text in its first argument: see LifePlan in machine/life-plan.ts.
+// One process of the store under test. Its first argument is a LifePlan (machine/life-plan.ts) as JSON.
 import { setTimeout as pause } from 'node:timers/promises';
 import { Seeded } from '../seeded.mjs';
 import { Consumer } from './consumer.mjs';
@@ -30,14 +30,14 @@ else if (plan.what === 'drain') await Promise.all(consumers.map((consumer) => co
 await store.close();
 say('closed');
 
-/** Until this process is killed. */
+/** Runs until the process is killed. */
 async function work() {
   if (plan.ownEnd !== undefined) journal.endAfter(plan.ownEnd.afterLines, plan.ownEnd.by);
   const backlog = { jobs: await store.liveJobs(), jobsMax: plan.liveJobsMax };
   const producers = [1, 2, 3].map((each) => {
     return new Producer(store, new Seeded(random.below(2 ** 32)), `${plan.round}.${each}`, backlog);
   });
-  // An open lists the dead with their histories: most of them are brought back, and what was cancelled is removed.
+  // Every open lists dead and cancelled jobs, so limit their number by redriving or removing the excess.
   const running = [
     ...store.dead.splice(DEAD_KEPT).map((id) => store.act('redrive', id)),
     ...store.cancelled.splice(DEAD_KEPT).map((id) => store.act('remove', id)),

@@ -1,10 +1,10 @@
-// Opens one store again and again, as ordered by lines; says how it went in lines of JSON:
-//   open <at>         opens at this time of the monotonic clock, adds a job if it may
-//   again             opens a second time what it has open
-//   threads <count>   opens in so many threads at once, and closes where that went well
-//   close             closes in order
-//   count             opens, counts the jobs that are there, and closes
-//   compete <until>   opens, adds a job and closes as often as it can until this time, and says each time when it was the owner
+// Opens one store repeatedly. Reads one command per line and replies with lines of JSON:
+//   open <at>        opens at this monotonic time and, if that succeeds, enqueues a job
+//   again            tries to open the store while this process already owns it
+//   threads <count>  opens from several threads at once, then closes
+//   close            closes the store
+//   count            opens, counts the jobs and closes
+//   compete <until>  opens, enqueues and closes in a loop until this time, reporting each period of ownership
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';

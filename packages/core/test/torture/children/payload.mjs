@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz {}":,0123456789äπ\u0000';
 
 /**
- * A payload that says its key and is filled up with anything.
+ * Creates a payload that starts with its key and has random filler.
  * @param {string} key
  * @param {Seeded} random
  * @returns {Payload}
@@ -18,7 +18,7 @@ export function makePayload(key, random) {
 }
 
 /**
- * What of a payload goes into a journal.
+ * Returns the key and hash that the journal records for a payload.
  * @param {Payload} payload
  */
 export function seenPayload(payload) {

@@ -7,7 +7,7 @@ import { makePayload } from './payload.mjs';
 
 const TOO_LARGE = 'x'.repeat(1024 * 1024 + 1);
 
-/** Enqueues all kinds of jobs, one call after the other. */
+/** Enqueues random jobs, one call at a time. */
 export class Producer {
   #store;
   #random;
@@ -18,7 +18,7 @@ export class Producer {
   /**
    * @param {RecordedStore} store
    * @param {Seeded} random
-   * @param {string} name different from that of every other producer, also those of earlier processes
+   * @param {string} name unique among all producers, including those of earlier processes
    * @param {{ jobs: number, jobsMax: number }} backlog
    */
   constructor(store, random, name, backlog) {

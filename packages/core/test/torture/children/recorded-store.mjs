@@ -10,24 +10,27 @@ import { seenPayload } from './payload.mjs';
 /** @typedef {{ readonly id: string, readonly token: string }} LeaseRef */
 
 const RESERVE_BYTES = 256 * 1024;
-const ERROR = { class: 'Tortured', message: 'It failed, as it was told to.' };
+const ERROR = { class: 'Tortured', message: 'Failed on purpose.' };
 
-/** A store whose every call is noted before it is made, and after it was answered. Calls that fail answer `undefined`. */
+/** Wraps a store, recording each call before it is made and after it returns. Failed calls resolve to `undefined`. */
 export class RecordedStore {
   /** Jobs that were dead when the store was opened.
    * @type {string[]} */
   dead = [];
-  /** And those that were cancelled.
-   * @type {string[]} */
+  /**
+   * Jobs that were cancelled when the store was opened.
+   * @type {string[]}
+   */
   cancelled = [];
   #store;
   #journal;
   #call;
 
   /**
-   * Opens the store and notes everything that it shows.
+   * Opens the store and records its entire contents.
    * @param {Journal} journal
-   * @param {{ directory: string, segmentBytes: number, retention: import('@holdfast/contract').RetentionOptions, diskReserveBytes?: number, firstCall: number }} options
+   * @param {{ directory: string, segmentBytes: number, retention: import('@holdfast/contract').RetentionOptions,
+   *   diskReserveBytes?: number, firstCall: number }} options
    */
   static async open(journal, options) {
     const { directory, segmentBytes, retention, diskReserveBytes = RESERVE_BYTES } = options;
@@ -54,7 +57,7 @@ export class RecordedStore {
     this.#store.onHealthChange(({ status }) => listener(status));
   }
 
-  /** Jobs that are not done with. */
+  /** Counts the unfinished jobs. */
   async liveJobs() {
     const queues = await this.#store.queues();
     return queues.reduce((sum, { counts }) => sum + counts.scheduled + counts.ready + counts.leased, 0);
@@ -215,7 +218,7 @@ export class RecordedStore {
     if (state === 'cancelled') this.cancelled.push(id);
     const job = await this.#store.job(id);
     const attemptLog = job?.attemptLog ?? [];
-    // Those before the last redrive are not asked for.
+    // Ignore the attempts before the last redrive.
     const from = attemptLog.findLastIndex(({ attempt }) => attempt === 1);
     this.#journal.note({
       event: 'row',

@@ -1,6 +1,6 @@
-// Puts a write cache before the image in its first argument, until that is unmounted. Orders come in as lines:
-//   cut <pid> <flushes> <seed>   the power fails in the n-th flush from now that has something to write, and kills that process; told in JSON
-//   spare                        takes that back
+// Serves the disk image in its first argument through a write cache until it is unmounted. Commands, one per line:
+//   cut <pid> <flushes> <seed>  cuts the power during the nth non-empty flush, kills the process and replies in JSON
+//   spare                       cancels a pending cut
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Seeded } from '../seeded.mjs';
@@ -14,7 +14,7 @@ const cut = { pid: 0, flushesLeft: Number.POSITIVE_INFINITY, seed: 0 };
 
 function flush() {
   if (image.isDirty && --cut.flushesLeft === 0) {
-    // Before the flush is answered: a machine without power hears of no sync any more.
+    // Kill before the flush returns: a machine without power never sees a sync complete.
     if (existsSync(`/proc/${cut.pid}`)) process.kill(cut.pid, 'SIGKILL');
     const answer = { atMs: monotonicMs(), loss: image.cutPower(new Seeded(cut.seed)) };
     process.stdout.write(`${JSON.stringify(answer)}\n`);

@@ -2,7 +2,7 @@ import type { ActAnswered, ActCalled } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** Acts of operators. They are durable when they are answered: no power cut takes them back. */
+/** Checks operator actions. A confirmed action is durable, so no power failure may undo it. */
 export class ActCheck {
   readonly #ledger: Ledger;
 
@@ -37,7 +37,7 @@ export class ActCheck {
     const ledger = this.#ledger;
     if (done) ledger.report.redriven++;
     job.highBeforeRedrive = undefined;
-    // It may have been delivered again since: that has set the bounds already.
+    // If the job has been delivered again since, that delivery already set the bounds.
     if (done && job.redriveAsked) {
       job.dead = 'no';
       job.setAttempts(0, ledger.blindOf(job.asked.queue));

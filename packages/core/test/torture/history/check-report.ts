@@ -1,4 +1,4 @@
-/** The invariants, by their names in docs/internals/testing.md. */
+/** The invariants, named as in docs/internals/testing.md. */
 export type Invariant =
   | 'no loss'
   | 'no phantom'
@@ -9,23 +9,23 @@ export type Invariant =
   | 'ids'
   | 'attempts'
   | 'dead only at max'
-  | 'acts stay'
+  | 'actions persist'
   | 'conservation'
   | 'delay'
   | 'lease time'
-  | 'whole commits'
-  | 'error truth'
+  | 'atomic commits'
+  | 'accurate errors'
   | 'poison'
   | 'liveness';
 
 export interface Violation {
   readonly invariant: Invariant;
   readonly problem: string;
-  /** Of the history, from 1. */
+  /** The line in the history, starting at 1. */
   readonly line: number;
 }
 
-/** Why a job was delivered once more. */
+/** Why a job was delivered again. */
 export type RedeliveryCause = 'restart' | 'leaseExpired' | 'failed' | 'released' | 'redriven';
 
 export class CheckReport {
@@ -42,15 +42,15 @@ export class CheckReport {
   tornTails = 0;
   segmentsRetired = 0;
   bytesMost = 0;
-  /** Jobs whose enqueue was answered. */
+  /** Jobs whose enqueue was confirmed. */
   enqueued = 0;
-  /** Jobs whose enqueue was not answered, or answered as unknown, and that were there. */
+  /** Jobs that were stored although their enqueue had no result or an unknown outcome. */
   unknownFound = 0;
   unknownAbsent = 0;
   rejected = 0;
   deliveries = 0;
   acked = 0;
-  /** Acks that were answered and that a power cut or a failed disk took back, and how old the oldest of them was. */
+  /** Confirmed acks that a power or disk failure rolled back, and the age of the oldest. */
   acksTakenBack = 0;
   oldestTakenBackMs = 0;
   longestSyncMs = 0;
@@ -59,7 +59,7 @@ export class CheckReport {
   redriven = 0;
   cancelled = 0;
   removed = 0;
-  /** Longest time from when a job could start to its delivery, of those that somebody waited for. */
+  /** The longest delay between a job becoming due and its delivery to a waiting consumer. */
   latestStartMs = 0;
 
   violated(invariant: Invariant, line: number, problem: string): void {

@@ -4,11 +4,11 @@ import type { ClaimAnswered, ClaimCalled, JobDelivered } from './history-event.j
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** Claims: to whom a job goes, when, how often, and under which token. */
+/** Checks claims: which jobs are delivered, when, how often and with which token. */
 export class DeliveryCheck {
   readonly #ledger: Ledger;
   readonly #enqueues: EnqueueCheck;
-  /** The greatest token that was answered before a claim was made. */
+  /** For each claim, the highest token returned before the claim was made. */
   readonly #tokensBefore = new Map<number, string>();
 
   constructor(ledger: Ledger, enqueues: EnqueueCheck) {
@@ -32,7 +32,7 @@ export class DeliveryCheck {
       if (delivered.token <= before) {
         ledger.violated(
           'token order',
-          `${delivered.token} is not above ${before}, which was answered before its claim`,
+          `${delivered.token} is not above ${before}, which was returned before its claim`,
         );
       }
       ledger.checkEpoch(Number.parseInt(delivered.token.slice(0, 6), 16), delivered.token);
@@ -66,9 +66,9 @@ export class DeliveryCheck {
     if (job.acked !== undefined && !ledger.takeBackAck(job)) {
       ledger.violated('ack is final', `${job} was acked with ${job.acked.token} and is delivered with ${token}`);
     }
-    // A claim that was called before may have had the job in its hands already.
+    // A claim made before the action may already have leased the job.
     if (job.ended !== undefined && claim.atMs > job.ended.atMs) {
-      ledger.violated('acts stay', `${job} was ended by ${job.ended.how} and is delivered with ${token}`);
+      ledger.violated('actions persist', `${job} was ended by ${job.ended.how} and is delivered with ${token}`);
     }
     if (job.dead === 'yes' && !job.redriveAsked) {
       ledger.violated('dead only at max', `${job} is dead and is delivered with ${token}`);
@@ -105,7 +105,7 @@ export class DeliveryCheck {
     }
   }
 
-  /** Why the lease before has ended; `undefined` if nothing can have ended it. */
+  /** Returns why the previous lease ended, or `undefined` if nothing could have ended it. */
   #causeOf(job: JobHistory, atMs: number): RedeliveryCause | undefined {
     const { lease } = job;
     if (job.redriveAsked) return 'redriven';

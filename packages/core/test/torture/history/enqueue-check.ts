@@ -2,16 +2,16 @@ import type { CallFailed, EnqueueAnswered, EnqueueCalled, JobAsked, PayloadSeen 
 import { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** What of a job is shown beside its payload. */
+/** A job's visible fields other than its payload. */
 type Shown = Pick<JobAsked, 'queue' | 'priority' | 'maxAttempts'>;
 
-/** Enqueues: what was answered is there, what was rejected is not, and what nobody asked for does not exist. */
+/** Checks enqueues: confirmed jobs exist, rejected ones do not, and no job appears without an enqueue. */
 export class EnqueueCheck {
   readonly #ledger: Ledger;
-  /** Calls whose fate nobody told, with their jobs: the next open shows it. */
+  /** The jobs of calls with an unknown outcome, which the next open resolves. */
   #untold = new Map<number, JobHistory[]>();
   readonly #jobsOf = new Map<number, JobHistory[]>();
-  /** The greatest id number that was answered before a call was made. */
+  /** For each call, the highest ID number returned before the call was made. */
   readonly #idsBefore = new Map<number, number>();
 
   constructor(ledger: Ledger) {
@@ -39,13 +39,14 @@ export class EnqueueCheck {
     const jobs = this.#jobsOf.get(event.call) ?? [];
     const before = this.#idsBefore.get(event.call) ?? -1;
     this.#forget(event.call);
-    if (event.ids.length !== jobs.length) ledger.violated('error truth', `call ${event.call} was answered in part`);
+    if (event.ids.length !== jobs.length)
+      ledger.violated('accurate errors', `call ${event.call} returned the wrong number of IDs`);
     for (const [index, job] of jobs.entries()) {
       const id = event.ids[index] ?? '';
-      if (ledger.byId.get(id) !== job && ledger.byId.has(id)) ledger.violated('ids', `${id} was given out twice`);
+      if (ledger.byId.get(id) !== job && ledger.byId.has(id)) ledger.violated('ids', `${id} was issued twice`);
       ledger.give(job, id);
       const number = idNumber(id);
-      if (number <= before) ledger.violated('ids', `${id} is not above the ids answered before it was asked for`);
+      if (number <= before) ledger.violated('ids', `${id} is not above the IDs returned before its enqueue`);
       ledger.lastIdNumber = Math.max(ledger.lastIdNumber, number);
       job.enqueue = 'ok';
       ledger.report.enqueued++;
@@ -61,39 +62,39 @@ export class EnqueueCheck {
       job.enqueue = 'rejected';
       this.#ledger.live.delete(job);
       this.#ledger.report.rejected++;
-      if (job.visible) this.#ledger.violated('error truth', `${job} was rejected and had been delivered`);
+      if (job.visible) this.#ledger.violated('accurate errors', `${job} was rejected and had been delivered`);
     }
   }
 
-  /** The process is gone: nobody will answer its calls. */
+  /** The process has ended, so its pending calls have an unknown outcome. */
   ended(): void {
     for (const call of [...this.#jobsOf.keys()]) this.#tellNothing(call);
   }
 
-  /** A job is shown or delivered. @returns its history; `undefined` if nobody asked for it */
+  /** Checks a job that was listed or delivered. Returns its history, or `undefined` if it was never enqueued. */
   meet(id: string, seen: PayloadSeen | undefined, shown: Shown): JobHistory | undefined {
     const ledger = this.#ledger;
     const known = ledger.byId.get(id);
     const job = known ?? (seen === undefined ? undefined : ledger.byKey.get(seen.key));
     if (job === undefined) {
-      ledger.violated('no phantom', `${id} (${seen?.key ?? 'payload not shown'}) was never asked for`);
+      ledger.violated('no phantom', `${id} (${seen?.key ?? 'payload not shown'}) was never enqueued`);
       return undefined;
     }
     if (job.id !== id) ledger.give(job, id);
-    if (!matches(job, seen, shown)) ledger.violated('no phantom', `${job} is not what was asked for`);
-    if (job.enqueue === 'rejected') ledger.violated('error truth', `${job} was rejected and is there`);
-    if (job.absent) ledger.violated('error truth', `${job} was absent after an open and is there now`);
+    if (!matches(job, seen, shown)) ledger.violated('no phantom', `${job} differs from what was enqueued`);
+    if (job.enqueue === 'rejected') ledger.violated('accurate errors', `${job} was rejected but exists`);
+    if (job.absent) ledger.violated('accurate errors', `${job} was absent after an open but exists now`);
     job.visible = true;
     return job;
   }
 
-  /** All rows after an open have been met: each commit is there whole or not at all. */
+  /** Call this after all of an open's rows. Checks that each enqueue was stored completely or not at all. */
   settleUntold(): void {
     const { report, live } = this.#ledger;
     for (const [call, jobs] of this.#untold) {
       const found = jobs.filter((job) => job.visible).length;
       if (found > 0 && found < jobs.length) {
-        this.#ledger.violated('whole commits', `${found} of the ${jobs.length} jobs of call ${call} are there`);
+        this.#ledger.violated('atomic commits', `only ${found} of the ${jobs.length} jobs of call ${call} exist`);
       }
       report.unknownFound += found;
       report.unknownAbsent += jobs.length - found;

@@ -10,7 +10,7 @@ const NEXT = '000002.00000001';
 const completed = { id: A, state: 'completed', attempts: 1 };
 const ready = { id: A, state: 'ready', payload: { key: A, hash: `hash of ${A}` } };
 
-/** What the checker finds, each invariant once. */
+/** Returns the distinct invariants that a history violates. */
 function found(story: Story): Invariant[] {
   return [...new Set(story.check({ takenBackMs: 50 }).violations.map(({ invariant }) => invariant))];
 }
@@ -19,8 +19,8 @@ const story = () => new Story().open();
 const delivered = () => story().enqueue(A).claim({ id: A, token: T1 });
 const acked = () => delivered().settle('ack', A, T1);
 
-describe('a life in order', () => {
-  it('is told in figures', () => {
+describe('a valid history', () => {
+  it('is summarized in the report', () => {
     const report = acked()
       .enqueue(B)
       .end()
@@ -35,7 +35,7 @@ describe('a life in order', () => {
     expect(report).toMatchObject({ enqueued: 2, deliveries: 2, acked: 2, opens: 2, uncleanOpens: 1 });
   });
 
-  it('may end in any call, whose fate the next open tells', () => {
+  it('may end during any call, whose outcome the next open reveals', () => {
     const enqueues = story();
     enqueues.asksToEnqueue(A, B);
     expect(found(enqueues.end().open([]).close())).toEqual([]);
@@ -58,12 +58,12 @@ describe('a life in order', () => {
     ).toEqual([]);
   });
 
-  it('may forget a completed job, for ever', () => {
+  it('may drop a completed job permanently', () => {
     expect(found(acked().end().open([]))).toEqual([]);
     expect(found(acked().end().open([]).claim({ id: A, token: NEXT, attempt: 2 }))).toEqual(['ack is final']);
   });
 
-  it('may deliver again what expired, failed, was released or redriven, and what its process held', () => {
+  it('may redeliver a job after an expiry, failure, release, redrive or restart', () => {
     const expired = delivered().pass(1000).claim({ id: A, token: T2, attempt: 2 });
     const failed = delivered().settle('fail', A, T1).claim({ id: A, token: T2, attempt: 2 });
     const released = delivered().settle('release', A, T1).claim({ id: A, token: T2, attempt: 1 });
@@ -88,7 +88,7 @@ describe('a life in order', () => {
     }
   });
 
-  it('may lose a job that was removed, and end one that was cancelled, answered or not', () => {
+  it('may drop a removed job or cancel a job, whether or not the action was confirmed', () => {
     const removed = story().enqueue(A);
     removed.asksToAct('remove', A);
     expect(found(removed.end().open([]).end().open([]))).toEqual([]);
@@ -97,7 +97,7 @@ describe('a life in order', () => {
     expect(found(story().enqueue(A).act('remove', A).end('power').open([]))).toEqual([]);
   });
 
-  it('takes a redrive back with all that came of it, if the redrive was not answered', () => {
+  it('may roll back an unconfirmed redrive along with its consequences', () => {
     const T3 = '000001.00000003';
     const dead = () =>
       delivered()
@@ -112,7 +112,7 @@ describe('a life in order', () => {
     expect(found(answered.end('power').open([shown]))).toEqual(['attempts']);
   });
 
-  it('loses the last acks to a power cut, and says how old they were', () => {
+  it('may lose the most recent acks in a power failure, and reports their age', () => {
     const report = acked()
       .end('power')
       .open([{ ...ready, attempts: 1 }])
@@ -129,17 +129,14 @@ describe('a life in order', () => {
   });
 });
 
-describe('a bad history', () => {
+describe('an invalid history', () => {
   const bad: Record<string, readonly [Invariant, () => Story]> = {
-    'an answered job is gone after a kill': ['no loss', () => story().enqueue(A).end().open([])],
-    'an answered job is gone after a power cut': ['no loss', () => story().enqueue(A).end('power').open([])],
-    'the store is another one': ['no loss', () => story().end().open([], 2, 'other')],
-    'a job that nobody asked for': ['no phantom', () => story().claim({ id: A, token: T1 })],
-    'a payload that is not the one asked for': [
-      'no phantom',
-      () => story().enqueue(A).claim({ id: A, token: T1, hash: 'other' }),
-    ],
-    'a job in another queue': [
+    'a confirmed job is missing after a kill': ['no loss', () => story().enqueue(A).end().open([])],
+    'a confirmed job is missing after a power failure': ['no loss', () => story().enqueue(A).end('power').open([])],
+    'the store ID changes': ['no loss', () => story().end().open([], 2, 'other')],
+    'a job was never enqueued': ['no phantom', () => story().claim({ id: A, token: T1 })],
+    'a job has the wrong payload': ['no phantom', () => story().enqueue(A).claim({ id: A, token: T1, hash: 'other' })],
+    'a job is in the wrong queue': [
       'no phantom',
       () =>
         story()
@@ -147,7 +144,7 @@ describe('a bad history', () => {
           .end()
           .open([{ ...ready, queue: 'other' }]),
     ],
-    'a job that was delivered and was not durable': [
+    'a delivered job was not durable': [
       'durable before visible',
       () => {
         const s = story();
@@ -166,7 +163,7 @@ describe('a bad history', () => {
           .end()
           .open([{ ...ready, attempts: 1 }]),
     ],
-    'an ack is taken back although a later enqueue was kept': [
+    'an ack is rolled back although a later enqueue survived': [
       'ack is final',
       () =>
         acked()
@@ -179,7 +176,7 @@ describe('a bad history', () => {
     ],
     'a job is completed without an ack': ['ack is final', () => delivered().end().open([completed])],
     'two live leases': ['fencing', () => delivered().claim({ id: A, token: T2, attempt: 2 })],
-    'an extended lease is given away': [
+    'a job with an extended lease is redelivered': [
       'fencing',
       () =>
         delivered()
@@ -207,11 +204,11 @@ describe('a bad history', () => {
           .end()
           .open([{ ...ready, state: 'leased', attempts: 1 }]),
     ],
-    'a token is given out twice': [
+    'a token is issued twice': [
       'token order',
       () => story().enqueue(A, B).claim({ id: A, token: T1 }).claim({ id: B, token: T1 }),
     ],
-    'tokens start anew after a kill': [
+    'tokens restart after a kill': [
       'token order',
       () =>
         acked()
@@ -220,14 +217,14 @@ describe('a bad history', () => {
           .open([completed, { ...ready, id: B, payload: { key: B, hash: `hash of ${B}` } }])
           .claim({ id: B, token: T1 }),
     ],
-    'an id is given out twice': [
+    'an ID is issued twice': [
       'ids',
       () => {
         const s = story().enqueue(A);
         return s.enqueued(s.asksToEnqueue('other'), A);
       },
     ],
-    'ids start anew after a kill': [
+    'IDs restart after a kill': [
       'ids',
       () => {
         const s = story()
@@ -237,16 +234,16 @@ describe('a bad history', () => {
         return s.enqueued(s.asksToEnqueue(A), A);
       },
     ],
-    'an epoch comes again': ['ids', () => story().end().open([], 1)],
+    'an epoch is reused': ['ids', () => story().end().open([], 1)],
     'an attempt is not counted': [
       'attempts',
       () => delivered().settle('fail', A, T1).claim({ id: A, token: T2, attempt: 1 }),
     ],
-    'an attempt is left out': [
+    'an attempt number is skipped': [
       'attempts',
       () => delivered().settle('fail', A, T1).claim({ id: A, token: T2, attempt: 3 }),
     ],
-    'an attempt is forgotten by a kill': ['attempts', () => delivered().end().open([ready])],
+    'a kill loses an attempt': ['attempts', () => delivered().end().open([ready])],
     'more attempts than allowed': [
       'attempts',
       () => {
@@ -285,12 +282,12 @@ describe('a bad history', () => {
           .end()
           .open([{ ...ready, state: 'dead', attempts: 1, outcomes: ['running'] }]),
     ],
-    'a job without a reason to come twice': [
+    'a job is redelivered without a reason': [
       'fencing',
       () =>
         delivered().settle('extend', A, T1, 'ok', { leaseMs: 5000 }).pass(3000).claim({ id: A, token: T2, attempt: 2 }),
     ],
-    'an unanswered job is there twice': [
+    'an unconfirmed job is stored twice': [
       'ids',
       () => {
         const s = story();
@@ -298,7 +295,7 @@ describe('a bad history', () => {
         return s.end().open([ready, { ...ready, id: B }]);
       },
     ],
-    'counts that are not those of the jobs': [
+    'the counts do not match the jobs': [
       'conservation',
       () => story().enqueue(A).end().open([ready]).counting({ ready: 2 }),
     ],
@@ -310,25 +307,25 @@ describe('a bad history', () => {
         return s.enqueued(s.asksToEnqueueWith({ delayMs: 500 }, A), A).claim({ id: A, token: T1 });
       },
     ],
-    'a lease is refused before its end': ['lease time', () => delivered().settle('ack', A, T1, 'stale')],
-    'half of a commit is there': [
-      'whole commits',
+    'a lease is rejected before it expires': ['lease time', () => delivered().settle('ack', A, T1, 'stale')],
+    'only half of a commit is stored': [
+      'atomic commits',
       () => {
         const s = story();
         s.asksToEnqueue(A, B);
         return s.end().open([ready]);
       },
     ],
-    'a log that was closed is not clean': ['whole commits', () => story().close().open([])],
-    'a rejected job is there': [
-      'error truth',
+    'a log that was closed is not clean': ['atomic commits', () => story().close().open([])],
+    'a rejected job exists': [
+      'accurate errors',
       () => {
         const s = story();
         return s.failed(s.asksToEnqueue(A), 'rejected').end().open([ready]);
       },
     ],
-    'an absent job comes up later': [
-      'error truth',
+    'an absent job appears later': [
+      'accurate errors',
       () => {
         const s = story();
         s.asksToEnqueue(A);
@@ -336,35 +333,41 @@ describe('a bad history', () => {
       },
     ],
     'a cancelled job is delivered': [
-      'acts stay',
+      'actions persist',
       () => story().enqueue(A).act('cancel', A).claim({ id: A, token: T1 }),
     ],
     'a cancelled job is back after a kill': [
-      'acts stay',
+      'actions persist',
       () => story().enqueue(A).act('cancel', A).end().open([ready]),
     ],
-    'a cancelled job is back after a power cut': [
-      'acts stay',
+    'a cancelled job is back after a power failure': [
+      'actions persist',
       () => story().enqueue(A).act('cancel', A).end('power').open([ready]),
     ],
-    'a removed job is back after a kill': ['acts stay', () => story().enqueue(A).act('remove', A).end().open([ready])],
-    'a job is cancelled and nobody asked': [
-      'acts stay',
+    'a removed job is back after a kill': [
+      'actions persist',
+      () => story().enqueue(A).act('remove', A).end().open([ready]),
+    ],
+    'a job is cancelled without a request': [
+      'actions persist',
       () =>
         story()
           .enqueue(A)
           .end()
           .open([{ ...ready, state: 'cancelled' }]),
     ],
-    'a job is acked after it was cancelled': ['acts stay', () => delivered().act('cancel', A).settle('ack', A, T1)],
-    'an enqueue is answered in part': [
-      'error truth',
+    'a job is acked after it was cancelled': [
+      'actions persist',
+      () => delivered().act('cancel', A).settle('ack', A, T1),
+    ],
+    'an enqueue returns too few IDs': [
+      'accurate errors',
       () => {
         const s = story();
         return s.enqueued(s.asksToEnqueue(A, B), A);
       },
     ],
-    'an answer after the disk failed': [
+    'a call succeeds after the disk failed': [
       'poison',
       () => {
         const s = story();
@@ -372,7 +375,7 @@ describe('a bad history', () => {
         return s.health('failed').enqueued(call, A);
       },
     ],
-    'a call is never answered': [
+    'a call never completes': [
       'liveness',
       () => {
         const s = story();
@@ -380,7 +383,7 @@ describe('a bad history', () => {
         return s.close();
       },
     ],
-    'a job is never done': ['liveness', () => story().enqueue(A).end().open([ready])],
+    'a job never finishes': ['liveness', () => story().enqueue(A).end().open([ready])],
     'a job starts long after its time': [
       'liveness',
       () => {
@@ -400,7 +403,7 @@ describe('a bad history', () => {
     expect(found(tell())).toContain(invariant);
   });
 
-  it('is there for each invariant', () => {
+  it('is tested for each invariant', () => {
     const told = new Set(Object.values(bad).map(([invariant]) => invariant));
     expect(told.size).toBe(17);
   });

@@ -11,10 +11,10 @@ type StoreEvent = 'opened' | 'row' | 'counts' | 'failed' | 'health' | 'syncs' | 
 type CallEvent = Exclude<HistoryEvent, { readonly event: StoreEvent }>;
 
 /**
- * Reads the history of one store, over all its processes, and finds what the store must not do. It knows only what was asked, what was
- * answered and how each process ended, so it judges the promises and not the code.
+ * Checks one store's history across all of its processes. It sees only calls, results and how each process ended, so it
+ * tests the guarantees independently of the implementation.
  *
- * Where an answer is missing both are allowed, until an open shows which one it was.
+ * A call without a result may or may not have been applied, until an open shows which.
  */
 export class HistoryChecker {
   readonly #ledger: Ledger;
@@ -73,7 +73,7 @@ export class HistoryChecker {
     }
   }
 
-  /** The history is at its end, and its last process was told to settle every job before another one looked. */
+  /** Runs the final checks. Assumes that one process drained the store and another then listed its contents. */
   finish(): CheckReport {
     const { live, report } = this.#ledger;
     for (const job of live) {
@@ -127,7 +127,7 @@ export class HistoryChecker {
     report.segmentsRetired = event.firstSegment - 1;
     report.bytesMost = Math.max(report.bytesMost, event.bytes);
     if (this.#closedInOrder && event.recovery !== 'clean') {
-      ledger.violated('whole commits', `the store was closed in order, and its log is ${event.recovery}`);
+      ledger.violated('atomic commits', `the store was closed cleanly, but its log is ${event.recovery}`);
     }
     if (event.epoch <= ledger.epoch) ledger.violated('ids', `epoch ${event.epoch} follows ${ledger.epoch}`);
     if (ledger.storeId !== undefined && event.storeId !== ledger.storeId) {
@@ -161,7 +161,7 @@ export class HistoryChecker {
   #checkPoison(event: HistoryEvent): void {
     const answered = event.event === 'enqueued' || event.event === 'settled' || event.event === 'acted';
     if (answered || (event.event === 'claimed' && event.jobs.length > 0)) {
-      this.#ledger.violated('poison', `call ${event.call} was answered after the store had failed`);
+      this.#ledger.violated('poison', `call ${event.call} succeeded after the store had failed`);
     }
   }
 
@@ -171,7 +171,7 @@ export class HistoryChecker {
       for (const call of calls.values()) {
         this.#ledger.violated(
           'liveness',
-          `call ${call.call} (${call.event}) was not answered although the store closed`,
+          `call ${call.call} (${call.event}) never completed although the store closed`,
         );
       }
       this.#closedInOrder = true;

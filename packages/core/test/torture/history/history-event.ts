@@ -1,9 +1,9 @@
 import type { RecoveryReport } from '@holdfast/contract';
 /**
- * What a journal of a store's life holds, a JSON text a line. The processes under torture write it, outside the store's
- * directory: a line before each call, and a line after its answer. A call without an answer may have been applied or not.
+ * One line of the journal, stored as JSON outside the store's directory. The process under test writes a line before
+ * each call and another after its result. A call without a result may or may not have been applied.
  *
- * `atMs` is CLOCK_MONOTONIC, the same for all processes of a machine; `wallMs` is the wall clock.
+ * `atMs` is CLOCK_MONOTONIC, which all processes on a machine share; `wallMs` is the wall clock.
  */
 export type HistoryEvent =
   | ProcessStarted
@@ -41,12 +41,12 @@ export interface StoreOpened extends Timed {
   readonly recovery: RecoveryReport['kind'];
   readonly tornBytes: number;
   readonly leasesEnded: number;
-  /** All before it were compacted away. */
+  /** Earlier segments have been removed by compaction. */
   readonly firstSegment: number;
   readonly bytes: number;
 }
 
-/** A job as the store shows it right after an open, before anything else is done. Rows and counts describe one moment. */
+/** A job as listed right after an open, before any other call. The rows and counts describe the same moment. */
 export interface StoreRow {
   readonly event: 'row';
   readonly id: string;
@@ -55,19 +55,19 @@ export interface StoreRow {
   readonly priority: number;
   readonly attempts: number;
   readonly maxAttempts: number | null;
-  /** Of jobs that may run again: their payloads are checked before that. */
+  /** Set for jobs that may run again, so that their payloads are checked first. */
   readonly payload?: PayloadSeen;
-  /** Of dead jobs: how each attempt since the last redrive ended. */
+  /** Set for dead jobs: the outcome of each attempt since the last redrive. */
   readonly outcomes?: readonly string[];
 }
 
 export interface PayloadSeen {
-  /** What its producer called it. */
+  /** The unique key that the producer assigned. */
   readonly key: string;
   readonly hash: string;
 }
 
-/** Follows the rows: what the store counts, by queue and state. */
+/** The store's counts by queue and state, recorded after the rows. */
 export interface StoreCounts {
   readonly event: 'counts';
   readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -128,9 +128,9 @@ export interface SettleCalled extends Timed {
   readonly call: number;
   readonly kind: SettleKind;
   readonly items: readonly SettleItem[];
-  /** Of `fail`: dead at once. */
+  /** For `fail`: dead-letter the job immediately. */
   readonly dead?: boolean;
-  /** Of `extend`. */
+  /** For `extend`. */
   readonly leaseMs?: number;
 }
 
@@ -142,7 +142,7 @@ export interface SettleAnswered extends Timed {
 
 export type ActKind = 'redrive' | 'cancel' | 'remove';
 
-/** An operator's act on one job. */
+/** An operator action on one job. */
 export interface ActCalled extends Timed {
   readonly event: 'act';
   readonly call: number;
@@ -168,21 +168,21 @@ export interface HealthChanged extends Timed {
   readonly status: string;
 }
 
-/** What the store says of its disk, now and then. */
+/** A periodic sample of the store's sync latency. */
 export interface SyncsSeen extends Timed {
   readonly event: 'syncs';
   /** Since the store was opened. */
   readonly longestMs: number;
 }
 
-/** After `close` has answered. */
+/** Recorded after `close` returns. */
 export interface StoreClosed extends Timed {
   readonly event: 'closed';
 }
 
-/** Written by whoever watches the process, after it is gone. */
+/** Recorded by the parent after the process has ended. */
 export interface ProcessEnded extends Timed {
   readonly event: 'ended';
-  /** `power`: nothing that was not synced is left. `atMs` is when the process stopped running. */
+  /** `power` means that unsynced data was lost. `atMs` is when the process stopped running. */
   readonly how: 'exit' | 'killed' | 'power';
 }

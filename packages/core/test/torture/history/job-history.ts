@@ -4,50 +4,53 @@ import type { JobAsked } from './history-event.js';
 export interface HeldLease {
   readonly token: string;
   readonly attempt: number;
-  /** Which engine gave it: leases end with their engine. */
+  /** Identifies the engine instance that granted the lease. Leases end with their engine. */
   readonly run: number;
-  /** It cannot end before this unless its holder ends it. */
+  /** The earliest time at which the lease can expire. */
   endsAtMs: number;
-  /** What its holder asked for to end it; answered or not. */
+  /** The call that the holder made to end the lease, whether or not it returned. */
   asked?: 'ack' | 'fail' | 'release';
   settled: boolean;
 }
 
-/** All that is known from outside of one job. What may have happened without an answer widens the bounds. */
+/** What clients know about one job. Calls with an unknown outcome widen the bounds. */
 export class JobHistory {
   id: string | undefined;
-  /** `unknown` also until the answer comes. */
+  /** Also `unknown` while the enqueue is pending. */
   enqueue: 'ok' | 'unknown' | 'rejected' = 'unknown';
-  /** It was delivered or shown: it may never vanish any more. */
+  /** Whether the job was delivered or listed, after which it must not vanish. */
   visible = false;
-  /** An open showed that it is not there. */
+  /** Whether an open showed that the job does not exist. */
   absent = false;
-  /** Attempts that are counted: at least, at most. */
+  /** Lower and upper bounds on the attempt count. */
   low = 0;
   high = 0;
-  /** Number of its queue's unanswered claims when the bounds were set; each later one may have counted an attempt. */
+  /**
+   * The queue's number of claims with an unknown outcome when the bounds were set. Each later one may have added an
+   * attempt.
+   */
   blindClaims = 0;
   lease: HeldLease | undefined;
-  /** How many acks were asked for and not refused, by token. */
+  /** The number of acks that were sent and not rejected, by token. */
   readonly acksAsked = new Map<string, number>();
   acked: { readonly token: string; readonly atMs: number } | undefined;
-  /** The ack was answered this long before a power cut: it may be there or not. */
+  /** Set if the ack was confirmed this long before a power failure, and so may have been lost. */
   doubtedAckMs: number | undefined;
   dead: 'no' | 'maybe' | 'yes' = 'no';
-  /** Its handler asked for it to be dead at once. */
+  /** Whether the handler asked to dead-letter the job immediately. */
   deadAsked = false;
   redriveAsked = false;
-  /** The most attempts it had before a redrive that is not answered: what was seen of it may be taken back with all that came after. */
+  /** The upper bound on attempts before an unconfirmed redrive, which may be rolled back with everything after it. */
   highBeforeRedrive: number | undefined;
   cancelAsked = false;
   removeAsked = false;
-  /** It was cancelled or removed, and that was answered then. */
+  /** A confirmed cancellation or removal, and when it was confirmed. */
   ended: { readonly how: 'cancel' | 'remove'; readonly atMs: number } | undefined;
-  /** As the last open showed it. */
+  /** The state found by the last open. */
   state: string | undefined;
-  /** Last time that an answer changed it. */
+  /** When a call's result last changed the job. */
   changedAtMs = 0;
-  /** Deliveries since it was last seen after an open, by time of their answers. */
+  /** The times of its deliveries since the last open. */
   deliveredAtMs: number[] = [];
   dueWallMs: number;
 
@@ -59,12 +62,12 @@ export class JobHistory {
     this.dueWallMs = calledWallMs + asked.delayMs;
   }
 
-  /** It has to be somewhere: its enqueue was answered, or somebody has seen it. */
+  /** Whether the job's enqueue was confirmed or the job has been observed. */
   get mustExist(): boolean {
     return this.enqueue === 'ok' || this.visible;
   }
 
-  /** Nobody has to see it any more. */
+  /** Whether the job may legitimately have disappeared. */
   get mayBeForgotten(): boolean {
     return this.mayBeCompleted || this.removeAsked || this.ended?.how === 'remove';
   }

@@ -5,45 +5,46 @@ import type { JobHistory } from './job-history.js';
 export type OpenCall = EnqueueCalled | ClaimCalled | SettleCalled | ActCalled;
 
 export interface CheckOptions {
-  /** What was answered this long before a power cut or a failed sync, and is no enqueue, may be taken back. */
+  /**
+   * Results other than enqueues may be rolled back if they came within this time before a power failure or failed sync.
+   */
   readonly takenBackMs: number;
-  /** A job that can start and that somebody waits for starts at the latest this much later. */
+  /** The maximum delay before a due job is delivered to a waiting consumer. */
   readonly startWithinMs: number;
-  /** The wall clock was set during this history: it does not say whether a job started in time. */
+  /** Set if the wall clock was changed during the history, which disables the start time checks. */
   readonly wallClockIsSet: boolean;
 }
 
 export const CHECK_DEFAULTS: CheckOptions = { takenBackMs: 2000, startWithinMs: 10_000, wallClockIsSet: false };
 
-/** What the checks know in common while they read a history. */
+/** The state that all checks share while reading a history. */
 export class Ledger {
   readonly report = new CheckReport();
   readonly byKey = new Map<string, JobHistory>();
   readonly byId = new Map<string, JobHistory>();
-  /** Jobs that are neither surely completed nor surely absent. */
+  /** Jobs that are not known to be completed or absent. */
   readonly live = new Set<JobHistory>();
   readonly calls = new Map<number, OpenCall>();
-  /** Unanswered claims so far, by queue. */
+  /** The number of claims with an unknown outcome, by queue. */
   readonly blindClaims = new Map<string, number>();
-  /** Counts the engines: a process that reopens its store has several. */
+  /** Counts engine instances. A process that reopens its store has several. */
   run = 0;
   epoch = 0;
-  /** A process that reopens its store does not say with which epoch: only that it is greater. */
+  /** False after an in-process reopen, when the new epoch is only known to be greater. */
   epochTold = true;
   line = 0;
   storeId: string | undefined;
-  /** Of this process; jobs cannot have started before. */
+  /** When the current process opened the store. No job can have started earlier. */
   openedWallMs = 0;
   /**
-   * All that was answered before this is durable, because something was enqueued after it and that was answered: a log keeps a commit only
-   * with all commits before it.
+   * Every result before this time is durable, because a later enqueue was confirmed and the log keeps commits in order.
    */
   provenUpToMs = 0;
-  /** When the last engine ended: what was answered before that, a later end takes back no more. */
+  /** When the last engine ended. A later crash cannot roll back results from before then. */
   endedAtMs = 0;
-  /** The greatest token answered so far. */
+  /** The highest token returned so far. */
   lastToken = '';
-  /** The greatest number of an id answered so far. */
+  /** The highest ID number returned so far. */
   lastIdNumber = -1;
 
   constructor(readonly options: CheckOptions) {}
@@ -52,21 +53,21 @@ export class Ledger {
     this.report.violated(invariant, this.line, problem);
   }
 
-  /** Removes and answers an open call of the kind. */
+  /** Removes and returns a pending call of the given kind. */
   takeCall<Event extends OpenCall['event']>(
     call: number,
     event: Event,
   ): Extract<OpenCall, { readonly event: Event }> | undefined {
     const open = this.calls.get(call);
     if (open === undefined || open.event !== event) {
-      this.violated('liveness', `call ${call} was answered and was not open as ${event}`);
+      this.violated('liveness', `call ${call} returned but was not a pending ${event}`);
       return undefined;
     }
     this.calls.delete(call);
     return open as Extract<OpenCall, { readonly event: Event }>;
   }
 
-  /** A call that is durable when it is answered, was. */
+  /** Records the success of a call that is durable when it returns. */
   prove(call: OpenCall): void {
     this.provenUpToMs = Math.max(this.provenUpToMs, call.atMs);
   }
@@ -75,23 +76,23 @@ export class Ledger {
     return this.blindClaims.get(queue) ?? 0;
   }
 
-  /** The most attempts that can be counted: each claim nobody heard the answer of may have leased the job. */
+  /** The upper bound on attempts. Each claim with an unknown outcome may have leased the job. */
   highOf(job: JobHistory): number {
     return job.high + this.blindOf(job.asked.queue) - job.blindClaims;
   }
 
-  /** A claim ended without an answer. */
+  /** Records a claim whose outcome is unknown. */
   addBlindClaim(claim: ClaimCalled): void {
     for (const queue of claim.queues) this.blindClaims.set(queue, this.blindOf(queue) + 1);
   }
 
   checkEpoch(epoch: number, what: string): void {
     if (this.epochTold ? epoch !== this.epoch : epoch <= this.epoch) {
-      this.violated('token order', `${what} is of epoch ${epoch}, the last one told is ${this.epoch}`);
+      this.violated('token order', `${what} has epoch ${epoch}, but the last reported epoch is ${this.epoch}`);
     }
   }
 
-  /** An answered ack turns out not to have been applied. @returns whether a power cut or a failed disk explains that */
+  /** Handles a confirmed ack that turns out to be lost. Returns whether a power or disk failure explains the loss. */
   takeBackAck(job: JobHistory): boolean {
     const { report } = this;
     const ageMs = job.doubtedAckMs;
@@ -105,8 +106,8 @@ export class Ledger {
 
   give(job: JobHistory, id: string): void {
     const other = this.byId.get(id);
-    if (other !== undefined && other !== job) this.violated('ids', `${other} and "${job.asked.key}" have one id`);
-    if (job.id !== undefined && job.id !== id) this.violated('ids', `${job} is there again as ${id}`);
+    if (other !== undefined && other !== job) this.violated('ids', `${other} and "${job.asked.key}" have the same ID`);
+    if (job.id !== undefined && job.id !== id) this.violated('ids', `${job} also exists as ${id}`);
     job.id = id;
     this.byId.set(id, job);
   }

@@ -3,7 +3,7 @@ import type { ProcessEnded, StoreCounts, StoreRow } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** What an open shows against what was answered before it, and what an end may take back. */
+/** Checks the contents after an open against earlier results, allowing for what a crash may roll back. */
 export class ReopenCheck {
   readonly #ledger: Ledger;
   readonly #enqueues: EnqueueCheck;
@@ -14,7 +14,10 @@ export class ReopenCheck {
     this.#enqueues = enqueues;
   }
 
-  /** The process or its engine is gone; with `doubtfulMs`, so may be what was answered in that last time and is not proven. */
+  /**
+   * Records the end of a process or engine. Results from the last `doubtfulMs` may be lost unless they are proven
+   * durable.
+   */
   engineEnded({ atMs }: Pick<ProcessEnded, 'atMs'>, doubtfulMs: number): void {
     const ledger = this.#ledger;
     ledger.run++;
@@ -24,11 +27,11 @@ export class ReopenCheck {
     for (const job of ledger.live) if (job.changedAtMs >= fromMs) this.#doubt(job, fromMs, atMs);
   }
 
-  /** What changed the job from then on may not have come to the disk. */
+  /** Widens the job's bounds, because its changes since `fromMs` may not have reached the disk. */
   #doubt(job: JobHistory, fromMs: number, endedAtMs: number): void {
     if (job.acked !== undefined && job.acked.atMs >= fromMs) job.doubtedAckMs = endedAtMs - job.acked.atMs;
     const attempts = job.deliveredAtMs.filter((atMs) => atMs >= fromMs).length;
-    // A release that is taken back leaves the attempts as they were before it.
+    // If a release is rolled back, the attempt counts again.
     job.high = Math.max(job.high, job.lease?.attempt ?? 0, job.highBeforeRedrive ?? 0);
     job.low = Math.max(0, job.low - attempts);
     if (job.dead === 'yes' || job.highBeforeRedrive !== undefined) job.dead = 'maybe';
@@ -61,17 +64,17 @@ export class ReopenCheck {
   #checkActs(job: JobHistory, { state }: StoreRow): void {
     const ledger = this.#ledger;
     const { ended } = job;
-    if (ended?.how === 'remove') ledger.violated('acts stay', `${job} was removed and is ${state}`);
+    if (ended?.how === 'remove') ledger.violated('actions persist', `${job} was removed and is ${state}`);
     if (ended?.how === 'cancel' && state !== 'cancelled')
-      ledger.violated('acts stay', `${job} was cancelled and is ${state}`);
+      ledger.violated('actions persist', `${job} was cancelled and is ${state}`);
     if (state !== 'cancelled') return;
     if (ended === undefined && !job.cancelAsked)
-      ledger.violated('acts stay', `${job} is cancelled and nobody asked for it`);
+      ledger.violated('actions persist', `${job} is cancelled without a request`);
     job.ended ??= { how: 'cancel', atMs: 0 };
   }
 
   #completed(job: JobHistory): void {
-    if (!job.mayBeCompleted) this.#ledger.violated('ack is final', `${job} is completed and nobody acked it`);
+    if (!job.mayBeCompleted) this.#ledger.violated('ack is final', `${job} is completed without an ack`);
     job.doubtedAckMs = undefined;
   }
 
@@ -81,7 +84,7 @@ export class ReopenCheck {
       ledger.violated('ack is final', `${job} was acked with ${job.acked.token} and is ${row.state}`);
       job.acked = undefined;
     }
-    // The log as it is now shows that these were not applied.
+    // The recovered log shows that the pending acks were not applied.
     job.acksAsked.clear();
     this.#checkDead(job, row);
   }
@@ -97,7 +100,7 @@ export class ReopenCheck {
       }
       const ended = row.outcomes?.filter((outcome) => outcome !== 'running' && outcome !== 'released').length;
       if (ended !== undefined && ended !== row.attempts) {
-        ledger.violated('attempts', `${job} has ${row.attempts} attempts, but its history tells of ${ended}`);
+        ledger.violated('attempts', `${job} has ${row.attempts} attempts, but its history lists ${ended}`);
       }
       job.dead = 'yes';
     } else {
@@ -115,7 +118,7 @@ export class ReopenCheck {
     }
   }
 
-  /** All rows were shown. */
+  /** Runs after the last row. */
   counts({ counts }: StoreCounts): void {
     const ledger = this.#ledger;
     for (const job of ledger.live) {
@@ -130,7 +133,7 @@ export class ReopenCheck {
     this.#checkCounts(counts);
   }
 
-  /** Completed and no longer kept, or removed: it never comes back. */
+  /** The job was removed, or completed and dropped by retention. It must never reappear. */
   #forgotten(job: JobHistory): void {
     if (job.mayBeCompleted) job.acked ??= { token: [...job.acksAsked.keys()].at(-1) ?? '', atMs: 0 };
     else job.ended ??= { how: 'remove', atMs: 0 };
@@ -152,7 +155,7 @@ export class ReopenCheck {
   }
 }
 
-/** A scheduled job may become ready between two looks. */
+/** Merges the two states, because a scheduled job may become ready between two queries. */
 function due(state: string): string {
   return state === 'scheduled' || state === 'ready' ? 'scheduled or ready' : state;
 }

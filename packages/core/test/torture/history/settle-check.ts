@@ -2,7 +2,7 @@ import type { CallFailed, SettleAnswered, SettleCalled, SettleItem } from './his
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
-/** Calls that end or extend leases: only the live lease's token changes anything, and what it changed stays. */
+/** Checks calls that end or extend leases: only the active lease's token has an effect, and the effect persists. */
 export class SettleCheck {
   readonly #ledger: Ledger;
 
@@ -18,7 +18,7 @@ export class SettleCheck {
     }
   }
 
-  /** From the call on it may be applied, whether or not it is ever answered. */
+  /** The call may take effect from now on, whether or not it ever returns. */
   #widen(job: JobHistory, token: string, { kind, dead, leaseMs, atMs }: SettleCalled): void {
     if (kind === 'ack') job.askAck(token);
     const { lease } = job;
@@ -41,7 +41,8 @@ export class SettleCheck {
       const answer = event.answers[index];
       const job = this.#ledger.byId.get(item.id);
       if (job === undefined) {
-        if (answer !== 'missing') this.#ledger.violated('fencing', `${item.id} is unknown and was answered ${answer}`);
+        if (answer !== 'missing')
+          this.#ledger.violated('fencing', `${item.id} is unknown, but the result was ${answer}`);
       } else if (answer === 'ok') this.#settled(job, item, call, event.atMs);
       else this.#refused(job, item, call, event.atMs, answer);
     }
@@ -53,13 +54,16 @@ export class SettleCheck {
     if (live === undefined) {
       if (call.kind === 'ack' && isRepeated(job, token)) job.acked ??= { token, atMs };
       else {
-        this.#ledger.violated('fencing', `${job}: ${call.kind} with ${token} was answered ok, but its lease is over`);
+        this.#ledger.violated('fencing', `${job}: ${call.kind} with ${token} succeeded after its lease had ended`);
       }
       return;
     }
     job.changedAtMs = atMs;
     if (job.ended !== undefined && call.atMs > job.ended.atMs) {
-      this.#ledger.violated('acts stay', `${job} was ended by ${job.ended.how} before its ${call.kind} with ${token}`);
+      this.#ledger.violated(
+        'actions persist',
+        `${job} was ended by ${job.ended.how} before its ${call.kind} with ${token}`,
+      );
     }
     if (call.kind === 'extend') live.endsAtMs = call.atMs + (call.leaseMs ?? 0);
     else this.#end(job, live.attempt, call, token, atMs);
@@ -91,7 +95,10 @@ export class SettleCheck {
     const ownWay = acted || lease.settled || (lease.asked !== undefined && lease.asked !== call.kind);
     if (!ownWay && atMs < lease.endsAtMs && job.acked === undefined) {
       const early = Math.round(lease.endsAtMs - atMs);
-      ledger.violated('lease time', `${job}: ${call.kind} with ${token} was refused ${early} ms before the lease ends`);
+      ledger.violated(
+        'lease time',
+        `${job}: ${call.kind} with ${token} was rejected ${early} ms before the lease expires`,
+      );
     }
     if (lease.attempt === job.asked.maxAttempts && job.dead === 'no') job.dead = 'maybe';
   }
@@ -102,7 +109,9 @@ export class SettleCheck {
   }
 }
 
-/** The same ack once more, the first having been answered ok or not at all: it may have been this very token that completed the job. */
+/**
+ * Whether this ack repeats one that succeeded or has an unknown outcome, so that this token may have completed the job.
+ */
 function isRepeated(job: JobHistory, token: string): boolean {
   return job.acked?.token === token || (job.acksAsked.get(token) ?? 0) > 1;
 }

@@ -5,7 +5,7 @@ import type { CheckOptions } from './ledger.js';
 
 const QUEUE = 'mail';
 
-/** Writes histories by hand, a few words an event. Time goes on by 10 ms with each of them. */
+/** A fluent builder for test histories. Each event advances the time by 10 ms. */
 export class Story {
   readonly #events: HistoryEvent[] = [];
   #atMs = 1_000_000;
@@ -18,7 +18,7 @@ export class Story {
     return this;
   }
 
-  /** An open that shows these jobs. */
+  /** Adds an open that lists these jobs. */
   open(
     rows: readonly (Partial<StoreRow> & { readonly id: string; readonly state: string })[] = [],
     epoch = this.#epoch + 1,
@@ -45,13 +45,13 @@ export class Story {
     return this.#add({ event: 'counts', counts: { [QUEUE]: counts } });
   }
 
-  /** Replaces the counts of the open before. */
+  /** Replaces the counts of the preceding open. */
   counting(counts: Readonly<Record<string, number>>): this {
     this.#events.pop();
     return this.#add({ event: 'counts', counts: { [QUEUE]: counts } });
   }
 
-  /** @returns the number of the call, for an answer that comes later */
+  /** @returns the call number, for adding its result later */
   asksToEnqueue(...keys: readonly string[]): number {
     return this.asksToEnqueueWith({}, ...keys);
   }
@@ -66,7 +66,7 @@ export class Story {
     return this.#add({ event: 'enqueued', call, ids });
   }
 
-  /** Jobs whose keys are their ids. */
+  /** Adds a confirmed enqueue, using the IDs as keys. */
   enqueue(...ids: readonly string[]): this {
     return this.enqueued(this.asksToEnqueue(...ids), ...ids);
   }

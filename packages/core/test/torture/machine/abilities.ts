@@ -11,7 +11,7 @@ import { compileNative, eatMyData } from './preloads.js';
 import { assertStrace } from './strace.js';
 import { assertFuse } from './write-cache.js';
 
-/** Something that a rig needs of this machine: `undefined` if it works here, else why not. */
+/** Something that a scenario needs from this machine. `missing` returns why it is unavailable, or `undefined`. */
 export interface Ability {
   readonly name: string;
   readonly neededBy: string;
@@ -37,12 +37,12 @@ export const ABILITIES: readonly Ability[] = [
     missing: (scratch) => whyNot(() => Disk.make(scratch, 'tmpfs', 'tmpfs', MIB).remove()),
   },
   {
-    name: 'power cuts on ext4',
+    name: 'ext4 power failures',
     neededBy: 'power, sectors, limits',
     missing: (scratch) => whyNot(() => cutOnce(scratch, 'ext4')),
   },
-  { name: 'power cuts on xfs', neededBy: 'power', missing: (scratch) => whyNot(() => cutOnce(scratch, 'xfs')) },
-  { name: 'libeatmydata', neededBy: 'power, sectors (their controls)', missing: () => whyNot(eatMyData) },
+  { name: 'xfs power failures', neededBy: 'power', missing: (scratch) => whyNot(() => cutOnce(scratch, 'xfs')) },
+  { name: 'libeatmydata', neededBy: 'control runs of power and sectors', missing: () => whyNot(eatMyData) },
   {
     name: 'LD_PRELOAD shims',
     neededBy: 'badsync',
@@ -60,7 +60,7 @@ export const ABILITIES: readonly Ability[] = [
   { name: 'memory cgroup', neededBy: 'limits', missing: () => whyNot(() => new ControlGroup('memory').remove()) },
 ];
 
-/** Tries all of them in a directory of its own. */
+/** Tests every prerequisite in a temporary directory. */
 export function probe(): { readonly ability: Ability; readonly missing: string | undefined }[] {
   const scratch = mkdtempSync(join(tmpdir(), 'holdfast-probe-'));
   try {
@@ -86,7 +86,7 @@ function whyNot(act: () => unknown): string | undefined {
   }
 }
 
-/** `Debian GNU/Linux 12`, kernel and Node, for a summary. */
+/** Returns the kernel and Node versions. */
 export function machineInShort(): string {
   return `${runProgram('uname', '-srm').trim()}, Node ${process.versions.node}`;
 }

@@ -7,17 +7,17 @@ import { cleanUpLater } from './cleanup.js';
 
 export interface ChildOptions {
   readonly env?: Readonly<Record<string, string>>;
-  /** A program with its arguments to run Node under, such as strace. */
+  /** A wrapper command to run Node under, such as strace. */
   readonly under?: readonly string[];
 }
 
-/** How a process ended: a code or a signal, and what it had to say about it. */
+/** A process's exit code or signal, and the end of its stderr. */
 export interface ChildEnd {
   readonly code: number | NodeJS.Signals;
   readonly errors: string;
 }
 
-/** A Node process that runs one of the programs in `children/` and says what it does, a line each. */
+/** Runs a program from `children/` in a Node process and collects its output lines. */
 export class Child {
   readonly lines: string[] = [];
   readonly ended: Promise<ChildEnd>;
@@ -35,7 +35,7 @@ export class Child {
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       this.#errors = `${this.#errors}${text}`.slice(-20_000);
     });
-    // A child that is gone takes no more orders.
+    // Ignore errors from writing to a child that has exited.
     child.stdin.on('error', () => {});
     this.ended = new Promise((resolve) => {
       child.once('error', (error) => this.#finish(resolve, -1, error.message));
@@ -56,7 +56,7 @@ export class Child {
     return this.#end !== undefined;
   }
 
-  /** Resolves when it has said the line, with true; or when it ended without, with false. */
+  /** Resolves to `true` once the child prints the line, or to `false` if it exits first. */
   async says(line: string | RegExp): Promise<boolean> {
     const isSaid = () => this.lines.some((said) => (typeof line === 'string' ? said === line : line.test(said)));
     const said = new Promise<void>((resolve) => {
@@ -79,7 +79,7 @@ export class Child {
     this.#process.kill('SIGCONT');
   }
 
-  /** Stops all its threads; resolves when none of them runs any more, not even inside the kernel. */
+  /** Sends SIGSTOP and resolves once none of the child's threads is running, even in the kernel. */
   async stop(): Promise<void> {
     this.#process.kill('SIGSTOP');
     for (let tries = 0; tries < 5000 && !this.isGone; tries++) {
@@ -102,7 +102,7 @@ function threadStates(pid: number): string[] {
       return stat.slice(stat.lastIndexOf(')') + 2, stat.lastIndexOf(')') + 3);
     });
   } catch {
-    // It has ended meanwhile.
+    // The process has exited.
     return [];
   }
 }

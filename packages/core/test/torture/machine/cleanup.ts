@@ -1,7 +1,7 @@
-/** What a rig has made on this machine and takes away again, the latest first, however the rig ends. */
+/** Cleanup steps, which run in reverse order however the scenario ends. */
 const steps: (() => void)[] = [];
 
-/** @returns how to do it now and no more later */
+/** @returns a function that runs the step now instead of later */
 export function cleanUpLater(step: () => void): () => void {
   steps.push(step);
   return () => {
@@ -17,7 +17,7 @@ export function cleanUp(): void {
     try {
       step();
     } catch (error) {
-      console.error(`Not cleaned up: ${error instanceof Error ? error.message : String(error)}`);
+      console.error(`Cleanup failed: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
 }

@@ -4,14 +4,14 @@ import { CannotRunError } from '../rig.js';
 import { cleanUpLater } from './cleanup.js';
 import { againWhileBusy } from './disk.js';
 
-/** A cgroup (version 1) for children of this process. It lies inside this process's own, whose limits therefore still hold. */
+/** A version 1 cgroup for child processes. It is nested in this process's cgroup, whose limits still apply. */
 export class ControlGroup {
   readonly remove: () => void;
   readonly #directory: string;
 
   /** @throws CannotRunError */
   constructor(controller: 'blkio' | 'memory') {
-    if (process.getuid?.() !== 0) throw new CannotRunError('making a cgroup needs root');
+    if (process.getuid?.() !== 0) throw new CannotRunError('creating a cgroup needs root');
     const own = new RegExp(`^\\d+:${controller}:(.*)$`, 'm').exec(readFileSync('/proc/self/cgroup', 'utf8'))?.[1];
     const parent = join('/sys/fs/cgroup', controller, own ?? '');
     if (own === undefined || !existsSync(parent)) {
@@ -22,7 +22,7 @@ export class ControlGroup {
     this.remove = cleanUpLater(() => againWhileBusy(() => rmdirSync(this.#directory)));
   }
 
-  /** What to run a process under so that it is a member from its first instruction. */
+  /** A wrapper command that puts a process in the cgroup before it starts. */
   get entrance(): string[] {
     return ['sh', '-c', 'echo $$ > "$0" && exec "$@"', join(this.#directory, 'cgroup.procs')];
   }

@@ -12,15 +12,15 @@ const MAKERS: Readonly<
   xfs: { program: 'mkfs.xfs', options: ['-q', '-f'], from: 'xfsprogs' },
 };
 
-/** Whether a disk with this file system can be made here. */
+/** Whether the mkfs program for this file system is installed. */
 export function canMakeDisk(fileSystem: string): boolean {
   return findProgram(MAKERS[fileSystem]?.program ?? '') !== undefined;
 }
 
-/** A file system of its own: on a loop device in a file, or in memory (tmpfs). Needs root. */
+/** A dedicated file system, on a loop device or in memory (tmpfs). Needs root. */
 export class Disk {
   readonly directory: string;
-  /** The image, where there is one. */
+  /** The image file, or a label for tmpfs. */
   readonly source: string;
   readonly #mountOptions: readonly string[];
   readonly #scratch: string;
@@ -34,7 +34,8 @@ export class Disk {
       return new Disk(scratch, name, 'holdfast-torture', ['-t', 'tmpfs', '-o', `size=${bytes}`]);
     }
     const maker = MAKERS[fileSystem];
-    if (maker === undefined) throw new CannotRunError(`${fileSystem} is no file system that a disk can be made with`);
+    if (maker === undefined)
+      throw new CannotRunError(`unsupported file system "${fileSystem}"; use ext4, xfs or tmpfs`);
     if (findProgram(maker.program) === undefined) {
       throw new CannotRunError(`${maker.program} is missing: apt-get install ${maker.from}`);
     }
@@ -68,19 +69,19 @@ export class Disk {
     this.#unmountLater = undefined;
   }
 
-  /** The name or the number of its loop device, as long as it is mounted. */
+  /** Returns the name or number of the loop device. Valid while mounted. */
   device(by: 'KNAME' | 'MAJ:MIN'): string {
     const path = runProgram('findmnt', '--noheadings', '--output', 'SOURCE', '--mountpoint', this.directory).trim();
     return runProgram('lsblk', '--noheadings', '--output', by, path).trim();
   }
 
-  /** Cuts the power: nothing that was not synced will be there after the next mount. Until then nothing works. */
+  /** Simulates a power failure: unsynced data is lost, and all I/O fails until the next mount. */
   cutPower(): void {
     this.#shutDownProgram ??= compileNative('shut-down', this.#scratch, 'program');
     runProgram(this.#shutDownProgram, this.directory);
   }
 
-  /** After a power cut: what a machine finds when it starts again. */
+  /** Remounts the disk, as a reboot would. */
   restart(): void {
     this.unmount();
     this.mount();
@@ -97,7 +98,7 @@ export function unmountSoon(path: string): void {
   againWhileBusy(() => runProgram('umount', path));
 }
 
-/** A process that was killed a moment ago may still hold its files, and be in its cgroup. */
+/** Retries for two seconds, because a process that was just killed may still hold its files and be in its cgroup. */
 export function againWhileBusy(act: () => unknown): void {
   for (let tries = 0; ; tries++) {
     try {

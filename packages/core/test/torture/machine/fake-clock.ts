@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { CannotRunError } from '../rig.js';
 import { findLibrary } from './preloads.js';
 
-/** For programs with threads. */
+/** Finds the thread-safe build of libfaketime. */
 export function fakeTimeLibrary(): string | undefined {
   return findLibrary('faketime/libfaketimeMT.so.1') ?? findLibrary('libfaketimeMT.so.1');
 }
 
-/** A wall clock that is set while the processes that read it run. Their monotonic clock is the real one. */
+/** A wall clock that can be changed while child processes run. Their monotonic clock is unaffected. */
 export class FakeClock {
   readonly env: Readonly<Record<string, string>>;
   readonly #file: string;
@@ -26,7 +26,7 @@ export class FakeClock {
     this.set(0);
   }
 
-  /** From the next look at it on, the wall clock is this far from the real one. */
+  /** Sets the offset from the real clock, effective from the next reading. */
   set(offsetMs: number): void {
     const seconds = Math.round(offsetMs / 1000);
     writeFileSync(this.#file, `${seconds < 0 ? '' : '+'}${seconds}\n`);

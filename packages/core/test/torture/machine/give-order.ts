@@ -3,10 +3,7 @@ import type { Child } from './child-process.js';
 
 const ANSWER_MS_MAX = 150_000;
 
-/**
- * Gives an order to a child that answers orders with lines of JSON, and waits until it was carried out. Orders of different names may
- * be under way at the same time.
- */
+/** Sends a command to a child and waits for its JSON reply. Commands with different names may run concurrently. */
 export async function giveOrder<Answer>(child: Child, line: string): Promise<Answer> {
   const from = child.lines.length;
   const begin = `{"order":"${line.split(' ')[0]}"`;
@@ -16,5 +13,5 @@ export async function giveOrder<Answer>(child: Child, line: string): Promise<Ans
     if (answer !== undefined) return JSON.parse(answer);
     await pause(5);
   }
-  throw new Error(`"${line}" was not carried out. ${child.isGone ? (await child.ended).errors : ''}`);
+  throw new Error(`No reply to "${line}". ${child.isGone ? (await child.ended).errors : ''}`);
 }

@@ -3,7 +3,7 @@ import { giveOrder } from './give-order.js';
 
 const HELD_JOBS = 20;
 
-/** What an order was answered. */
+/** A command's reply. */
 export interface OrderAnswer {
   readonly started?: boolean;
   readonly afterMs?: number;
@@ -16,7 +16,7 @@ export interface OrderAnswer {
   readonly applicationStallMsMax?: number;
 }
 
-/** A process with a worker that holds jobs under short leases, and does what it is ordered to: see children/hold-jobs.mjs. */
+/** Controls children/hold-jobs.mjs, a process whose worker holds jobs under short leases. */
 export class HeldJobs {
   readonly child: Child;
   readonly #count: number;
@@ -29,7 +29,7 @@ export class HeldJobs {
   ): Promise<HeldJobs> {
     const child = new Child('hold-jobs.mjs', [directory, String(count), String(leaseMs)], { env });
     if (await child.says('holding')) return new HeldJobs(child, count);
-    throw new Error(`The process that should hold jobs ended: ${(await child.ended).errors}`);
+    throw new Error(`The job-holding process exited early: ${(await child.ended).errors}`);
   }
 
   private constructor(child: Child, count: number) {
@@ -41,7 +41,7 @@ export class HeldJobs {
     return giveOrder<OrderAnswer>(this.child, line);
   }
 
-  /** Lets the jobs end. @returns what is wrong unless each of them was started once, and completed by that */
+  /** Lets the jobs finish. Reports a problem unless each one started once and completed on that attempt. */
   async finish(): Promise<{ readonly problems: string[]; readonly stallMsMax: number }> {
     const { startsMax, completed, expiries, applicationStallMsMax } = await this.order('finish');
     await this.child.ended;

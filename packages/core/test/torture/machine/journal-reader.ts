@@ -1,7 +1,7 @@
 import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 import type { HistoryEvent, ProcessEnded } from '../history/history-event.js';
 
-/** Follows the journal of a store from process to process. */
+/** Reads a store's journal incrementally, one process at a time. */
 export class JournalReader {
   readonly #path: string;
   #from = 0;
@@ -11,9 +11,8 @@ export class JournalReader {
   }
 
   /**
-   * Notes that the process which wrote the journal is gone.
-   * @returns all events since the last call. A line that the process was killed in is left out: a call that was not quite noted was
-   * not made, and an answer that was not quite noted counts as not heard.
+   * Records the end of the process that wrote the journal, and returns all events since the last call. A partial last
+   * line is dropped: its call was never made, or its result counts as not received.
    */
   noteEnd(ended: ProcessEnded): HistoryEvent[] {
     const lines = this.#readOn().split('\n');

@@ -1,30 +1,30 @@
 import type { RetentionOptions } from '@holdfast/contract';
-/** What one process of a store's life does, from its open to its end. */
+/** What one store process does between opening the store and exiting. */
 export interface LifePlan {
   readonly directory: string;
   readonly journal: string;
   readonly seed: number;
   readonly round: number;
-  /** `work`: until it is killed. `drain`: until every job is settled. `look`: only what an open shows. Both then close. */
+  /** `work` runs until killed. `drain` settles every job and closes. `look` only lists the jobs and closes. */
   readonly what: 'work' | 'drain' | 'look';
   readonly segmentBytes: number;
   readonly retention: RetentionOptions;
   readonly diskReserveBytes?: number;
-  /** No jobs are made while there are more live ones than this: every open lists them all. */
+  /** Producers pause above this many live jobs, because every open lists them all. */
   readonly liveJobsMax: number;
-  /** Numbers of calls go on from here. */
+  /** Call numbers continue from this value. */
   readonly firstCall: number;
-  /** Leases of an earlier process, to be tried once more. */
+  /** Leases from an earlier process, to be retried as stale tokens. */
   readonly oldLeases: readonly { readonly id: string; readonly token: string }[];
-  /** The process ends itself after it has noted so many lines. */
+  /** Makes the process end itself after a number of journal lines. */
   readonly ownEnd?: OwnEnd;
 }
 
 export interface OwnEnd {
   readonly afterLines: number;
-  /** SIGKILL, or `process.exit` in the midst of it all. */
+  /** SIGKILL, or `process.exit` without closing the store. */
   readonly by: 'kill' | 'exit';
 }
 
-/** With this code a process under torture exits that did not close its store. */
+/** The exit code of a process that deliberately exits without closing its store. */
 export const EXIT_UNCLOSED = 7;

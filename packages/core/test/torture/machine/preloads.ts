@@ -11,19 +11,19 @@ const LIBRARY_PLACES = [
   '/usr/local/lib',
 ];
 
-/** A shared library that Debian packages bring; `undefined` where it is not installed. */
+/** Returns the path of a system library, or `undefined` if it is not installed. */
 export function findLibrary(name: string): string | undefined {
   return LIBRARY_PLACES.map((place) => join(place, name)).find((path) => existsSync(path));
 }
 
-/** Turns every sync into nothing: what a store that forgets to sync would do. */
+/** Returns the path of libeatmydata, which disables every sync and so simulates a store that forgets to sync. */
 export function eatMyData(): string {
   const path = findLibrary('libeatmydata.so');
   if (path === undefined) throw new CannotRunError('libeatmydata is missing: apt-get install eatmydata');
   return path;
 }
 
-/** Compiles one of the C files in `native/`. @returns the path of what came out */
+/** Compiles a C file from `native/` and returns the output path. */
 export function compileNative(name: string, scratch: string, kind: 'program' | 'library'): string {
   if (findProgram('cc') === undefined)
     throw new CannotRunError('there is no C compiler: apt-get install gcc libc6-dev');

@@ -9,12 +9,12 @@ import { monotonicMs } from './monotonic.js';
 
 export interface StoreLifeOptions {
   readonly directory: string;
-  /** Outside of the directory, on a disk that nothing is done to. */
+  /** Must be outside `directory`, on a disk that has no injected faults. */
   readonly journal: string;
   readonly segmentBytes: number;
   readonly liveJobsMax?: number;
   readonly diskReserveBytes?: number;
-  /** Told each event of the journal, when its process has ended. */
+  /** Receives each journal event after its process has ended. */
   onEvent?(event: HistoryEvent): void;
   readonly check?: Partial<CheckOptions>;
 }
@@ -22,17 +22,17 @@ export interface StoreLifeOptions {
 export type LifeOrder = Pick<LifePlan, 'what' | 'seed'> & Partial<Pick<LifePlan, 'ownEnd'>>;
 
 const OLD_LEASES_TRIED = 5;
-/** By count alone: clocks jump. */
+/** Retention by count only, because some scenarios change the clock. */
 const ENDED = { count: 100, ageMs: null };
 const RETENTION = { completed: ENDED, cancelled: ENDED, dead: { count: 10_000_000, ageMs: null } };
 const LIVE_JOBS_MAX = 400;
 const END_MS_MAX = 90_000;
 
-/** A store over many processes, each ended in some way and each checked against all before it. */
+/** Runs one store through a series of processes, and checks each against the history of all earlier ones. */
 export class StoreLife {
-  /** What is wrong beside the checker's violations: processes that ended by themselves. */
+  /** Problems other than invariant violations, such as processes that exited unexpectedly. */
   readonly problems: string[] = [];
-  /** When the store of the latest process last said that it had failed; Infinity if that process ended before it heard so. */
+  /** When the latest process last reported a failed store; Infinity if it never did. */
   failedAtMs = Number.POSITIVE_INFINITY;
   readonly #options: StoreLifeOptions;
   readonly #reader: JournalReader;
@@ -72,7 +72,7 @@ export class StoreLife {
     return new Child('life.mjs', [JSON.stringify(plan)], options);
   }
 
-  /** Waits for the end of a process that is being killed, or ends by itself if it was told to close. */
+  /** Waits for a process that is being killed or is closing normally. */
   async end(child: Child, how: ProcessEnded['how'], atMs = monotonicMs()): Promise<void> {
     const { code, errors } = await this.#endOf(child);
     const expected = how === 'exit' ? [0] : ['SIGKILL', EXIT_UNCLOSED];
@@ -80,10 +80,7 @@ export class StoreLife {
     else this.#noteEnd(how, atMs, `ended (${code}): ${errors}`);
   }
 
-  /**
-   * Waits for a process that may be refused the store, with an error whose code begins like this.
-   * @returns whether it was
-   */
+  /** Waits for a process whose open may fail with an error code that starts with `code`. Returns whether it did. */
   async endOrBeRefused(child: Child, code: string): Promise<boolean> {
     const end = await this.#endOf(child);
     const refused = end.code === 1 && end.errors.includes(code);
@@ -92,7 +89,7 @@ export class StoreLife {
     return refused;
   }
 
-  /** Settles every job, closes, opens once more to see that all is done, and checks the whole. */
+  /** Drains the store, reopens it to confirm that all jobs are finished, and runs the final checks. */
   async finish(seed: number, options: ChildOptions = {}): Promise<CheckReport> {
     await this.end(this.start({ what: 'drain', seed }, options), 'exit');
     await this.end(this.start({ what: 'look', seed }, options), 'exit');

@@ -7,14 +7,14 @@ export function assertStrace(): void {
   try {
     runProgram('strace', '-o', '/dev/null', 'true');
   } catch {
-    throw new CannotRunError('strace may not trace processes here');
+    throw new CannotRunError('strace is not permitted to trace processes here');
   }
 }
 
-/** What to run a process under so that it is killed when one of its threads enters its n-th call of this kind. */
+/** Returns a wrapper command that kills a process when one of its threads enters `syscall` for the nth time. */
 export function killedAtCall(syscall: string, nth: number, trace: string): string[] {
-  // Some processors have only renameat and unlinkat.
+  // Some architectures have only renameat and unlinkat.
   const calls = `/^${syscall}(at2?)?$`;
-  // -D: strace steps aside, so that the traced process is the child, and is the one that a cleanup kills.
+  // With -D, the traced process rather than strace is the direct child, so cleanup kills the right one.
   return ['strace', '-D', '-f', '-o', trace, `--trace=${calls}`, `--inject=${calls}:signal=KILL:when=${nth}`];
 }

@@ -4,7 +4,7 @@ import { Child } from './child-process.js';
 import { cleanUpLater } from './cleanup.js';
 import { type Disk, unmountSoon } from './disk.js';
 
-/** What became of the writes that a disk had taken since its last flush. */
+/** The fate of the writes that were cached when the power failed. */
 export interface CacheLoss {
   sectorsKept: number;
   sectorsDropped: number;
@@ -21,13 +21,16 @@ export function assertFuse(): void {
   if (!existsSync('/dev/fuse')) throw new CannotRunError('there is no /dev/fuse');
 }
 
-/** A cache between a loop device and its image, served through FUSE by children/write-cache.mjs. It lasts for one power cut. */
+/**
+ * A write cache between a loop device and its image, served over FUSE by children/write-cache.mjs. Good for one power
+ * failure.
+ */
 export class WriteCache {
   readonly #server: Child;
   readonly #disk: Disk;
   readonly #unmount: () => void;
 
-  /** Mounts the disk anew, behind a cache. @throws CannotRunError */
+  /** Remounts the disk behind a cache. @throws CannotRunError */
   static async before(disk: Disk): Promise<WriteCache> {
     disk.unmount();
     const server = new Child('write-cache.mjs', [disk.source]);
@@ -43,14 +46,14 @@ export class WriteCache {
     this.#unmount = cleanUpLater(() => unmountSoon(disk.source));
   }
 
-  /** Cuts the power in the n-th flush from now, and kills the process at that moment. */
+  /** Cuts the power during the nth flush from now, and kills the process at that moment. */
   cutPower(victim: Child, flushes: number, seed: number): void {
     this.#server.tell(`cut ${victim.pid} ${flushes} ${seed}`);
   }
 
-  /** Leaves the disk unmounted, with what has reached its image. @returns the power cut, if it came to one */
+  /** Unmounts the disk, keeping whatever reached the image. Returns the power failure, if it happened. */
   async remove(): Promise<PowerCut | undefined> {
-    // The flushes of the unmount must not kill whoever has the victim's process id by now.
+    // Disarm first, so that the unmount's flushes cannot kill a process that has reused the victim's PID.
     this.#server.tell('spare');
     await this.#server.says('spared');
     this.#disk.unmount();

@@ -1,11 +1,11 @@
-/* Preloaded into a process: one fdatasync fails with EIO, as a dying disk lets it, and all others do what they are told.
+/* An LD_PRELOAD library that makes one fdatasync fail with EIO, as a failing disk would. All others work normally.
 
-   FAIL_SYNC_AT    which one, counted from 1 over all threads
-   FAIL_SYNC_HOW   done: the data is on the disk all the same
-                   skipped: it is only in the page cache, and a later sync of the file would write it
-                   dropped: the kernel has thrown the pages away; what was not synced before reads as zeros
-   FAIL_SYNC_LOG   a file that is told of the failure, and of every later call that syncs or writes the same file: the
-                   milliseconds of CLOCK_MONOTONIC, and what happened */
+   FAIL_SYNC_AT    which call fails, counted from 1 across all threads
+   FAIL_SYNC_HOW   done: the data reaches the disk anyway
+                   skipped: the data stays in the page cache, and a later sync would write it
+                   dropped: the kernel discards the pages, so unsynced data reads as zeros
+   FAIL_SYNC_LOG   a file that records the failure and every later sync or write of the same file, one per line: the
+                   CLOCK_MONOTONIC time in milliseconds, then the event */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -21,7 +21,7 @@
 
 #define FILES_MAX 4096
 
-/* An inode's number comes again after its file is gone; together with its birth it does not. */
+/* Inode numbers are reused, so the birth time is part of a file's identity. */
 struct identity {
   uint64_t inode;
   int64_t born_s;
@@ -32,7 +32,7 @@ static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static int syncs;
 static int has_failed;
 static struct identity failed;
-/* A log is written from front to back, over zeros that it wrote ahead: what is not synced begins at the least place that was written since. */
+/* The log overwrites preallocated zeros in order, so unsynced data starts at the lowest offset written since a sync. */
 #define NOTHING INT64_MAX
 static struct { struct identity file; int64_t unsynced_from; } files[FILES_MAX];
 static int file_count;
@@ -52,7 +52,7 @@ static int same(struct identity one, struct identity other) {
   return one.inode == other.inode && one.born_s == other.born_s && one.born_ns == other.born_ns;
 }
 
-static void tell(const char *what) {
+static void log_event(const char *what) {
   const char *path = getenv("FAIL_SYNC_LOG");
   int log = path == NULL ? -1 : open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (log == -1) return;
@@ -62,8 +62,8 @@ static void tell(const char *what) {
   close(log);
 }
 
-static void tell_if_failed(int file, const char *what) {
-  if (has_failed && same(identify(file), failed)) tell(what);
+static void log_if_failed(int file, const char *what) {
+  if (has_failed && same(identify(file), failed)) log_event(what);
 }
 
 static int64_t *unsynced_of(int file) {
@@ -88,13 +88,13 @@ static int real_sync(const char *name, int file) {
   return real(file);
 }
 
-/* What was written while the sync was under way is lost with the rest. */
+/* Data written during the failing sync is lost too. */
 static int fail(int file) {
   const char *how = getenv("FAIL_SYNC_HOW");
   struct stat facts;
   has_failed = 1;
   failed = identify(file);
-  tell("failed");
+  log_event("failed");
   if (how != NULL && strcmp(how, "done") == 0) real_sync("fdatasync", file);
   int64_t from = *unsynced_of(file);
   if (how != NULL && strcmp(how, "dropped") == 0 && from != NOTHING) {
@@ -112,12 +112,12 @@ static int fails_now(void) {
 
 static int sync_file(const char *name, int file, int may_fail) {
   pthread_mutex_lock(&mutex);
-  tell_if_failed(file, "synced again");
+  log_if_failed(file, "synced again");
   int fails = may_fail && fails_now();
   int result = fails ? fail(file) : 0;
   int64_t *unsynced_from = unsynced_of(file);
   int64_t from = *unsynced_from;
-  /* What is written from now on this sync may miss. */
+  /* This sync may miss anything written from now on. */
   if (!fails) *unsynced_from = NOTHING;
   pthread_mutex_unlock(&mutex);
   if (fails) return result;
@@ -134,7 +134,7 @@ int fsync(int file) { return sync_file("fsync", file, 0); }
 ssize_t pwrite(int file, const void *bytes, size_t count, off_t offset) {
   ssize_t (*real)(int, const void *, size_t, off_t) =
       (ssize_t(*)(int, const void *, size_t, off_t))dlsym(RTLD_NEXT, "pwrite");
-  tell_if_failed(file, "written again");
+  log_if_failed(file, "written again");
   note_write(file, offset);
   return real(file, bytes, count, offset);
 }
@@ -142,7 +142,7 @@ ssize_t pwrite(int file, const void *bytes, size_t count, off_t offset) {
 ssize_t pwrite64(int file, const void *bytes, size_t count, off64_t offset) {
   ssize_t (*real)(int, const void *, size_t, off64_t) =
       (ssize_t(*)(int, const void *, size_t, off64_t))dlsym(RTLD_NEXT, "pwrite64");
-  tell_if_failed(file, "written again");
+  log_if_failed(file, "written again");
   note_write(file, offset);
   return real(file, bytes, count, offset);
 }

@@ -1,5 +1,5 @@
-/* shut-down <directory>: the file system of the directory loses all that was not synced, as in a power cut, and answers
-   EIO from now on. FS_IOC_SHUTDOWN with NOLOGFLUSH; ext4 and xfs know it. Needs CAP_SYS_ADMIN. */
+/* shut-down <directory>: simulates a power failure. The directory's file system loses all unsynced data and returns
+   EIO from then on. Uses FS_IOC_SHUTDOWN with NOLOGFLUSH, which ext4 and xfs support. Needs CAP_SYS_ADMIN. */
 #include <fcntl.h>
 #include <stdint.h>
 #include <stdio.h>

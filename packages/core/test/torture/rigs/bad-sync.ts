@@ -17,27 +17,27 @@ const REOPEN_MS_MAX = 20_000;
 
 interface Sums {
   failed: number;
-  /** The open itself was refused. */
+  /** Rounds in which the open itself failed. */
   atOpen: number;
   reopened: number;
-  /** The engine writes on until it hears that the sync beside it has failed. */
+  /** Writes made after the background sync failed but before the engine was notified. */
   writesUntilHeard: number;
 }
 
-/** One `fdatasync` fails and all later ones answer well, as Linux has it: the store must not believe them. */
+/** One `fdatasync` fails and later ones succeed, as on Linux. The store must not trust the later ones. */
 export const badSync: Rig = {
   name: 'badsync',
-  about: 'one fdatasync fails with EIO, then all are well (LD_PRELOAD, gcc); real EIO from a loop device (root)',
+  about: 'one fdatasync fails with EIO, later ones succeed (LD_PRELOAD, gcc); real EIO from a loop device (root)',
   async run(settings) {
     const outcomes = [await failInjected(settings)];
     if (process.getuid?.() === 0) outcomes.push(await failForReal(settings));
-    else settings.say('no real EIO: mounting a file system needs root');
+    else settings.say('skipping real EIO: mounting a file system needs root');
     return together(outcomes);
   },
 };
 
 export async function failInjected({ rounds = ROUNDS, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
-  if (process.platform !== 'linux') throw new CannotRunError('LD_PRELOAD is for Linux');
+  if (process.platform !== 'linux') throw new CannotRunError('LD_PRELOAD needs Linux');
   const random = new Seeded(seed);
   const library = compileNative('fail-sync', scratch, 'library');
   const life = new StoreLife({
@@ -77,36 +77,35 @@ async function liveThroughFailure(
   if (child.isGone) {
     sums.atOpen++;
     const refused = await life.endOrBeRefused(child, 'STORE_');
-    if (!refused) life.problems.push('A process that works until it is killed has ended by itself.');
+    if (!refused) life.problems.push('A process exited before it was killed.');
     return;
   }
   if (failed) {
     sums.failed++;
     if (await waitForHealth(child, 'open', REOPEN_MS_MAX)) sums.reopened++;
-    else life.problems.push(`The store was not open again ${REOPEN_MS_MAX} ms after its sync failed.`);
+    else life.problems.push(`The store had not reopened ${REOPEN_MS_MAX} ms after its sync failed.`);
   }
   await pause(random.below(100));
   child.kill();
   await life.end(child, 'killed');
 }
 
-/**
- * A file whose sync has failed is left alone: it is not synced again, and not written once its owner has heard of the failure, which
- * was before it told anybody else.
- */
+/** A file whose sync failed must never be synced again, nor written after the store has reported the failure. */
 function touchedAgain(log: string, toldAtMs: number, sums: Sums): string[] {
   const problems: string[] = [];
   for (const line of log.split('\n')) {
     const [atMs, what] = [Number.parseFloat(line), line.slice(line.indexOf(' ') + 1)];
     if (what === 'synced again') problems.push('A file was synced again after its sync had failed.');
     if (what !== 'written again') continue;
-    if (atMs > toldAtMs) problems.push('A file was written after its sync had failed and the store had said so.');
+    if (atMs > toldAtMs) problems.push('A file was written after the store had reported that its sync failed.');
     else sums.writesUntilHeard++;
   }
   return problems;
 }
 
-/** The disk's image lies in a memory file system that becomes full: the kernel itself reports EIO, once, and drops the pages. */
+/**
+ * Puts the disk image on a tmpfs and fills the tmpfs, so that the kernel itself reports EIO once and drops the pages.
+ */
 async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const sums = { disks: 0, failed: 0, enqueued: 0, lost: 0, acksTakenBack: 0 };
@@ -125,7 +124,7 @@ async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: RigSett
     await pause(random.below(300));
     const ballast = fill(memory);
     if (await waitForHealth(child, 'failed', 30_000)) sums.failed++;
-    else problems.push('Nothing failed although the disk below was full.');
+    else problems.push('The store did not fail although the underlying disk was full.');
     await pause(500);
     child.kill();
     await life.end(child, 'killed');
@@ -141,11 +140,11 @@ async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: RigSett
     sums.lost += lost;
     sums.acksTakenBack += acksTakenBack;
   }
-  say(`real EIO on ${sums.failed} of ${sums.disks} disks: ${sums.lost} of ${sums.enqueued} answered jobs lost`);
+  say(`real EIO on ${sums.failed} of ${sums.disks} disks: ${sums.lost} of ${sums.enqueued} confirmed jobs lost`);
   return { figures: { real: joined(sums) }, problems };
 }
 
-/** Takes all that is free, also what becomes free meanwhile. @returns the file that holds it */
+/** Fills the disk with one file and returns its path. */
 function fill({ directory }: Disk): string {
   const path = join(directory, 'ballast');
   const piece = Buffer.alloc(MIB / 4, 1);

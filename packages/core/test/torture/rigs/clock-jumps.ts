@@ -9,13 +9,13 @@ import { Seeded } from '../seeded.mjs';
 
 const HOUR_MS = 3_600_000;
 const LEASE_MS = 1500;
-/** An application is asked for a sign of life first, and asked again after a second. */
+/** The engine pings the application before it expires a lease, and repeats the ping after a second. */
 const EXPIRY_LATE_MS_MAX = 1500;
 const START_LATE_MS_MAX = 1000;
-/** An idle engine looks at the wall clock once a minute. */
+/** An idle engine reads the wall clock once a minute. */
 const IDLE_LATE_MS_MAX = 62_000;
 
-/** Leases know nothing of the wall clock; jobs with a start time know nothing else. */
+/** Checks that leases ignore the wall clock and that delayed jobs follow it. */
 export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const clock = new FakeClock(scratch, 'jumps');
@@ -39,7 +39,7 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSe
     await pause(300);
     jumpTo(offsetMs + (forward ? hours() : -hours()));
     if (!forward) {
-      // What was to start at a time waits for that time: it is as far away as the clock was set back.
+      // Setting the clock back postpones the delayed job by the same amount, so jump forward again.
       await pause(1200);
       jumpTo(offsetMs + 13 * HOUR_MS);
     }
@@ -54,10 +54,10 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSe
     const [later, now] = [await jobs.order('delay 300'), await jobs.order('ready')];
     expect(
       (later.afterMs ?? 0) >= 299 && (later.afterMs ?? 0) <= 300 + START_LATE_MS_MAX,
-      'A delay was not kept after the jump',
+      'A delay was wrong after the jump',
       later,
     );
-    expect((now.afterMs ?? 0) <= START_LATE_MS_MAX, 'A job was not started at once after the jump', now);
+    expect((now.afterMs ?? 0) <= START_LATE_MS_MAX, 'A ready job did not start immediately after the jump', now);
     latest.expiryMs = Math.max(latest.expiryMs, (ended.afterMs ?? 0) - LEASE_MS);
     latest.startMs = Math.max(latest.startMs, (later.afterMs ?? 0) - 300);
   }
@@ -71,7 +71,7 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSe
   };
 }
 
-/** Nothing happens in the store when the clock is set forward: it has to look by itself. */
+/** Checks that an idle store notices a forward clock jump without any call. */
 export async function jumpWhileIdle({ scratch, say }: RigSettings): Promise<RigOutcome> {
   const clock = new FakeClock(scratch, 'idle');
   const jobs = await HeldJobs.start(join(scratch, 'idle'), LEASE_MS, clock.env, 0);
@@ -87,7 +87,7 @@ export async function jumpWhileIdle({ scratch, say }: RigSettings): Promise<RigO
   return { figures: { idleNoticedAfterMs: late }, problems };
 }
 
-/** Producers and consumers at work while the clock jumps, killed now and then. */
+/** Changes the clock and kills the process while producers and consumers are running. */
 export async function jumpAtWork({ rounds = 10, seed, scratch }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed + 2);
   const clock = new FakeClock(scratch, 'work');
@@ -107,13 +107,13 @@ export async function jumpAtWork({ rounds = 10, seed, scratch }: RigSettings): P
     child.kill();
     await life.end(child, 'killed');
   }
-  // All that was ever put off is due then.
+  // Make every delayed job due.
   clock.set(24 * HOUR_MS);
   if (life.isWell) await life.finish(random.below(2 ** 32), { env: clock.env });
   return { figures: { jumpedAtWork: lifeInShort(life) }, problems: checkProblems(life) };
 }
 
-/** Both threads of the child have to see the clock that is set here; else nothing would be tested. */
+/** Checks that both of the child's threads see the fake clock; otherwise nothing would be tested. */
 async function requireJumps(jobs: HeldJobs, clock: FakeClock): Promise<void> {
   clock.set(5 * HOUR_MS);
   const { here = 0, engine = 0 } = await jobs.order('wall');

@@ -1,11 +1,11 @@
 import type { HistoryEvent } from '../history/history-event.js';
 
-/** What a store did while it said that its disk is full. */
+/** Checks a store's behaviour while it reports a full disk. */
 export class FullDiskWatch {
   readonly figures = { timesFull: 0, timesFailed: 0, refusedAsFull: 0, settledWhileFull: 0 };
   readonly problems: string[] = [];
   #full = false;
-  /** Enqueues that were made while it was full and have no answer yet. */
+  /** Enqueues that were called while the disk was full. */
   readonly #asked = new Set<number>();
 
   take(event: HistoryEvent): void {
@@ -37,6 +37,7 @@ export class FullDiskWatch {
 
   #refused(call: number, outcome: string): void {
     this.figures.refusedAsFull++;
-    if (outcome !== 'rejected') this.problems.push(`Call ${call} was refused as full, with an ${outcome} outcome.`);
+    if (outcome !== 'rejected')
+      this.problems.push(`Call ${call} failed with STORE_FULL, but its outcome was ${outcome}.`);
   }
 }

@@ -8,16 +8,18 @@ import { Seeded } from '../seeded.mjs';
 
 const ROUNDS = 200;
 
-/** When a process is killed; the times are drawn from the seed. */
+/** When to kill a process. The times are derived from the seed. */
 type Moment =
   | { readonly when: 'opening'; readonly afterMs: number }
   | { readonly when: 'working'; readonly afterMs: number }
   | ({ readonly when: 'noted' } & OwnEnd);
 
-/** Kills producers and consumers with SIGKILL, at random moments, opens again, and checks all that they were answered. */
+/**
+ * Kills producers and consumers at random moments, reopens the store, and checks it against every result they received.
+ */
 export const kill: Rig = {
   name: 'kill',
-  about: 'SIGKILL and process.exit at random moments: in the open, at work, between a note and its call',
+  about: 'SIGKILL and process.exit at random moments: during recovery, under load, and just before a call',
   async run({ rounds = ROUNDS, seed, scratch, say }) {
     const random = new Seeded(seed);
     const life = new StoreLife({

@@ -11,10 +11,13 @@ const PARTS = {
   memory: openInLittleMemory,
 };
 
-/** What a container or a sick machine does to a store. A part that cannot run here is named in the summary, with the reason. */
+/**
+ * Tests container limits and degraded machines. Parts that cannot run here are listed in the summary with the reason.
+ */
 export const limits: Rig = {
   name: 'limits',
-  about: 'openers in other namespaces, a disk that turns read-only, one of 20 writes a second, 2 GiB in 150 MiB (root)',
+  about:
+    'opens from other namespaces, a disk that turns read-only, 20 writes per second, a 2 GiB log in 150 MiB (root)',
   async run(settings) {
     const outcomes: RigOutcome[] = [];
     const reasons: string[] = [];

@@ -11,14 +11,16 @@ import { FullDiskWatch } from './full-disk-watch.js';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
-/** Sizes of disks. A quarter of each is free at first, a quarter becomes free when it is full, the rest at the end. */
+/**
+ * Disk sizes. A quarter of each disk starts free, another quarter is freed once it is full, and the rest at the end.
+ */
 const SIZES: Readonly<Record<string, readonly number[]>> = {
   tmpfs: Array.from({ length: 16 }, (_, index) => 1 * MIB + index * (256 + 4) * KIB),
   ext4: [4 * MIB, 6 * MIB, 8 * MIB, 12 * MIB],
 };
-/** The reserve of a store, as a part of its disk. */
+/** The store's reserve as a fraction of the disk size. */
 const RESERVE_PART = 1 / 16;
-/** A store whose disk has room again takes jobs again after this. */
+/** The store must accept jobs again within this time after space is freed. */
 const RECOVER_MS_MAX = 20_000;
 const FULL_MS = 700;
 const BLOCK_BYTES = 4096;
@@ -31,7 +33,7 @@ interface Sums {
   recovered: number;
 }
 
-/** Fills a small disk until no jobs are taken, works on, then makes room, in the running process or for the next one. */
+/** Fills a small disk until enqueues are rejected, keeps working, then frees space with or without a restart. */
 export const noSpace: Rig = {
   name: 'nospace',
   about: 'full disks: tmpfs (short writes) in many sizes and small ext4 disks (root)',
@@ -101,14 +103,14 @@ async function fillOne(
     rmSync(ballast[1] ?? '');
     await life.finish(random.below(2 ** 32));
   }
-  if (watch.figures.settledWhileFull === 0) life.problems.push('No lease could be ended while the disk was full.');
+  if (watch.figures.settledWhileFull === 0) life.problems.push('No lease could be settled while the disk was full.');
   if (watch.figures.timesFailed > 0 && !isQuiteFull)
-    life.problems.push('The store failed though others left its disk alone.');
+    life.problems.push('The store failed although nothing else filled its disk.');
   disk.remove();
   return life;
 }
 
-/** Others take every block that is left: now the reserve is all that there is. */
+/** Takes every remaining block, leaving the store only its reserve. */
 async function fillUp(disk: Disk, random: Seeded, sums: Sums): Promise<void> {
   const file = openSync(fillerOf(disk), 'w');
   try {
@@ -125,7 +127,7 @@ function fillerOf(disk: Disk): string {
   return join(disk.directory, 'filler');
 }
 
-/** The running process gets room again, and goes on without being told. */
+/** Frees space and checks that the running process recovers automatically. */
 async function makeRoomAndGoOn(life: StoreLife, child: Child, ballast: string, disk: Disk, sums: Sums): Promise<void> {
   const before = child.lines.filter((line) => line === 'health open').length;
   rmSync(fillerOf(disk), { force: true });
@@ -133,13 +135,13 @@ async function makeRoomAndGoOn(life: StoreLife, child: Child, ballast: string, d
   const isOpen = () => child.lines.filter((line) => line === 'health open').length > before;
   for (let waitedMs = 0; waitedMs < RECOVER_MS_MAX && !isOpen() && !child.isGone; waitedMs += 10) await pause(10);
   if (isOpen()) sums.recovered++;
-  else life.problems.push(`The store took no jobs ${RECOVER_MS_MAX} ms after there was room.`);
+  else life.problems.push(`The store still rejected jobs ${RECOVER_MS_MAX} ms after space was freed.`);
   await pause(100);
   child.kill();
   await life.end(child, 'killed');
 }
 
-/** The process ends while the disk is full; another finds it full, and a third one finds room. */
+/** Kills the process, tries to reopen the store while the disk is still full, then frees space. */
 async function endAndMakeRoom(life: StoreLife, child: Child, ballast: string, disk: Disk, sums: Sums): Promise<void> {
   child.kill();
   await life.end(child, 'killed');

@@ -7,14 +7,17 @@ import type { RigOutcome, RigSettings } from '../rig.js';
 
 const READY = /^{"ready"/;
 const KILL_EVERY_MS = 400;
-/** Before the end, so that those who come last have started. */
+/** Kills stop this long before the end, so that the last replacement processes have time to start. */
 const LAST_KILL_BEFORE_MS = 1500;
 
-/** A time in which a process surely owned the store: from the answer of its open to the call of its close, or to its kill. */
+/**
+ * An interval in which a process certainly owned the store: from its open returning until it called close or was
+ * killed.
+ */
 interface Ownership {
   readonly fromMs: number;
   readonly toMs: number;
-  /** A job that was added meanwhile was answered. */
+  /** Whether an enqueue was confirmed during the interval. */
   readonly stored: boolean;
 }
 
@@ -24,7 +27,7 @@ interface Competitor {
   killedAtMs?: number;
 }
 
-/** Each process for itself, in no order: no two may ever own the store at the same time, and no job may be lost. */
+/** Runs uncoordinated processes against one directory. No two may own the store at once, and no job may be lost. */
 export async function compete({ rounds = 40, scratch, say }: RigSettings, count: number): Promise<RigOutcome> {
   const directory = join(scratch, 'competed');
   const ready = () => new Child('opener.mjs', [directory]);
@@ -32,7 +35,7 @@ export async function compete({ rounds = 40, scratch, say }: RigSettings, count:
   await Promise.all(first.map((child) => child.says(READY)));
   const untilMs = monotonicMs() + LAST_KILL_BEFORE_MS + rounds * KILL_EVERY_MS;
   const start = (child: Child): Competitor => {
-    // One that is killed never says that it is done.
+    // A killed process never replies.
     const done = giveOrder<{ unexpected: string[] }>(child, `compete ${untilMs}`).catch(() => undefined);
     return { child, done };
   };
@@ -48,17 +51,17 @@ export async function compete({ rounds = 40, scratch, say }: RigSettings, count:
   const answers = await Promise.all(all.map(({ done }) => done));
   const problems = answers
     .flatMap((answer) => answer?.unexpected ?? [])
-    .map((told) => `A competitor was told ${told}.`);
+    .map((told) => `A competing open failed unexpectedly with ${told}.`);
   const owned = all.flatMap(ownershipsOf).sort((one, other) => one.fromMs - other.fromMs);
   problems.push(...overlaps(owned));
   const jobs = await jobsIn(directory);
   const stored = owned.filter((each) => each.stored).length;
-  // A job may have been stored without its process having lived to say so.
+  // A process may have been killed after storing a job but before reporting it.
   if (jobs < stored || jobs > owned.length)
-    problems.push(`${stored} jobs were stored by ${owned.length} owners, ${jobs} are there.`);
+    problems.push(`${owned.length} owners stored ${stored} jobs, but ${jobs} exist.`);
   for (const { child } of all) child.kill();
   const kills = all.filter(({ killedAtMs }) => killedAtMs !== undefined).length;
-  say(`${owned.length} owners one after the other, ${kills} of them killed`);
+  say(`${owned.length} successive owners, ${kills} of them killed`);
   return {
     figures: { competitors: count, owners: owned.length, ownersKilled: kills, jobsStored: stored, jobsFound: jobs },
     problems,

@@ -17,10 +17,13 @@ interface OpenAnswer {
   readonly holderPid?: number;
 }
 
-/** Many processes open one store at the same moment: one gets it. Owners close in order or are killed; their lock file stays. */
+/**
+ * Many processes open one store at the same moment, and exactly one must succeed. Owners close or are killed, leaving
+ * the lock file behind.
+ */
 export const openers: Rig = {
   name: 'openers',
-  about: `${OPENERS} processes that open one directory at once, and threads of one process`,
+  about: `${OPENERS} processes, and several threads of one process, open the same directory at once`,
   async run(settings) {
     const raced = await race(settings, OPENERS);
     const competed = await compete(settings, COMPETITORS);
@@ -52,8 +55,7 @@ export async function race({ rounds = ROUNDS, seed, scratch, say }: RigSettings,
       await owner.ended;
       children[children.indexOf(owner)] = new Child('opener.mjs', [directory]);
     }
-    if (!existsSync(join(directory, 'lock')))
-      problems.push('The lock file was not left behind: this round has shown nothing.');
+    if (!existsSync(join(directory, 'lock'))) problems.push('Inconclusive round: the lock file was not left behind.');
     if (round % 10 === 0) say(`${round} rounds of ${count} openers`);
   }
   problems.push(...(await raceInThreads(children[0])));
@@ -71,8 +73,8 @@ function wrongAnswers(
   for (const { result, holderPid } of answers) {
     if (result === 'open') continue;
     sums.refused++;
-    if (result !== 'STORE_LOCKED') problems.push(`An opener was told ${result}.`);
-    // The owner writes its pid into the file after it has the lock: who asks in between is told who was there before.
+    if (result !== 'STORE_LOCKED') problems.push(`An open failed unexpectedly with ${result}.`);
+    // The owner writes its PID after taking the lock, so an open in between sees the previous PID or none.
     if (holderPid === undefined) sums.toldNobody++;
     else if (holderPid !== owners[0]?.pid) sums.toldFormerHolder++;
   }

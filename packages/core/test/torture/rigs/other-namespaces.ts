@@ -5,14 +5,19 @@ import { giveOrder } from '../machine/give-order.js';
 import { inOwnNamespaces } from '../machine/namespaces.js';
 import type { RigOutcome, RigSettings } from '../rig.js';
 
-/** Who holds the store, and who comes second. Two containers both see themselves as process 1: a lock must not go by that. */
+/**
+ * The location of the owner and of the second process. Two containers both have PID 1, so the lock must not rely on
+ * PIDs.
+ */
 const PAIRS = [
   ['host', 'container'],
   ['container', 'host'],
   ['container', 'container'],
 ] as const;
 
-/** A second opener that shares nothing with the owner but the directory is refused, and gets the store once the owner is killed. */
+/**
+ * A process that shares only the directory with the owner must be rejected, and must succeed once the owner is killed.
+ */
 export async function openFromContainers({ scratch }: RigSettings): Promise<RigOutcome> {
   const options = { host: {}, container: { under: inOwnNamespaces() } };
   const directory = join(scratch, 'shared');
@@ -31,7 +36,7 @@ export async function openFromContainers({ scratch }: RigSettings): Promise<RigO
   return { figures: { namespaces: joined(sums) }, problems };
 }
 
-/** @returns what the owner was told, and the second one before and after the owner's death */
+/** @returns the owner's result, then the second process's results before and after the owner is killed */
 async function openInTurn(owner: Child, second: Child): Promise<string[]> {
   const open = async (child: Child) => (await giveOrder<{ readonly result: string }>(child, 'open 0')).result;
   const results = [await open(owner), await open(second)];

@@ -11,16 +11,17 @@ import { Seeded } from '../seeded.mjs';
 const ROUNDS = 100;
 const CONTROL_ROUNDS = 5;
 const DISK_BYTES = 1024 * 1024 * 1024;
-/** An ack is on the disk 50 ms after its answer, and the sync may take its time on a loop device beside other work. */
+/** An ack reaches the disk within 50 ms of its result, plus an allowance for a slow sync on a busy loop device. */
 const TAKEN_BACK_MS = 50 + 450;
 
 /**
- * Cuts the power of a file system under a working store: all that was not synced is gone. The process is stopped first, because a
- * machine without power answers nothing. Then the same under libeatmydata, where nothing is ever synced: that has to be found out.
+ * Simulates power failures under a working store, losing all unsynced data. The process is stopped first, since a
+ * machine without power returns no results. A control run under libeatmydata, which never syncs, must be detected as
+ * losing data.
  */
 export const power: Rig = {
   name: 'power',
-  about: 'power cuts on ext4 and xfs (loop devices, root), and a store that never syncs, which must be found out',
+  about: 'power failures on ext4 and xfs (loop devices, root), plus a control run without syncs that must lose data',
   async run(settings) {
     const fileSystems = settings.fileSystems.length > 0 ? settings.fileSystems : ['ext4', 'xfs'].filter(canMakeDisk);
     if (fileSystems.length === 0) throw new CannotRunError('neither mkfs.ext4 nor mkfs.xfs is installed');
@@ -50,7 +51,7 @@ async function cutOften({ rounds = ROUNDS, seed, scratch, say }: RigSettings, fi
       random.below(opening ? 60 : 600),
     );
     if (round % 25 === 0)
-      say(`${fileSystem}: ${round} cuts, ${life.report.enqueued} jobs enqueued, ${life.report.lost} lost`);
+      say(`${fileSystem}: ${round} power failures, ${life.report.enqueued} jobs enqueued, ${life.report.lost} lost`);
   }
   if (life.isWell) await life.finish(random.below(2 ** 32));
   disk.unmount();
@@ -60,7 +61,7 @@ async function cutOften({ rounds = ROUNDS, seed, scratch, say }: RigSettings, fi
   };
 }
 
-/** @returns no problem if the loss was found in every round */
+/** The control run. It passes if data loss is detected in every round. */
 async function cutWithoutSyncs({ seed, scratch, say }: RigSettings, fileSystem: string): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const options = { env: { LD_PRELOAD: eatMyData() } };
@@ -83,14 +84,14 @@ async function cutWithoutSyncs({ seed, scratch, say }: RigSettings, fileSystem: 
     disk.remove();
   }
   say(
-    `${fileSystem} without syncs: ${lost} of ${enqueued} answered jobs lost, found in ${found} of ${CONTROL_ROUNDS} rounds`,
+    `${fileSystem} without syncs: ${lost} of ${enqueued} confirmed jobs lost, detected in ${found} of ${CONTROL_ROUNDS} rounds`,
   );
   const missed = CONTROL_ROUNDS - found;
   return {
     figures: {
       [`${fileSystem}WithoutSyncs`]: joined({ foundIn: `${found}/${CONTROL_ROUNDS}`, lost: `${lost}/${enqueued}` }),
     },
-    problems: missed === 0 ? [] : [`${fileSystem}: a store that never syncs was not found out in ${missed} rounds`],
+    problems: missed === 0 ? [] : [`${fileSystem}: a store that never syncs went undetected in ${missed} rounds`],
   };
 }
 

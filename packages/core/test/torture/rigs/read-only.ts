@@ -13,7 +13,10 @@ const ROUNDS = 10;
 const DISK_BYTES = 1024 * 1024 * 1024;
 const FAIL_MS_MAX = 10_000;
 
-/** ext4 meets an error and turns read-only under a working store. Then it is opened there, and on a mount that is read-only on purpose. */
+/**
+ * Makes ext4 turn read-only after an error under a working store. Then tries to open the store there and on a read-only
+ * mount.
+ */
 export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const disk = Disk.make(scratch, 'read-only', 'ext4', DISK_BYTES);
@@ -43,17 +46,17 @@ export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: RigSettin
   };
 }
 
-/** @returns whether the store said that it had failed */
+/** @returns whether the store reported a failure */
 async function workUntilReadOnly(life: StoreLife, disk: Disk, random: Seeded): Promise<boolean> {
   runProgram('mount', '-o', 'remount,errors=remount-ro', disk.directory);
   const child = life.start({ what: 'work', seed: random.below(2 ** 32) });
   await child.says('open');
   await pause(random.below(600));
-  // A plain remount is refused while files are open for writing.
+  // A plain read-only remount fails while files are open for writing.
   writeFileSync(`/sys/fs/ext4/${disk.device('KNAME')}/trigger_fs_error`, 'torture');
   const failed = await waitForHealth(child, 'failed', FAIL_MS_MAX);
-  if (!failed) life.problems.push('The store has not said that it failed.');
-  // Time for its own attempts to open again.
+  if (!failed) life.problems.push('The store did not report a failure.');
+  // Give the store time to attempt its automatic reopens.
   await pause(500);
   child.kill();
   await life.end(child, 'killed');
@@ -61,11 +64,11 @@ async function workUntilReadOnly(life: StoreLife, disk: Disk, random: Seeded): P
 }
 
 async function isOpenRefused(life: StoreLife, disk: Disk): Promise<boolean> {
-  if (!isReadOnly(disk)) life.problems.push('The file system does not answer EROFS: this round has shown nothing.');
+  if (!isReadOnly(disk)) life.problems.push('Inconclusive round: the file system does not return EROFS.');
   const child = life.start({ what: 'look', seed: 0 });
   const refused = await life.endOrBeRefused(child, 'STORE_OPEN_FAILED');
   const { errors } = await child.ended;
-  if (!refused || !errors.includes('EROFS')) life.problems.push(`An open was not refused for EROFS. ${errors}`);
+  if (!refused || !errors.includes('EROFS')) life.problems.push(`An open did not fail with EROFS. ${errors}`);
   return refused;
 }
 

@@ -19,12 +19,12 @@ interface Cut {
 }
 
 /**
- * Cuts the power below the file system, in the middle of a flush: of all that the disk was given since the flush before, any sectors
- * are there and the others are not. Then the same under libeatmydata, which has to be found out.
+ * Simulates a power failure below the file system, during a flush: a random subset of the sectors written since the
+ * previous flush survives. A control run under libeatmydata must be detected as losing data.
  */
 export const sectors: Rig = {
   name: 'sectors',
-  about: 'power cuts below ext4: writes that were not flushed are dropped, reordered and torn (FUSE, loop, root)',
+  about: 'power failures below ext4: unflushed writes are dropped, reordered and torn (FUSE, loop devices, root)',
   async run(settings) {
     assertFuse();
     const withoutSyncs = { env: { LD_PRELOAD: eatMyData() } };
@@ -45,21 +45,21 @@ async function cutOften({ rounds = ROUNDS, seed, scratch, say }: RigSettings): P
     sums.sectorsDropped += loss.sectorsDropped;
     sums.writesTorn += loss.writesTorn;
     if (++sums.cuts % 25 === 0)
-      say(`${sums.cuts} cuts, ${life.report.enqueued} jobs enqueued, ${life.report.lost} lost`);
+      say(`${sums.cuts} power failures, ${life.report.enqueued} jobs enqueued, ${life.report.lost} lost`);
   }
   if (life.isWell) await life.finish(random.below(2 ** 32));
   disk.unmount();
-  const idle = sums.writesTorn === 0 ? ['No write was torn: this run has shown nothing.'] : [];
+  const idle = sums.writesTorn === 0 ? ['Inconclusive run: no write was torn.'] : [];
   return { figures: { ...sums, ...checkFigures(life.report) }, problems: [...checkProblems(life), ...idle] };
 }
 
-/** @returns no problem if answered jobs were missed in every round */
+/** The control run. It passes if confirmed jobs are found to be missing in every round. */
 async function cutWithoutSyncs({ seed, scratch }: RigSettings, options: ChildOptions): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const sums = { found: 0, lost: 0, enqueued: 0 };
   for (let round = 1; round <= CONTROL_ROUNDS; round++) {
     const { disk, life } = storeOnDisk(scratch, `control-${round}`);
-    // The only flushes are those of ext4's own journal, after five seconds.
+    // Without syncs, the only flushes come from ext4's journal, every five seconds.
     await liveUntilCut(life, disk, { from: 'open', flushes: 1 }, random, options);
     await life.end(life.start({ what: 'look', seed: 0 }), 'exit');
     if (life.report.lost > 0) sums.found++;
@@ -70,7 +70,7 @@ async function cutWithoutSyncs({ seed, scratch }: RigSettings, options: ChildOpt
   const { found, lost, enqueued } = sums;
   return {
     figures: { withoutSyncs: joined({ foundIn: `${found}/${CONTROL_ROUNDS}`, lost: `${lost}/${enqueued}` }) },
-    problems: found === CONTROL_ROUNDS ? [] : [`A store that never syncs was found out in only ${found} rounds.`],
+    problems: found === CONTROL_ROUNDS ? [] : [`A store that never syncs was detected in only ${found} rounds.`],
   };
 }
 
@@ -99,7 +99,7 @@ async function liveUntilCut(
   clearTimeout(giveUp);
   const cut = await cache.remove();
   await life.end(child, 'power', cut?.atMs);
-  if (cut === undefined) life.problems.push(`The process did not come to its flush number ${flushes}.`);
+  if (cut === undefined) life.problems.push(`The process never reached flush number ${flushes}.`);
   disk.mount();
   return cut?.loss ?? { sectorsKept: 0, sectorsDropped: 0, writesTorn: 0 };
 }

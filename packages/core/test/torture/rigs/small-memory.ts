@@ -7,9 +7,9 @@ import { ControlGroup } from '../machine/control-group.js';
 import type { RigOutcome, RigSettings } from '../rig.js';
 
 const OPEN_MIB = 150;
-/** Claims at full speed leave payloads behind that are collected late: the process levels off at about 150 MiB. */
+/** Draining at full speed leaves payloads awaiting garbage collection; memory levels off at about 150 MiB. */
 const DRAIN_MIB = 250;
-/** Of 16 KiB each: 2 GiB. */
+/** At 16 KiB each, 2 GiB in total. */
 const JOBS = 131_072;
 
 interface Drained {
@@ -18,7 +18,10 @@ interface Drained {
   readonly intact?: number;
 }
 
-/** A log that is many times the memory is opened after a crash and worked off. A process that keeps the log in memory must be killed. */
+/**
+ * Recovers and drains a log that is many times larger than the memory limit. As a control, a process that loads the
+ * whole log must be killed.
+ */
 export async function openInLittleMemory({ scratch }: RigSettings): Promise<RigOutcome> {
   const group = new ControlGroup('memory');
   group.set('memory.limit_in_bytes', OPEN_MIB * 2 ** 20);
@@ -36,10 +39,11 @@ export async function openInLittleMemory({ scratch }: RigSettings): Promise<RigO
   group.remove();
   const drained: Drained = JSON.parse(child.lines[1] ?? '{}');
   const problems: string[] = [];
-  if (code !== 0) problems.push(`The process ended (${code}) ${isOpen ? 'at work' : 'in the open'}. ${errors}`);
-  else if (drained.intact !== JOBS) problems.push(`${drained.intact} of ${JOBS} jobs came back as they were enqueued.`);
+  if (code !== 0)
+    problems.push(`The process ended (${code}) ${isOpen ? 'while draining' : 'while opening'}. ${errors}`);
+  else if (drained.intact !== JOBS) problems.push(`Only ${drained.intact} of ${JOBS} jobs were delivered intact.`);
   if (hoarded.code !== 'SIGKILL')
-    problems.push('A process that holds the whole log was not killed: there was no limit.');
+    problems.push('The memory limit had no effect: a process that loaded the whole log was not killed.');
   if (problems.length === 0) rmSync(directory, { recursive: true });
   return {
     figures: {
@@ -49,7 +53,7 @@ export async function openInLittleMemory({ scratch }: RigSettings): Promise<RigO
   };
 }
 
-/** Pages that the writer left in the cache count against its limit, not against that of who reads them. */
+/** Drops the cached pages, which would otherwise be charged to the writer's cgroup instead of the reader's. */
 function forgetCachedPages(directory: string): void {
   for (const name of readdirSync(directory))
     runProgram('dd', `if=${join(directory, name)}`, 'iflag=nocache', 'count=0');

@@ -11,19 +11,19 @@ import { jumpAtWork, jumpUnderLeases, jumpWhileIdle } from './clock-jumps.js';
 const ROUNDS = 10;
 const LEASE_MS = 600;
 
-/** Stops processes, blocks event loops and sets the wall clock, while leases run and jobs wait for their time. */
+/** Stops processes, blocks event loops and changes the wall clock while jobs are leased or delayed. */
 export const stall: Rig = {
   name: 'stall',
-  about: 'stopped processes, blocked event loops, and a wall clock that is set by hours (libfaketime)',
+  about: 'stopped processes, blocked event loops, and wall-clock jumps of several hours (libfaketime)',
   async run(settings) {
     const outcomes = [await holdThroughStalls(settings), await stopAtWork(settings)];
-    if (fakeTimeLibrary() === undefined) settings.say('no jumps of the clock: apt-get install faketime');
+    if (fakeTimeLibrary() === undefined) settings.say('skipping clock jumps: apt-get install faketime');
     else outcomes.push(await jumpUnderLeases(settings), await jumpWhileIdle(settings), await jumpAtWork(settings));
     return together(outcomes);
   },
 };
 
-/** A worker holds jobs through stops and blocks of three times their lease: each runs once. */
+/** A worker holds jobs through stalls of three times the lease duration. Each job must run exactly once. */
 export async function holdThroughStalls({ rounds = ROUNDS, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed);
   const jobs = await HeldJobs.start(join(scratch, 'held'), LEASE_MS);
@@ -45,7 +45,7 @@ export async function holdThroughStalls({ rounds = ROUNDS, seed, scratch, say }:
   return { figures: { ...sums, longestStallMs: stallMsMax }, problems };
 }
 
-/** Producers and consumers are stopped again and again, then killed. */
+/** Repeatedly stops and resumes producers and consumers, then kills them. */
 async function stopAtWork({ rounds = ROUNDS, seed, scratch }: RigSettings): Promise<RigOutcome> {
   const random = new Seeded(seed + 1);
   const life = new StoreLife({

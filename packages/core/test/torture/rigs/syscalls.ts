@@ -14,8 +14,9 @@ type Syscall = (typeof SYSCALLS)[number];
 type Death = 'opening' | 'working' | 'notReached';
 
 /**
- * Kills at the first, the second, the third … call of each kind that changes the disk. Random moments seldom fall between a rename
- * and the sync of its directory; these do. Segments are small, so that a few calls reach rotation and compaction.
+ * Kills the process at the first, second, third and later call of each system call that changes the disk. Unlike random
+ * kills, this reliably hits gaps such as that between a rename and its directory sync. Segments are small, so that
+ * rotation and compaction happen within a few calls.
  */
 export const syscalls: Rig = {
   name: 'syscalls',
@@ -46,14 +47,14 @@ export const syscalls: Rig = {
       },
       problems: [
         ...checkProblems(life),
-        ...missed.map(({ syscall }) => `No ${syscall} of an open store was reached: that needs more rounds.`),
+        ...missed.map(({ syscall }) => `No ${syscall} was reached after the store opened; increase --rounds.`),
       ],
     };
   },
 };
 
 async function dieAt(life: StoreLife, syscall: Syscall, nth: number, seed: number, trace: string): Promise<Death> {
-  // strace counts for each thread by itself, and retired segments are removed by whichever thread of the pool is free.
+  // strace counts calls per thread, and any pool thread may remove a retired segment, so use a single one.
   const options = { under: killedAtCall(syscall, nth, trace), env: { UV_THREADPOOL_SIZE: '1' } };
   const child = life.start({ what: 'work', seed }, options);
   let isReached = true;
@@ -65,7 +66,7 @@ async function dieAt(life: StoreLife, syscall: Syscall, nth: number, seed: numbe
   clearTimeout(giveUp);
   await life.end(child, 'killed');
   if (!isReached) return 'notReached';
-  // That is how strace notes a call that never returned.
+  // strace marks a call that never returned with "= ?".
   if (!/ = \?$/m.test(readFileSync(trace, 'utf8'))) life.problems.push(`Not killed in call ${nth} of ${syscall}.`);
   return child.lines.includes('open') ? 'working' : 'opening';
 }

@@ -14,7 +14,7 @@ const DISK_BYTES = 1024 * 1024 * 1024;
 const WORK_MS = 15_000;
 const LEASE_MS = 600;
 
-/** The kernel lets the store's processes write twenty times a second: all is slow, but no lease is lost and no call fails. */
+/** Limits the store to 20 writes per second. Everything is slow, but no lease may be lost and no call may fail. */
 export async function workThrottled(settings: RigSettings): Promise<RigOutcome> {
   const group = new ControlGroup('blkio');
   const disk = Disk.make(settings.scratch, 'throttled', 'ext4', DISK_BYTES);
@@ -25,7 +25,7 @@ export async function workThrottled(settings: RigSettings): Promise<RigOutcome> 
   return together(outcomes);
 }
 
-/** A worker holds jobs under short leases, while enqueues, one after the other, use up what the disk allows. */
+/** A worker holds jobs under short leases while sequential enqueues saturate the disk. */
 async function holdLeases(disk: Disk, group: ControlGroup): Promise<RigOutcome> {
   const jobs = await HeldJobs.start(join(disk.directory, 'held'), LEASE_MS);
   group.set('cgroup.procs', jobs.child.pid);
@@ -33,8 +33,8 @@ async function holdLeases(disk: Disk, group: ControlGroup): Promise<RigOutcome> 
   for (const untilMs = monotonicMs() + WORK_MS; monotonicMs() < untilMs; enqueues++) await jobs.order('ready');
   const { problems } = await jobs.finish();
   const perSecond = Math.round(enqueues / (WORK_MS / 1000));
-  // Each of them needs a write of its own.
-  if (perSecond > WRITES_PER_SECOND) problems.push(`${perSecond} enqueues a second: the disk was not throttled.`);
+  // Each enqueue needs its own write.
+  if (perSecond > WRITES_PER_SECOND) problems.push(`The disk was not throttled: ${perSecond} enqueues per second.`);
   const figures = { leaseMs: LEASE_MS, heldMs: WORK_MS, enqueuesPerSecond: perSecond, problems: problems.length };
   return { figures: { throttledLeases: joined(figures) }, problems };
 }
@@ -46,7 +46,7 @@ async function workAtRandom(disk: Disk, group: ControlGroup, { seed, scratch }: 
     directory: join(disk.directory, 'store'),
     journal: join(scratch, 'throttled.jsonl'),
     segmentBytes: 256 * 1024,
-    // Now and then the producers send a payload that is too large, on purpose.
+    // Producers occasionally send an oversized payload on purpose.
     onEvent: (event) => event.event === 'failed' && event.code !== 'INVALID_JOB' && failures.push(event.code),
   });
   const child = life.start({ what: 'work', seed: random.below(2 ** 32) }, { under: group.entrance });
