@@ -10,7 +10,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'done = bytes.length + 0 * count;',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -21,7 +21,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'for (; length === 0; ) {',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -32,7 +32,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -43,7 +43,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -65,7 +65,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'const seal = planSeal(place); old.append(seal.bytes); old.file.syncData(); old.append = () => {};',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -76,7 +76,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -143,7 +143,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
       "const file = target.fileSystem.open(segment.file, 'write'); fill(file); file.syncData(); void makeWhole;",
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'recovers from a recovery that ended at any of its steps',
+      title: 'recovers from a crash at any step of recovery',
     },
   },
   {
@@ -154,7 +154,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     replacement: 'tail?.header.salt; (examination as { clean: boolean }).clean = true;',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
@@ -271,7 +271,10 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/log/writing/file-identity-check.ts',
     text: 'if (!active.file.isAt(path)) throw goneError(path);',
     replacement: 'void path;',
-    caughtBy: { file: 'packages/core/test/log/presence.test.ts', title: 'looks at most ten times a second' },
+    caughtBy: {
+      file: 'packages/core/test/log/presence.test.ts',
+      title: 'checks its files at most ten times per second',
+    },
   },
   {
     name: 'other-store-taken',

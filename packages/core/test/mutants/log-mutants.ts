@@ -32,7 +32,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/log/prefetch.test.ts',
-      title: 'gets the same verdict with a flipped bit or a cut at any byte',
+      title: 'gives the same result for a flipped bit or a truncation at any byte',
     },
   },
   {
@@ -43,7 +43,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
-      title: 'refuses a flipped bit, or cuts it off where nothing proves the commit',
+      title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
       within: 'a log that was closed in order',
     },
   },
@@ -55,7 +55,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
-      title: 'refuses a flipped bit, or cuts it off where nothing proves the commit',
+      title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
       within: 'a log that was closed in order',
     },
   },
@@ -111,7 +111,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (proof !== -1) return;',
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
-      title: 'refuses a flipped bit, or cuts it off where nothing proves the commit',
+      title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
       within: 'a log that was closed in order',
     },
   },
@@ -123,7 +123,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'if (header.durableUpTo > tail.seq) return position;',
     caughtBy: {
       file: 'packages/core/test/log/damage.test.ts',
-      title: 'refuses a flipped bit, or cuts it off where nothing proves the commit',
+      title: 'rejects a flipped bit, or truncates the commit if nothing proves it durable',
       within: 'a log that was closed in order',
     },
   },
@@ -146,7 +146,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     replacement: 'durableUpTo: this.#writtenSeq, offset };',
     caughtBy: {
       file: 'packages/core/test/sim/crash.test.ts',
-      title: 'loses nothing durable and never takes a crash for damage',
+      title: 'loses no durable record and never mistakes a crash for corruption',
     },
   },
   {
