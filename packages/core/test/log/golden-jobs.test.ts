@@ -7,7 +7,7 @@ import { crc32c, examineLog, type FileSystem, NodeFileSystem } from '../../src/l
 import { RECORD } from '../../src/state/records/record-kinds.js';
 import { allJobs } from '../model/compaction/staged-store.js';
 import { captureIn, eachOf, newCapture, SHAPE } from '../model/engine-harness.js';
-import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-life.js';
+import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-scenario.js';
 
 interface LogPlace {
   readonly fileSystem: FileSystem;

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesOf, liveGolden, viewAfterOpen } from './golden-life.js';
+import { filesOf, liveGolden, viewAfterOpen } from './golden-scenario.js';
 
 /** Writes the golden directory, plus a JSON file with the jobs that opening it shows. */
 export function makeGolden(directory: string): void {

@@ -6,7 +6,7 @@ import { locationOffset, locationSegment, segmentName } from '../../src/log/form
 import { crc32c, examineLog } from '../../src/log/index.js';
 import type { EngineHarness } from '../model/engine-harness.js';
 import { SeededRandom } from '../sim/seeded-random.js';
-import { filesOf, liveGolden, openFiles } from './golden-life.js';
+import { filesOf, liveGolden, openFiles } from './golden-scenario.js';
 
 const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const TRIES_A_KIND = Number(process.env.HOLDFAST_RUNS ?? 20);

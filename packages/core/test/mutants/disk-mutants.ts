@@ -272,7 +272,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     text: 'if (!active.file.isAt(path)) throw goneError(path);',
     replacement: 'void path;',
     caughtBy: {
-      file: 'packages/core/test/log/presence.test.ts',
+      file: 'packages/core/test/log/file-identity.test.ts',
       title: 'checks its files at most ten times per second',
     },
   },

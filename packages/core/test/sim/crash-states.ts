@@ -1,9 +1,9 @@
 import { HoldfastError } from '@holdfast/contract';
 import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
-import { InvariantViolation } from './invariants.js';
-import type { Ledger } from './ledger.js';
+import { InvariantViolation } from './checks/invariants.js';
+import type { Ledger } from './checks/ledger.js';
+import { checkReopened, type Reopened } from './checks/reopen-check.js';
 import { endsInOpen, openAndLook } from './opened-store.js';
-import { checkReopened, type Reopened } from './reopen-check.js';
 import type { SimDisk } from './sim-disk.js';
 import { SimFileSystem, type StepKind } from './sim-file-system.js';
 import { DIRECTORY, type Loss, type SimWorld } from './sim-world.js';

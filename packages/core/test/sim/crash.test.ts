@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LogLife } from './log-life.js';
+import { LogLife } from './log-run.js';
 import { chooseSeed, SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';
 import type { Fault } from './sim-file-system.js';

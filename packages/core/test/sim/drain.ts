@@ -1,6 +1,6 @@
 import { parseToken } from '../../src/identity.js';
-import { KEYED_QUEUE } from './key-ledger.js';
-import { noteSilentEnds } from './silent-ends.js';
+import { noteSilentEnds } from './checks/implicit-transitions.js';
+import { KEYED_QUEUE } from './checks/key-ledger.js';
 import { QUEUES, type SimClients } from './sim-clients.js';
 import type { SimProcess } from './sim-process.js';
 

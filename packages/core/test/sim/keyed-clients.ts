@@ -3,7 +3,7 @@ import type { CheckedDedupe, ClaimedJob, EnqueueResult, JobAction } from '../../
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { formatId } from '../../src/identity.js';
 import { OUTCOME, OUTCOMES } from '../../src/state/records/enqueue-result.js';
-import { KEYED_QUEUE } from './key-ledger.js';
+import { KEYED_QUEUE } from './checks/key-ledger.js';
 import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';
 

@@ -1,7 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
 import type { LogEngine } from '../../src/engine/log-engine.js';
-import { InvariantViolation } from './invariants.js';
-import type { Reopened } from './reopen-check.js';
+import { InvariantViolation } from './checks/invariants.js';
+import type { Reopened } from './checks/reopen-check.js';
 import { ProcessEnded, SimFileSystem } from './sim-file-system.js';
 import type { Loss, SimWorld } from './sim-world.js';
 import { viewStore } from './store-view.js';

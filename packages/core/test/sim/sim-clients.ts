@@ -11,12 +11,12 @@ import type {
   JobShape,
 } from '../../src/engine/engine-calls.js';
 import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
-import { delivered } from './delivery-check.js';
+import { delivered } from './checks/delivery-check.js';
+import type { JobSpec, KnownJob } from './checks/known-job.js';
+import type { KnownRequest, Ledger } from './checks/ledger.js';
+import { acted, BACKOFF_MS, type SettleCall, settled } from './checks/settle-check.js';
 import { KeyedClients } from './keyed-clients.js';
-import type { JobSpec, KnownJob } from './known-job.js';
-import type { KnownRequest, Ledger } from './ledger.js';
 import type { SeededRandom } from './seeded-random.js';
-import { acted, BACKOFF_MS, type SettleCall, settled } from './settle-check.js';
 import type { SimProcess } from './sim-process.js';
 import type { SimWorld, WorldSettings } from './sim-world.js';
 

@@ -1,9 +1,9 @@
 import type { HoldfastError, JobDetail } from '@holdfast/contract';
 import type { Done } from '../../src/engine/engine-calls.js';
 import type { LogEngine } from '../../src/engine/log-engine.js';
-import type { Moment } from './delivery-check.js';
-import type { Ledger } from './ledger.js';
-import { leasesExpired } from './settle-check.js';
+import type { Moment } from './checks/delivery-check.js';
+import type { Ledger } from './checks/ledger.js';
+import { leasesExpired } from './checks/settle-check.js';
 import type { SimFileSystem } from './sim-file-system.js';
 import type { SimWorld } from './sim-world.js';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { INVARIANTS } from './checks/invariants.js';
 import { DEPTH } from './crash-states.js';
-import { INVARIANTS } from './invariants.js';
 import { chooseSeed } from './seeded-random.js';
 import { Simulation, seedOfLife } from './simulation.js';
 

@@ -1,7 +1,7 @@
+import { Checks, INVARIANTS, type Invariant, InvariantViolation } from './checks/invariants.js';
 import { type Depth, StateTally } from './crash-states.js';
-import { Checks, INVARIANTS, type Invariant, InvariantViolation } from './invariants.js';
-import { LifeTally } from './life-tally.js';
-import { SimLife } from './sim-life.js';
+import { LifeTally } from './run-stats.js';
+import { SimLife } from './sim-run.js';
 
 /** The golden-ratio increment. Its multiples are spread evenly, far from each other and from those of nearby seeds. */
 const LIFE_STEP = 0x9e37_79b9;

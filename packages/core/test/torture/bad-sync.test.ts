@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findProgram } from './machine/command.js';
-import { failInjected } from './rigs/bad-sync.js';
+import { failInjected } from './scenarios/bad-sync.js';
 import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 

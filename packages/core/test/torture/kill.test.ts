@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { kill } from './rigs/kill.js';
+import { kill } from './scenarios/kill.js';
 import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { compete } from './rigs/open-competition.js';
-import { race } from './rigs/openers.js';
+import { compete } from './scenarios/open-competition.js';
+import { race } from './scenarios/openers.js';
 import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Rig, RigOutcome } from './rig.js';
+import type { Rig, RigOutcome } from './scenario.js';
 
 /** Runs a scenario as part of `npm test`. On failure, keeps its files and prints their location. */
 export async function shortRun(rig: Pick<Rig, 'name' | 'run'>, seed: number, rounds: number): Promise<RigOutcome> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { holdThroughStalls } from './rigs/stall.js';
+import { holdThroughStalls } from './scenarios/stall.js';
 import { chooseSeed } from './seeded.mjs';
 import { shortRun } from './short-run.js';
 

@@ -27,7 +27,7 @@ export class Journal {
     writeSync(this.#file, `${JSON.stringify(event)}\n`);
     this.#lines++;
     if (this.#lines < this.#endAtLine) return;
-    // EXIT_UNCLOSED in machine/life-plan.ts.
+    // EXIT_UNCLOSED in machine/process-plan.ts.
     if (this.#endBy === 'exit') process.exit(7);
     process.kill(process.pid, 'SIGKILL');
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Invariant } from './check-report.js';
-import { Story } from './story.js';
+import { Story } from './history-builder.js';
 
 const A = 's-a';
 const B = 's-b';

@@ -1,4 +1,4 @@
-import { ActCheck } from './act-check.js';
+import { ActCheck } from './action-check.js';
 import type { CheckReport } from './check-report.js';
 import { DeliveryCheck } from './delivery-check.js';
 import { EnqueueCheck } from './enqueue-check.js';

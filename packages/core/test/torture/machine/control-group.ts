@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { cleanUpLater } from './cleanup.js';
 import { againWhileBusy } from './disk.js';
 

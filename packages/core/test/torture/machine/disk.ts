@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { cleanUpLater } from './cleanup.js';
 import { findProgram, runProgram } from './command.js';
 import { compileNative } from './preloads.js';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { findLibrary } from './preloads.js';
 
 /** Finds the thread-safe build of libfaketime. */

@@ -1,5 +1,5 @@
 import { Child } from './child-process.js';
-import { giveOrder } from './give-order.js';
+import { giveOrder } from './send-command.js';
 
 const HELD_JOBS = 20;
 

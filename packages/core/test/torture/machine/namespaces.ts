@@ -1,4 +1,4 @@
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { runProgram } from './command.js';
 
 const OPTIONS = ['--net', '--pid', '--mount', '--mount-proc', '--fork', '--kill-child'];

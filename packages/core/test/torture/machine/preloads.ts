@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { findProgram, runProgram } from './command.js';
 
 const LIBRARY_PLACES = [

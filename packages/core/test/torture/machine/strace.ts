@@ -1,4 +1,4 @@
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { findProgram, runProgram } from './command.js';
 
 /** @throws CannotRunError */

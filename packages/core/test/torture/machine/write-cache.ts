@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { Child } from './child-process.js';
 import { cleanUpLater } from './cleanup.js';
 import { type Disk, unmountSoon } from './disk.js';

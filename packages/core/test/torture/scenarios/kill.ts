@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkFigures, checkProblems } from '../check-figures.js';
-import type { OwnEnd } from '../machine/life-plan.js';
-import { StoreLife } from '../machine/store-life.js';
-import type { Rig } from '../rig.js';
+import type { OwnEnd } from '../machine/process-plan.js';
+import { StoreLife } from '../machine/store-runner.js';
+import type { Rig } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems } from '../summary-stats.js';
 
 const ROUNDS = 200;
 

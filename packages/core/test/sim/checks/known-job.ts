@@ -1,4 +1,4 @@
-import type { Standing } from './store-view.js';
+import type { Standing } from '../store-view.js';
 
 /** A job as the producer requested it. */
 export interface JobSpec {

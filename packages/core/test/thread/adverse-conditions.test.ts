@@ -39,7 +39,7 @@ it('retries a job that kills its process up to maxAttempts, then dead-letters it
 
 it.for(['EMFILE', 'EACCES'])('reports %s, loses nothing and recovers', SLOW, async (code, test) => {
   test.skip(code === 'EMFILE' && findProgram('prlimit') === undefined, 'prlimit is not installed');
-  expect(await reportOf('be-refused.mjs', scratchDirectory(), code)).toEqual({
+  expect(await reportOf('provoke-system-error.mjs', scratchDirectory(), code)).toEqual({
     code: 'STORE_FAILED',
     message: expect.stringContaining(code),
     missing: 0,
@@ -53,7 +53,7 @@ it('opens a log using less memory than the size of its payloads', SLOW, async ()
   const jobs = Array.from({ length: 8 }, () => ({ queue: 'mail', name: 'send', payload: new Uint8Array(MEBIBYTE) }));
   for (let call = 0; call < 32; call++) await store.enqueue(jobs);
   await store.close();
-  expect(await reportOf('weigh-open.mjs', directory)).toEqual({
+  expect(await reportOf('measure-open-memory.mjs', directory)).toEqual({
     ready: 256,
     residentMiB: expect.toSatisfy((mebibytes: number) => mebibytes < 200),
   });

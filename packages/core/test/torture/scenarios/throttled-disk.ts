@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkProblems, joined } from '../check-figures.js';
 import { ControlGroup } from '../machine/control-group.js';
 import { Disk } from '../machine/disk.js';
 import { HeldJobs } from '../machine/held-jobs.js';
 import { monotonicMs } from '../machine/monotonic.js';
-import { StoreLife } from '../machine/store-life.js';
-import { type RigOutcome, type RigSettings, together } from '../rig.js';
+import { StoreLife } from '../machine/store-runner.js';
+import { type RigOutcome, type RigSettings, together } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkProblems, joined } from '../summary-stats.js';
 
 const WRITES_PER_SECOND = 20;
 const DISK_BYTES = 1024 * 1024 * 1024;

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkProblems, lifeInShort } from '../check-figures.js';
 import { FakeClock } from '../machine/fake-clock.js';
 import { HeldJobs, type OrderAnswer } from '../machine/held-jobs.js';
-import { StoreLife } from '../machine/store-life.js';
-import { CannotRunError, type RigOutcome, type RigSettings } from '../rig.js';
+import { StoreLife } from '../machine/store-runner.js';
+import { CannotRunError, type RigOutcome, type RigSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkProblems, lifeInShort } from '../summary-stats.js';
 
 const HOUR_MS = 3_600_000;
 const LEASE_MS = 1500;

@@ -1,12 +1,12 @@
 import { closeSync, openSync, rmSync, statfsSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkFigures, checkProblems, joined } from '../check-figures.js';
 import type { Child } from '../machine/child-process.js';
 import { canMakeDisk, Disk } from '../machine/disk.js';
-import { StoreLife } from '../machine/store-life.js';
-import type { Rig, RigSettings } from '../rig.js';
+import { StoreLife } from '../machine/store-runner.js';
+import type { Rig, RigSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems, joined } from '../summary-stats.js';
 import { FullDiskWatch } from './full-disk-watch.js';
 
 const KIB = 1024;

@@ -1,7 +1,7 @@
 import type { JobDetail } from '@holdfast/contract';
-import { SimFileSystem } from './sim-file-system.js';
-import type { SimProcess } from './sim-process.js';
-import { detailsOf, viewStore } from './store-view.js';
+import { SimFileSystem } from '../sim-file-system.js';
+import type { SimProcess } from '../sim-process.js';
+import { detailsOf, viewStore } from '../store-view.js';
 
 /** Checks between turns that replaying the log reproduces exactly the jobs in the engine's memory. */
 export function compareWithReplay({ world, engine, files }: SimProcess): void {

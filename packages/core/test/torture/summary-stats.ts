@@ -1,5 +1,5 @@
 import type { CheckReport } from './history/check-report.js';
-import type { StoreLife } from './machine/store-life.js';
+import type { StoreLife } from './machine/store-runner.js';
 
 /** Extracts the statistics for a summary line. */
 export function checkFigures(report: CheckReport) {

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkFigures, checkProblems, joined } from '../check-figures.js';
 import { canMakeDisk, Disk } from '../machine/disk.js';
 import { monotonicMs } from '../machine/monotonic.js';
 import { eatMyData } from '../machine/preloads.js';
-import { StoreLife } from '../machine/store-life.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
+import { StoreLife } from '../machine/store-runner.js';
+import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 100;
 const CONTROL_ROUNDS = 5;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { joined } from '../check-figures.js';
 import { Child } from '../machine/child-process.js';
-import { giveOrder } from '../machine/give-order.js';
 import { inOwnNamespaces } from '../machine/namespaces.js';
-import type { RigOutcome, RigSettings } from '../rig.js';
+import { giveOrder } from '../machine/send-command.js';
+import type { RigOutcome, RigSettings } from '../scenario.js';
+import { joined } from '../summary-stats.js';
 
 /**
  * The location of the owner and of the second process. Two containers both have PID 1, so the lock must not rely on

@@ -1,10 +1,10 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { joined } from '../check-figures.js';
 import { Child } from '../machine/child-process.js';
 import { runProgram } from '../machine/command.js';
 import { ControlGroup } from '../machine/control-group.js';
-import type { RigOutcome, RigSettings } from '../rig.js';
+import type { RigOutcome, RigSettings } from '../scenario.js';
+import { joined } from '../summary-stats.js';
 
 const OPEN_MIB = 150;
 /** Draining at full speed leaves payloads awaiting garbage collection; memory levels off at about 150 MiB. */

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { checkFigures, checkProblems, joined } from '../check-figures.js';
 import type { ChildOptions } from '../machine/child-process.js';
 import { Disk } from '../machine/disk.js';
 import { eatMyData } from '../machine/preloads.js';
-import { StoreLife } from '../machine/store-life.js';
+import { StoreLife } from '../machine/store-runner.js';
 import { assertFuse, type CacheLoss, WriteCache } from '../machine/write-cache.js';
-import { type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
+import { type Rig, type RigOutcome, type RigSettings, together } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 100;
 const CONTROL_ROUNDS = 3;

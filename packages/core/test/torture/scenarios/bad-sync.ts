@@ -1,13 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkFigures, checkProblems, joined } from '../check-figures.js';
 import { Disk } from '../machine/disk.js';
 import { compileNative } from '../machine/preloads.js';
-import { StoreLife } from '../machine/store-life.js';
+import { StoreLife } from '../machine/store-runner.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
+import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 60;
 const REAL_ROUNDS = 5;

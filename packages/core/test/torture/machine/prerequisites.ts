@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CannotRunError } from '../rig.js';
+import { CannotRunError } from '../scenario.js';
 import { findProgram, runProgram } from './command.js';
 import { ControlGroup } from './control-group.js';
 import { Disk } from './disk.js';

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Child } from '../machine/child-process.js';
-import { giveOrder } from '../machine/give-order.js';
 import { monotonicMs } from '../machine/monotonic.js';
-import type { Rig, RigOutcome, RigSettings } from '../rig.js';
+import { giveOrder } from '../machine/send-command.js';
+import type { Rig, RigOutcome, RigSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
 import { compete } from './open-competition.js';
 

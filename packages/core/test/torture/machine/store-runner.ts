@@ -4,8 +4,8 @@ import type { HistoryEvent, ProcessEnded } from '../history/history-event.js';
 import type { CheckOptions } from '../history/ledger.js';
 import { Child, type ChildEnd, type ChildOptions } from './child-process.js';
 import { JournalReader } from './journal-reader.js';
-import { EXIT_UNCLOSED, type LifePlan } from './life-plan.js';
 import { monotonicMs } from './monotonic.js';
+import { EXIT_UNCLOSED, type LifePlan } from './process-plan.js';
 
 export interface StoreLifeOptions {
   readonly directory: string;
@@ -69,7 +69,7 @@ export class StoreLife {
       firstCall: this.#lastCall,
       oldLeases: this.#oldLeases,
     };
-    return new Child('life.mjs', [JSON.stringify(plan)], options);
+    return new Child('store-process.mjs', [JSON.stringify(plan)], options);
   }
 
   /** Waits for a process that is being killed or is closing normally. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkFigures, checkProblems, joined } from '../check-figures.js';
-import { StoreLife } from '../machine/store-life.js';
+import { StoreLife } from '../machine/store-runner.js';
 import { assertStrace, killedAtCall } from '../machine/strace.js';
-import type { Rig } from '../rig.js';
+import type { Rig } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkFigures, checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 30;
 const SYSCALLS = ['pwrite64', 'fdatasync', 'fsync', 'rename', 'unlink', 'ftruncate'] as const;

@@ -1,4 +1,4 @@
-import { CannotRunError, type Rig, type RigOutcome, together } from '../rig.js';
+import { CannotRunError, type Rig, type RigOutcome, together } from '../scenario.js';
 import { openFromContainers } from './other-namespaces.js';
 import { turnReadOnly } from './read-only.js';
 import { openInLittleMemory } from './small-memory.js';

@@ -1,9 +1,9 @@
+import type { Loss } from '../sim-world.js';
+import type { StoreView, ViewedJob } from '../store-view.js';
+import { UNREADABLE } from './implicit-transitions.js';
 import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
 import type { JobSpec, KnownJob, OpenCall, Stand } from './known-job.js';
 import type { Ledger, OpenEnqueue } from './ledger.js';
-import { UNREADABLE } from './silent-ends.js';
-import type { Loss } from './sim-world.js';
-import type { StoreView, ViewedJob } from './store-view.js';
 
 /** What an open found, and what the preceding crash may have lost. */
 export interface Reopened {

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkProblems, joined } from '../check-figures.js';
 import { runProgram } from '../machine/command.js';
 import { Disk } from '../machine/disk.js';
-import { StoreLife } from '../machine/store-life.js';
+import { StoreLife } from '../machine/store-runner.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
-import type { RigOutcome, RigSettings } from '../rig.js';
+import type { RigOutcome, RigSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkProblems, joined } from '../summary-stats.js';
 
 const ROUNDS = 10;
 const DISK_BYTES = 1024 * 1024 * 1024;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Child } from '../machine/child-process.js';
-import { giveOrder } from '../machine/give-order.js';
 import { monotonicMs } from '../machine/monotonic.js';
-import type { RigOutcome, RigSettings } from '../rig.js';
+import { giveOrder } from '../machine/send-command.js';
+import type { RigOutcome, RigSettings } from '../scenario.js';
 
 const READY = /^{"ready"/;
 const KILL_EVERY_MS = 400;

@@ -1,14 +1,14 @@
 import type { JobDetail } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
-import type { ClaimedJob } from '../../src/engine/engine-calls.js';
+import type { ClaimedJob } from '../../../src/engine/engine-calls.js';
+import type { Loss } from '../sim-world.js';
+import type { ViewedJob } from '../store-view.js';
 import { delivered } from './delivery-check.js';
 import { Checks, type Invariant, InvariantViolation } from './invariants.js';
 import type { JobSpec } from './known-job.js';
 import { Ledger } from './ledger.js';
 import { adoptReopened, checkReopened, type Reopened } from './reopen-check.js';
 import { acted, leasesExpired, settled } from './settle-check.js';
-import type { Loss } from './sim-world.js';
-import type { ViewedJob } from './store-view.js';
 
 const WALL_MS = 1_000_000;
 const SPEC: JobSpec = {

@@ -1,6 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
+import type { SimProcess } from '../sim-process.js';
 import type { KnownJob } from './known-job.js';
-import type { SimProcess } from './sim-process.js';
 
 /** The error class of an attempt whose payload could not be read during a claim. */
 export const UNREADABLE = 'PayloadUnreadable';

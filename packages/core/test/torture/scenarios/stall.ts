@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { checkProblems, lifeInShort } from '../check-figures.js';
 import { fakeTimeLibrary } from '../machine/fake-clock.js';
 import { HeldJobs } from '../machine/held-jobs.js';
-import { StoreLife } from '../machine/store-life.js';
-import { type Rig, type RigOutcome, type RigSettings, together } from '../rig.js';
+import { StoreLife } from '../machine/store-runner.js';
+import { type Rig, type RigOutcome, type RigSettings, together } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
+import { checkProblems, lifeInShort } from '../summary-stats.js';
 import { jumpAtWork, jumpUnderLeases, jumpWhileIdle } from './clock-jumps.js';
 
 const ROUNDS = 10;
