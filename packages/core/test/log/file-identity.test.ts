@@ -44,7 +44,7 @@ function failureOf(act: () => unknown): StoreFailedError {
 }
 
 /** External changes to an open store's directory, each with the file that the error must name. */
-const DEEDS: readonly (readonly [string, () => void, string])[] = [
+const CHANGES: readonly (readonly [string, () => void, string])[] = [
   ['its lock file was removed', () => unlinkSync(join(directory, 'lock')), 'lock'],
   ['its lock file was replaced', () => replaceByCopy('lock'), 'lock'],
   ['its last segment was removed', () => unlinkSync(join(directory, FIRST)), FIRST],
@@ -68,7 +68,7 @@ function replaceDirectory(): void {
   cpSync(join(root, 'former'), directory, { recursive: true });
 }
 
-describe.each(DEEDS)('a log when %s', (_, deed, name) => {
+describe.each(CHANGES)('a log when %s', (_, deed, name) => {
   it.each([
     ['write', (log: SegmentedLog) => commit(log)],
     ['sync', (log: SegmentedLog) => log.sync(() => {})],

@@ -7,7 +7,7 @@ import { crc32c, examineLog, type FileSystem, NodeFileSystem } from '../../src/l
 import { RECORD } from '../../src/state/records/record-kinds.js';
 import { allJobs } from '../model/compaction/staged-store.js';
 import { captureIn, eachOf, newCapture, SHAPE } from '../model/engine-harness.js';
-import { GOLDEN_REQUEST, type GoldenView, liveGolden, openFiles } from './golden-scenario.js';
+import { GOLDEN_REQUEST, type GoldenView, openFiles, runGoldenScenario } from './golden-scenario.js';
 
 interface LogPlace {
   readonly fileSystem: FileSystem;
@@ -47,7 +47,7 @@ it.each([
   ['it', (): LogPlace => ({ fileSystem: new NodeFileSystem(), directory: GOLDEN })],
   [
     'the scenario that generated the golden log',
-    (): LogPlace => ({ fileSystem: liveGolden().files, directory: '/store' }),
+    (): LogPlace => ({ fileSystem: runGoldenScenario().files, directory: '/store' }),
   ],
 ])('%s contains every record kind of version 1', (_, log) => {
   const { fileSystem, directory } = log();

@@ -22,7 +22,7 @@ export const GOLDEN_RETENTION = {
 export const GOLDEN_REQUEST = { id: 'order-4711', fingerprint: '0123456789abcdef0123456789abcdef' } as const;
 
 /** Writes every record kind in each of its variants, and stops while a job is still leased. */
-export function liveGolden(): EngineHarness {
+export function runGoldenScenario(): EngineHarness {
   const rig = stage({ retention: GOLDEN_RETENTION });
   remember(rig, GOLDEN_REQUEST);
   keepWindow(rig);

@@ -6,10 +6,10 @@ import { locationOffset, locationSegment, segmentName } from '../../src/log/form
 import { crc32c, examineLog } from '../../src/log/index.js';
 import type { EngineHarness } from '../model/engine-harness.js';
 import { SeededRandom } from '../sim/seeded-random.js';
-import { filesOf, liveGolden, openFiles } from './golden-scenario.js';
+import { filesOf, openFiles, runGoldenScenario } from './golden-scenario.js';
 
 const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31));
-const TRIES_A_KIND = Number(process.env.HOLDFAST_RUNS ?? 20);
+const TRIES_PER_KIND = Number(process.env.HOLDFAST_RUNS ?? 20);
 /** Lengths, counts, IDs and links are at the start of a record body; strings follow them. */
 const HEAD_BYTES = 140;
 const VALUES = [0, 1, 127, 128, 255];
@@ -26,11 +26,11 @@ it(`rejects or safely serves a log with altered records and valid checksums (see
   timeout: 120_000,
 }, () => {
   const random = new SeededRandom(seed);
-  const rig = liveGolden();
+  const rig = runGoldenScenario();
   const files = filesOf(rig);
   const answers = { refused: 0, served: 0 };
   for (const places of placesByKind(rig).values()) {
-    for (let tries = 0; tries < TRIES_A_KIND; tries++) {
+    for (let tries = 0; tries < TRIES_PER_KIND; tries++) {
       const place = oneOf(random, places);
       const changed = new Map(files).set(place.name, forged(files.get(place.name)!, place, random));
       const opened = unlessDamaged(() => openFiles(changed, rig.clock.now()));

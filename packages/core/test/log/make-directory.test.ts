@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 const BUILT = new URL('../../dist/log/index.js', import.meta.url);
 
 /** Runs in a child process, so that an infinite loop can be killed. */
-function makeElsewhere(directory: string): string {
+function createInChildProcess(directory: string): string {
   if (!existsSync(fileURLToPath(BUILT)))
     throw new Error('This test spawns a process that imports dist. Build the package first.');
   const program = `import { NodeFileSystem } from ${JSON.stringify(BUILT.href)};
@@ -22,5 +22,5 @@ function makeElsewhere(directory: string): string {
 
 it('fails instead of looping when mkdir reports ENOENT in an existing directory', (context) => {
   context.skip(process.platform !== 'linux', 'needs /proc');
-  expect(makeElsewhere('/proc/holdfast/queue')).toBe('ENOENT');
+  expect(createInChildProcess('/proc/holdfast/queue')).toBe('ENOENT');
 });

@@ -134,7 +134,7 @@ describe('the prefetch thread', () => {
   }
 
   /** Uses only two chunks, so that the threads constantly wait for each other. */
-  function startBeside(damagedAt?: number) {
+  function startWithThread(damagedAt?: number) {
     const { directory, files } = writeSample(damagedAt);
     const memory = ringMemory({ chunks: 2, chunkBytes: CHUNK_BYTES });
     const workerData: PrefetchThreadData = { memory, files, framesAt: SEGMENT_HEADER_BYTES };
@@ -149,7 +149,7 @@ describe('the prefetch thread', () => {
   }
 
   it('delivers the frames unchanged and exits', async () => {
-    const { ahead, alone, exit } = startBeside();
+    const { ahead, alone, exit } = startWithThread();
     expect(ahead.verdict).toBe(alone.verdict);
     expect(ahead.prefetched).toBeGreaterThan(200);
     expect(await exit).toEqual([0]);
@@ -184,7 +184,7 @@ describe('the prefetch thread', () => {
   });
 
   it('exits when the log is rejected before all chunks are consumed', async () => {
-    const { ahead, alone, exit } = startBeside(3000);
+    const { ahead, alone, exit } = startWithThread(3000);
     expect(ahead.verdict).toContain('0000000001.segment');
     expect(ahead.verdict).toBe(alone.verdict);
     expect(await exit).toEqual([0]);

@@ -3,7 +3,7 @@ import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
 import { InvariantViolation } from './checks/invariants.js';
 import type { Ledger } from './checks/ledger.js';
 import { checkReopened, type Reopened } from './checks/reopen-check.js';
-import { endsInOpen, openAndLook } from './opened-store.js';
+import { endsInOpen, openAndInspect } from './opened-store.js';
 import type { SimDisk } from './sim-disk.js';
 import { SimFileSystem, type StepKind } from './sim-file-system.js';
 import { DIRECTORY, type Loss, type SimWorld } from './sim-world.js';
@@ -26,7 +26,7 @@ export interface Depth {
 
 export const DEPTH: Depth = { powerCuts: 2, twice: 0.1, sweep: 0.01, rot: 0.02, live: 0.003 };
 
-export class StateTally {
+export class CrashStateStats {
   states = 0;
   killed = 0;
   powerCut = 0;
@@ -34,7 +34,7 @@ export class StateTally {
   openedTwice = 0;
   damaged = 0;
   refused = 0;
-  livedOn = 0;
+  continued = 0;
   /** The number of I/O events at which a crash was simulated, by kind. */
   readonly events = new Map<string, number>();
 }
@@ -46,20 +46,20 @@ type GoOn = (world: SimWorld, ledger: Ledger, loss: Loss) => void;
  * reopens the store and checks it against the ledger. The run itself is unaffected.
  */
 export class CrashStates {
-  readonly tally: StateTally;
+  readonly tally: CrashStateStats;
   readonly #depth: Depth;
   readonly #goOn: GoOn;
   /** The expected store contents after each commit, by sequence number. */
   #trail = new Map<number, string>();
 
-  constructor(tally: StateTally, depth: Depth, goOn: GoOn) {
+  constructor(tally: CrashStateStats, depth: Depth, goOn: GoOn) {
     this.tally = tally;
     this.#depth = depth;
     this.#goOn = goOn;
   }
 
   /** Discards the commits after `foundSeq`, which were lost. */
-  takeBackAfter(foundSeq: number): void {
+  rollBackAfter(foundSeq: number): void {
     for (const seq of this.#trail.keys()) if (seq > foundSeq) this.#trail.delete(seq);
   }
 
@@ -91,13 +91,13 @@ export class CrashStates {
     if (random.chance(sweep)) this.#sweep(world, before, ledger, view, loss);
     if (random.chance(rot)) this.#rot(world.fork(before), view);
     if (!random.chance(live)) return;
-    this.tally.livedOn++;
+    this.tally.continued++;
     this.#goOn(world.fork(before), ledger.copy(), loss);
   }
 
   #openAndCheck(world: SimWorld, ledger: Ledger, loss: Loss): Reopened {
     this.tally.states++;
-    const found = openAndLook(world, loss);
+    const found = openAndInspect(world, loss);
     checkReopened(ledger, found);
     return found;
   }
@@ -124,7 +124,7 @@ export class CrashStates {
     const { checks, disk, random } = world;
     const before = disk.contents();
     world.end(random.chance(0.5) ? 'kept' : 'unsynced');
-    const { view } = openAndLook(world, 'kept');
+    const { view } = openAndInspect(world, 'kept');
     checks.that(
       'committed prefix',
       view.text === first.text,
@@ -153,7 +153,7 @@ export class CrashStates {
       const end = world.random.chance(0.4) ? 'kept' : 'unsynced';
       const loss = firstLoss === 'kept' ? end : 'unsynced';
       world.end(end);
-      const found = openAndLook(world, loss);
+      const found = openAndInspect(world, loss);
       // Later commits were written by the interrupted open.
       const foundSeq = Math.min(found.view.foundSeq, wanted.foundSeq);
       const view = { ...found.view, foundSeq };
@@ -175,12 +175,12 @@ export class CrashStates {
     current[random.below(current.length)]! ^= 1 << random.below(8);
     const damaged = disk.copy().contents();
     try {
-      const { view } = openAndLook(world, 'kept');
+      const { view } = openAndInspect(world, 'kept');
       // The open can succeed if the segment is retired, because its frames are not read.
       const say = () => `${name} is damaged, and an open finds\n${view.text}\nin place of\n${wanted.text}`;
       checks.that('corruption detection', view.text === wanted.text, say);
     } catch (error) {
-      if (!isRefusal(error)) throw error;
+      if (!isLogRejection(error)) throw error;
       this.tally.refused++;
       const isSame = [...disk.contents()].every(([path, bytes]) => damaged.get(path) === bytes);
       checks.that('corruption detection', isSame, () => `an open rejected ${name} but wrote to the disk`);
@@ -193,7 +193,7 @@ function segmentsOf(disk: SimDisk): string[] {
   return names.filter((name) => name.endsWith('.segment')).sort();
 }
 
-function isRefusal(error: unknown): boolean {
+function isLogRejection(error: unknown): boolean {
   if (!(error instanceof InvariantViolation && error.cause instanceof HoldfastError)) return false;
   return error.cause.code === 'LOG_CORRUPT' || error.cause.code === 'LOG_VERSION';
 }

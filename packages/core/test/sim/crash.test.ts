@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { LogLife } from './log-run.js';
+import { LogRun } from './log-run.js';
 import { chooseSeed, SeededRandom } from './seeded-random.js';
 import { SimDisk } from './sim-disk.js';
 import type { Fault } from './sim-file-system.js';
 
-const LIVES = 1000;
+const RUNS = 1000;
 const PROCESSES = 6;
 const STEPS = 60;
 const FAULTS: readonly Fault[] = ['end', 'end', 'end', 'EIO', 'ENOSPC'];
@@ -17,9 +17,9 @@ interface Tally {
 }
 
 /** Repeatedly crashes one log, during both normal operation and recovery. */
-function liveThrough(seed: number, tally: Tally): void {
+function runWithCrashes(seed: number, tally: Tally): void {
   const random = new SeededRandom(seed);
-  const life = new LogLife(new SimDisk(), random, random.pick([600, 2000, 6000]));
+  const life = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
   for (let process = 0; process < PROCESSES; process++) {
     const plan = random.chance(0.9) ? { atStep: random.below(STEPS), fault: random.pick(FAULTS) } : undefined;
     // With few turns, the fault often hits the open.
@@ -33,7 +33,7 @@ function liveThrough(seed: number, tally: Tally): void {
 }
 
 /** Checks that an open finds every guaranteed record, and that the next open finds the same after a power failure. */
-function expectSameTwice(life: LogLife): void {
+function expectSameTwice(life: LogRun): void {
   expect(life.live(0).recovery).toBeDefined();
   const { values } = life;
   life.powerLost();
@@ -44,12 +44,12 @@ function expectSameTwice(life: LogLife): void {
 it('loses no durable record and never mistakes a crash for corruption', () => {
   const seed = chooseSeed();
   const tally: Tally = { ends: {}, opens: 0, torn: 0, rotations: 0 };
-  for (let index = 0; index < LIVES; index++) {
-    const lifeSeed = (seed + index) >>> 0;
+  for (let index = 0; index < RUNS; index++) {
+    const runSeed = (seed + index) >>> 0;
     try {
-      liveThrough(lifeSeed, tally);
+      runWithCrashes(runSeed, tally);
     } catch (error) {
-      throw new Error(`seed ${lifeSeed} failed; replay it with HOLDFAST_SEED=${lifeSeed}`, {
+      throw new Error(`seed ${runSeed} failed; replay it with HOLDFAST_SEED=${runSeed}`, {
         cause: error,
       });
     }
@@ -65,11 +65,11 @@ it('recovers from a crash at any step of recovery', () => {
   const seed = chooseSeed();
   let interrupted = 0;
   for (let index = 0; index < 60; index++) {
-    const lifeSeed = (seed + index) >>> 0;
+    const runSeed = (seed + index) >>> 0;
     try {
-      interrupted += interruptEachStep(lifeSeed);
+      interrupted += interruptEachStep(runSeed);
     } catch (error) {
-      throw new Error(`seed ${lifeSeed} failed; replay it with HOLDFAST_SEED=${lifeSeed}`, {
+      throw new Error(`seed ${runSeed} failed; replay it with HOLDFAST_SEED=${runSeed}`, {
         cause: error,
       });
     }
@@ -82,7 +82,7 @@ it('recovers from a crash at any step of recovery', () => {
 function interruptEachStep(seed: number): number {
   for (let step = 0; ; step++) {
     const random = new SeededRandom(seed);
-    const life = new LogLife(new SimDisk(), random, random.pick([600, 2000, 6000]));
+    const life = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
     life.live(30);
     life.live(10, { atStep: 10 + random.below(20), fault: 'end' });
     const { steps } = life.live(0, { atStep: step, fault: 'end' });

@@ -1,5 +1,5 @@
 import { parseToken } from '../../src/identity.js';
-import { noteSilentEnds } from './checks/implicit-transitions.js';
+import { noteImplicitTransitions } from './checks/implicit-transitions.js';
 import { KEYED_QUEUE } from './checks/key-ledger.js';
 import { QUEUES, type SimClients } from './sim-clients.js';
 import type { SimProcess } from './sim-process.js';
@@ -28,7 +28,7 @@ export function drain(process: SimProcess, clients: SimClients): void {
     turn(process);
     for (const job of ledger.leased) clients.settleLease(process, job.id, job.token, 'ack');
     turn(process);
-    noteSilentEnds(process);
+    noteImplicitTransitions(process);
     const waitMs = Math.min(...unended().map(({ runAtMs }) => runAtMs - world.clock.now()));
     process.advance(Math.min(Math.max(waitMs, 25), 6 * 3_600_000));
     process.finishSyncs();
@@ -47,7 +47,7 @@ export function drain(process: SimProcess, clients: SimClients): void {
 function drainKeyed(process: SimProcess, { keyed }: SimClients): void {
   let left: number[] = [];
   for (let round = 0; round < KEYED_ROUNDS; round++) {
-    left = keyed.workOff(process);
+    left = keyed.drainRound(process);
     turn(process);
   }
   process.ledger.checks.that(

@@ -11,7 +11,7 @@ const BACKOFF = { kind: 'fixed', baseMs: 30, maxMs: 30, jitter: 'none' } as cons
 const SHAPE = { queue: KEYED_QUEUE, name: 'sync', maxAttempts: null, backoff: BACKOFF };
 const ERROR = { class: 'Error', message: 'not now' };
 const WINDOW_MS = 365 * 24 * 3_600_000;
-const ACTS: readonly JobAction[] = [
+const ACTIONS: readonly JobAction[] = [
   { kind: 'cancel' },
   { kind: 'remove' },
   { kind: 'runNow' },
@@ -40,14 +40,14 @@ export class KeyedClients {
     const which = random.below(12);
     const ids = [...process.ledger.keys.holders.keys()];
     if (which < 5 || ids.length === 0) this.#enqueue(process);
-    else if (which < 6) this.#act(process, random.pick(ids), random.pick(ACTS));
+    else if (which < 6) this.#act(process, random.pick(ids), random.pick(ACTIONS));
     else if (which < 8 || this.#leases.length === 0)
       this.#claim(process, 1 + random.below(3), random.pick([0, 0, 500]));
     else this.#settle(process, random.pick(['ack', 'ack', 'ack', 'backoff', 'release', 'dead'] as const));
   }
 
   /** Runs one round of draining. Returns the IDs of the jobs that were unfinished before it. */
-  workOff(process: SimProcess): number[] {
+  drainRound(process: SimProcess): number[] {
     const left: number[] = [];
     for (const id of process.ledger.keys.holders.keys()) {
       const state = process.readJob(id)?.state;

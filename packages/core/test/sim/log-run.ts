@@ -23,7 +23,7 @@ export type End = 'crash' | 'kill' | 'failure' | 'closed';
  * were successfully written, and how many are durable. After each open, the log must contain a prefix of the list that
  * ends on a frame boundary and includes every guaranteed record.
  */
-export class LogLife {
+export class LogRun {
   readonly disk: SimDisk;
   readonly random: SeededRandom;
   readonly segmentBytes: number;

@@ -4,7 +4,7 @@ import { inspect, parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { DEPTH } from './crash-states.js';
 import { chooseSeed } from './seeded-random.js';
-import { type Figures, Simulation } from './simulation.js';
+import { Simulation, type SimulationStats } from './simulation.js';
 
 const EXIT = { passed: 0, failed: 1, usage: 2 } as const;
 const STDERR = 2;
@@ -68,20 +68,20 @@ export async function main(programArguments: readonly string[], entry: string): 
   return all.violations.size === 0 ? EXIT.passed : EXIT.failed;
 }
 
-async function inThread(entry: string, share: Share): Promise<Figures> {
+async function inThread(entry: string, share: Share): Promise<SimulationStats> {
   console.log(`seed ${share.seed}`);
   const [figures] = await once(new Worker(entry, { workerData: share }), 'message');
   return figures;
 }
 
 /** Continues after a violation, since each run is independent. */
-export function runShare({ seed, states, minutes }: Share): Figures {
+export function runShare({ seed, states, minutes }: Share): SimulationStats {
   const simulation = new Simulation(seed, DEPTH);
   const startMs = performance.now();
   let saidMs = startMs;
   while (simulation.states.states < states && performance.now() - startMs < minutes * 60_000) {
     try {
-      simulation.liveOnce();
+      simulation.runOnce();
     } catch (error) {
       say(inspect(error));
     }

@@ -6,21 +6,21 @@ import { ProcessEnded, SimFileSystem } from './sim-file-system.js';
 import type { Loss, SimWorld } from './sim-world.js';
 import { viewStore } from './store-view.js';
 
-const DEAF = { onFatal: () => {}, onLeasesDue: () => {} };
+const NO_LISTENERS = { onFatal: () => {}, onLeasesDue: () => {} };
 
 /** Opens a store and reads its entire contents. A crash must never cause the open to be rejected. */
-export function openAndLook(world: SimWorld, loss: Loss): Reopened {
+export function openAndInspect(world: SimWorld, loss: Loss): Reopened {
   try {
-    const engine = world.open(new SimFileSystem(world.disk, world.random), DEAF);
+    const engine = world.open(new SimFileSystem(world.disk, world.random), NO_LISTENERS);
     world.checks.that('corruption detection', true, () => '');
-    return lookAt(engine, world, loss);
+    return inspectStore(engine, world, loss);
   } catch (error) {
     if (!(error instanceof HoldfastError)) throw error;
     throw Object.assign(new InvariantViolation('corruption detection', error.message), { cause: error });
   }
 }
 
-export function lookAt(engine: LogEngine, world: SimWorld, loss: Loss): Reopened {
+export function inspectStore(engine: LogEngine, world: SimWorld, loss: Loss): Reopened {
   const { checks, latestWallMs } = world;
   const view = viewStore(engine, world.disk);
   const recount = new Map<string, number>();
@@ -41,7 +41,7 @@ export function lookAt(engine: LogEngine, world: SimWorld, loss: Loss): Reopened
 /** Opens a store with a planned crash. Returns whether the crash happened before the open finished. */
 export function endsInOpen(world: SimWorld, files: SimFileSystem): boolean {
   try {
-    world.open(files, DEAF);
+    world.open(files, NO_LISTENERS);
   } catch (error) {
     if (!(error instanceof ProcessEnded) && !files.ended) throw error;
   }

@@ -1,14 +1,14 @@
 import type { SimProcess } from './sim-process.js';
 
 /** Statistics about the processes of all runs. */
-export class LifeTally {
-  lives = 0;
+export class RunStats {
+  runs = 0;
   withKeys = 0;
   withLargePayloads = 0;
   withReserve = 0;
   processes = 0;
   calls = 0;
-  refusedAsFull = 0;
+  rejectedAsFull = 0;
   expired = 0;
   movedJobs = 0;
   freedBytes = 0;
@@ -18,9 +18,9 @@ export class LifeTally {
     this.faults.set(fault, (this.faults.get(fault) ?? 0) + 1);
   }
 
-  noteEnd({ calls, refusedAsFull, fatal, files, engine }: SimProcess): void {
+  noteEnd({ calls, rejectedAsFull, fatal, files, engine }: SimProcess): void {
     this.calls += calls;
-    this.refusedAsFull += refusedAsFull;
+    this.rejectedAsFull += rejectedAsFull;
     if (fatal !== undefined || files.ended) return;
     const { compaction } = engine.storage();
     this.movedJobs += compaction?.movedJobs ?? 0;

@@ -111,7 +111,7 @@ export class SimClients {
     const { ledger, world } = process;
     const open = ledger.enqueueBegins(specs);
     const done = process.answer<EnqueueResult>(
-      ({ firstId }) => ledger.enqueueAnswered(open, firstId, ledger.durableSeq),
+      ({ firstId }) => ledger.enqueueConfirmed(open, firstId, ledger.durableSeq),
       ({ outcome }) => ledger.enqueueFailed(open, outcome),
     );
     process.engine.enqueue(inColumns(jobsOf(specs, world.clock.now())), done);
@@ -126,7 +126,7 @@ export class SimClients {
     const done = process.answer<EnqueueResult>(
       ({ firstId }) => {
         if (open !== undefined && request.firstId === undefined)
-          ledger.enqueueAnswered(open, firstId, ledger.durableSeq);
+          ledger.enqueueConfirmed(open, firstId, ledger.durableSeq);
         else ledger.requestRepeated(request, firstId);
       },
       ({ outcome }) => {
@@ -333,7 +333,7 @@ export class SimClients {
     const done = process.answer<CloneResult>(
       ({ id }) => {
         if (id === undefined) ledger.enqueueFailed(open, 'rejected');
-        else ledger.enqueueAnswered(open, id, ledger.durableSeq);
+        else ledger.enqueueConfirmed(open, id, ledger.durableSeq);
       },
       ({ outcome }) => ledger.enqueueFailed(open, outcome),
     );

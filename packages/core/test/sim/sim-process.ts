@@ -22,7 +22,7 @@ export class SimProcess {
   /** A hash of all results. The same seed must give the same hash. */
   transcript = 0;
   calls = 0;
-  refusedAsFull = 0;
+  rejectedAsFull = 0;
   #unanswered = 0;
   #writtenSeq = 0;
   #closing = false;
@@ -79,7 +79,7 @@ export class SimProcess {
       checks.that('liveness', ++answers === 1, () => `a call completed ${answers} times`);
       this.note(error?.code ?? JSON.stringify(answer));
       if (error !== undefined) {
-        if (error.code === 'STORE_FULL') this.refusedAsFull++;
+        if (error.code === 'STORE_FULL') this.rejectedAsFull++;
         failed(error);
         return;
       }
@@ -151,12 +151,12 @@ export class SimProcess {
       if (closed === 0) this.advance(1);
     }
     this.ledger.checks.that('liveness', closed === 1, () => `close completed ${closed} times`);
-    this.checkAllAnswered();
+    this.checkAllCompleted();
     return this.fatal === undefined;
   }
 
   /** Call this after the engine has closed or failed. */
-  checkAllAnswered(): void {
+  checkAllCompleted(): void {
     this.ledger.checks.that('liveness', this.#unanswered === 0, () => `${this.#unanswered} calls never completed`);
   }
 

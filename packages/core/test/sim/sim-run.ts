@@ -1,14 +1,14 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { RESERVE_NAME } from '../../src/log/disk/disk-reserve.js';
-import { noteSilentEnds } from './checks/implicit-transitions.js';
+import { noteImplicitTransitions } from './checks/implicit-transitions.js';
 import { type Checks, InvariantViolation } from './checks/invariants.js';
 import { Ledger } from './checks/ledger.js';
 import { adoptReopened, checkReopened } from './checks/reopen-check.js';
 import { compareWithReplay } from './checks/replay-check.js';
-import { CrashStates, type Depth, type StateTally } from './crash-states.js';
+import { type CrashStateStats, CrashStates, type Depth } from './crash-states.js';
 import { checkLeases, drain } from './drain.js';
-import { lookAt, openAndLook } from './opened-store.js';
-import type { LifeTally } from './run-stats.js';
+import { inspectStore, openAndInspect } from './opened-store.js';
+import type { RunStats } from './run-stats.js';
 import { SeededRandom } from './seeded-random.js';
 import { SimClients } from './sim-clients.js';
 import { type FaultPlan, SimFileSystem, type StepKind } from './sim-file-system.js';
@@ -33,11 +33,11 @@ const PROBES = 6;
  * clock stalls and jumps, the disk fails and fills up, and processes crash, even while opening. Crash states are forked
  * at every I/O event.
  */
-export class SimLife {
+export class SimRun {
   readonly world: SimWorld;
   /** A hash of all results. The same seed must give the same hash. */
   transcript = 0;
-  readonly #tally: LifeTally;
+  readonly #tally: RunStats;
   readonly #clients: SimClients;
   readonly #ledger: Ledger;
   readonly #states: CrashStates;
@@ -52,16 +52,16 @@ export class SimLife {
   #broken: unknown;
   #wasClosed = false;
 
-  constructor(seed: number, depth: Depth, checks: Checks, states: StateTally, tally: LifeTally) {
+  constructor(seed: number, depth: Depth, checks: Checks, states: CrashStateStats, tally: RunStats) {
     this.world = new SimWorld(seed, settingsOf(new SeededRandom(seed)), checks);
     this.#tally = tally;
     this.#ledger = new Ledger(checks);
     this.#clients = new SimClients(this.world);
-    this.#states = new CrashStates(states, depth, liveOn);
+    this.#states = new CrashStates(states, depth, continueAfterCrash);
   }
 
   run(): void {
-    this.#tally.lives++;
+    this.#tally.runs++;
     const { hasKeys, largeBytes, reserveBytes } = this.world.settings;
     if (reserveBytes > 0) this.#tally.withReserve++;
     if (hasKeys) this.#tally.withKeys++;
@@ -72,24 +72,24 @@ export class SimLife {
   }
 
   /** Runs one process, from its attempts to open the store until it ends. */
-  #live(isRough: boolean): void {
+  #live(withFaults: boolean): void {
     let process: SimProcess | undefined;
-    for (let tries = 0; process === undefined; tries++) process = this.#open(isRough && tries < 3);
+    for (let tries = 0; process === undefined; tries++) process = this.#open(withFaults && tries < 3);
     const opened = process;
     this.#unlessEnded(opened.files, () => {
-      if (isRough) this.#stretchBuffers(opened);
-      if (isRough) for (let turn = 0; turn < TURNS && opened.fatal === undefined; turn++) this.#turn(opened);
+      if (withFaults) this.#stretchBuffers(opened);
+      if (withFaults) for (let turn = 0; turn < TURNS && opened.fatal === undefined; turn++) this.#turn(opened);
       else this.#drain(opened);
     });
     this.#leave(opened);
   }
 
-  #open(isRough: boolean): SimProcess | undefined {
+  #open(withFaults: boolean): SimProcess | undefined {
     const { world } = this;
     const ledger = this.#ledger;
     this.#tally.processes++;
     this.#lookAhead();
-    const files = this.#files(isRough);
+    const files = this.#files(withFaults);
     let process: SimProcess | undefined;
     this.#unlessEnded(files, () => {
       try {
@@ -114,7 +114,7 @@ export class SimLife {
     ledger.lastEpoch = epoch;
     const { readFailures } = process.files;
     process.files.readFailures = 0;
-    const found = lookAt(process.engine, this.world, this.#loss);
+    const found = inspectStore(process.engine, this.world, this.#loss);
     adoptReopened(ledger, found);
     process.files.readFailures = readFailures;
     this.#states.begin(found.view);
@@ -126,7 +126,7 @@ export class SimLife {
   /** Checks a fork's recoverable state first, because the real open may itself crash. */
   #lookAhead(): void {
     const { world } = this;
-    const found = openAndLook(world.fork(), this.#loss);
+    const found = openAndInspect(world.fork(), this.#loss);
     checkReopened(this.#ledger, found);
     const { view } = found;
     world.checks.that(
@@ -135,19 +135,19 @@ export class SimLife {
       () => 'a cleanly closed store was recovered as unclean',
     );
     this.#wasClosed = false;
-    this.#ledger.takeBackAfter(view.foundSeq);
-    this.#states.takeBackAfter(view.foundSeq);
+    this.#ledger.rollBackAfter(view.foundSeq);
+    this.#states.rollBackAfter(view.foundSeq);
   }
 
-  #files(isRough: boolean): SimFileSystem {
+  #files(withFaults: boolean): SimFileSystem {
     const { world } = this;
     const { random, disk } = world;
-    const files = new SimFileSystem(disk, random, isRough ? planOf(random) : undefined);
+    const files = new SimFileSystem(disk, random, withFaults ? planOf(random) : undefined);
     files.syncsArePrompt = random.chance(0.3);
     this.#process = undefined;
     this.#faults = 0;
     disk.capacityBytes = Number.POSITIVE_INFINITY;
-    if (isRough) {
+    if (withFaults) {
       files.shortWrites = random.chance(0.2);
       files.readFailures = random.chance(0.1) ? 0.02 : 0;
       if (random.chance(0.15)) disk.capacityBytes = disk.usedBytes + random.below(6000);
@@ -201,7 +201,7 @@ export class SimLife {
     if (process.leasesDue && random.chance(0.8)) this.#tally.expired += process.expireLeases();
     if (random.chance(0.2)) process.finishSyncs();
     if (process.fatal !== undefined || process.diskFailed) return;
-    noteSilentEnds(process);
+    noteImplicitTransitions(process);
     if (random.chance(0.1)) checkLeases(process);
     if (random.chance(0.1)) compareWithReplay(process);
   }
@@ -265,7 +265,7 @@ export class SimLife {
     process.diskFailed = true;
     for (let probe = 0; probe < PROBES; probe++) this.#clients.call(process);
     process.engine.endTurn();
-    process.checkAllAnswered();
+    process.checkAllCompleted();
   }
 
   #close(process: SimProcess): void {
@@ -296,9 +296,9 @@ export class SimLife {
 }
 
 /** Continues from a crash state, checking that the store works normally for the next process. */
-function liveOn(world: SimWorld, ledger: Ledger, loss: Loss): void {
+function continueAfterCrash(world: SimWorld, ledger: Ledger, loss: Loss): void {
   const process = new SimProcess(world, ledger, new SimFileSystem(world.disk, world.random));
-  adoptReopened(ledger, lookAt(process.engine, world, loss));
+  adoptReopened(ledger, inspectStore(process.engine, world, loss));
   const clients = new SimClients(world, 'later ');
   for (let turn = 0; turn < 5; turn++) {
     clients.call(process);

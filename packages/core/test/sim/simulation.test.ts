@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { INVARIANTS } from './checks/invariants.js';
 import { DEPTH } from './crash-states.js';
 import { chooseSeed } from './seeded-random.js';
-import { Simulation, seedOfLife } from './simulation.js';
+import { Simulation, seedOfRun } from './simulation.js';
 
 const STATES = Number(process.env.HOLDFAST_STATES ?? 20_000);
 const seed = chooseSeed();
@@ -10,23 +10,23 @@ const seed = chooseSeed();
 // The timeout is long because this test runs at low priority alongside all the others.
 it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 4_800_000 }, () => {
   const simulation = new Simulation(seed, DEPTH);
-  while (simulation.states.states < STATES) simulation.liveOnce();
+  while (simulation.states.states < STATES) simulation.runOnce();
   console.log(simulation.summary());
-  const { states, lives, checks } = simulation;
+  const { states, runs, checks } = simulation;
   // Check that the faults were frequent enough. A short simulation may fall below these thresholds by chance.
   if (STATES < 20_000) return;
   expect(states.duringOpen).toBeGreaterThan(STATES / 50);
   expect(states.refused).toBeGreaterThan(STATES / 1000);
-  expect(states.livedOn).toBeGreaterThan(STATES / 5000);
-  expect(lives.movedJobs).toBeGreaterThan(STATES / 1000);
+  expect(states.continued).toBeGreaterThan(STATES / 5000);
+  expect(runs.movedJobs).toBeGreaterThan(STATES / 1000);
   expect([...checks.counts.keys()].sort()).toEqual(INVARIANTS.toSorted());
 });
 
 it('is deterministic for a given seed', { timeout: 1_800_000 }, () => {
   const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
-  const [first, second, other] = [seed, seed, seed + 1].map((lifeSeed) => {
-    const simulation = new Simulation(lifeSeed, none);
-    const transcript = simulation.liveOnce();
+  const [first, second, other] = [seed, seed, seed + 1].map((runSeed) => {
+    const simulation = new Simulation(runSeed, none);
+    const transcript = simulation.runOnce();
     return `${transcript} ${simulation.summary()}`;
   });
   expect(second).toBe(first);
@@ -36,7 +36,7 @@ it('is deterministic for a given seed', { timeout: 1_800_000 }, () => {
 it('merges the statistics and violations of two simulations', { timeout: 1_800_000 }, () => {
   const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
   const [one, sum] = [new Simulation(seed, none), new Simulation(seed, none)];
-  one.liveOnce();
+  one.runOnce();
   one.violations.set('fencing', 1);
   sum.add(structuredClone(one));
   expect(sum.summary()).toBe(one.summary());
@@ -49,7 +49,7 @@ it('merges the statistics and violations of two simulations', { timeout: 1_800_0
 
 it('shares no run seeds with simulations that have nearby seeds', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => seed + index);
-  const lives = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, life) => seedOfLife(one, life)));
-  expect(new Set(lives).size).toBe(lives.length);
-  expect(seedOfLife(seed, 0)).toBe(seed >>> 0);
+  const runs = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, life) => seedOfRun(one, life)));
+  expect(new Set(runs).size).toBe(runs.length);
+  expect(seedOfRun(seed, 0)).toBe(seed >>> 0);
 });

@@ -1,28 +1,28 @@
 import { Checks, INVARIANTS, type Invariant, InvariantViolation } from './checks/invariants.js';
-import { type Depth, StateTally } from './crash-states.js';
-import { LifeTally } from './run-stats.js';
-import { SimLife } from './sim-run.js';
+import { CrashStateStats, type Depth } from './crash-states.js';
+import { RunStats } from './run-stats.js';
+import { SimRun } from './sim-run.js';
 
 /** The golden-ratio increment. Its multiples are spread evenly, far from each other and from those of nearby seeds. */
-const LIFE_STEP = 0x9e37_79b9;
+const RUN_SEED_STEP = 0x9e37_79b9;
 
 /**
  * Returns the seed of a run. The first run uses the simulation's own seed, so any run can be replayed alone.
  * Simulations with adjacent seeds share no runs, so their state counts can be added.
  */
-export function seedOfLife(seed: number, life: number): number {
-  return (seed + Math.imul(life, LIFE_STEP)) >>> 0;
+export function seedOfRun(seed: number, life: number): number {
+  return (seed + Math.imul(life, RUN_SEED_STEP)) >>> 0;
 }
 
 /** A simulation's statistics, as plain data that can be sent between threads. */
-export type Figures = Pick<Simulation, 'checks' | 'states' | 'lives' | 'violations'>;
+export type SimulationStats = Pick<Simulation, 'checks' | 'states' | 'lives' | 'violations'>;
 
 /** A sequence of randomized runs derived from `seed`, each with its crash states. */
 export class Simulation {
   readonly seed: number;
   readonly checks = new Checks();
-  readonly states = new StateTally();
-  readonly lives = new LifeTally();
+  readonly states = new CrashStateStats();
+  readonly runs = new RunStats();
   /** Violation counts by invariant. `error` counts unexpected exceptions. */
   readonly violations = new Map<Invariant | 'error', number>();
   readonly #depth: Depth;
@@ -36,9 +36,9 @@ export class Simulation {
    * @returns a hash of all results in this run
    * @throws an Error that names the run's seed, with the violation as its cause
    */
-  liveOnce(): number {
-    const seed = seedOfLife(this.seed, this.lives.lives);
-    const life = new SimLife(seed, this.#depth, this.checks, this.states, this.lives);
+  runOnce(): number {
+    const seed = seedOfRun(this.seed, this.runs.runs);
+    const life = new SimRun(seed, this.#depth, this.checks, this.states, this.runs);
     try {
       life.run();
     } catch (error) {
@@ -51,23 +51,23 @@ export class Simulation {
   }
 
   /** Adds another simulation's statistics to this one's. */
-  add(other: Figures): void {
+  add(other: SimulationStats): void {
     addTally(this.checks, other.checks);
     addTally(this.states, other.states);
-    addTally(this.lives, other.lives);
+    addTally(this.runs, other.runs);
     addCounts(this.violations, other.violations);
   }
 
   summary(): string {
-    const { states, lives } = this;
+    const { states, runs } = this;
     return [
-      `seed ${this.seed}: ${states.states} crash states in ${lives.lives} runs, ${lives.processes} processes, ${lives.calls} calls`,
-      `runs with dedupe keys: ${lives.withKeys}; with large payloads: ${lives.withLargePayloads}; with a disk reserve: ${lives.withReserve} (calls rejected with STORE_FULL: ${lives.refusedAsFull})`,
+      `seed ${this.seed}: ${states.states} crash states in ${runs.runs} runs, ${runs.processes} processes, ${runs.calls} calls`,
+      `runs with dedupe keys: ${runs.withKeys}; with large payloads: ${runs.withLargePayloads}; with a disk reserve: ${runs.withReserve} (calls rejected with STORE_FULL: ${runs.rejectedAsFull})`,
       `crashes: ${states.killed} process kills, ${states.powerCut} power failures, ${states.duringOpen} during recovery`,
-      `opened twice: ${states.openedTwice}; bit flipped: ${states.damaged} (rejected: ${states.refused}); drained after a crash: ${states.livedOn}`,
-      `compaction: ${lives.movedJobs} jobs rewritten, ${lives.freedBytes} bytes freed; leases expired: ${lives.expired}`,
+      `opened twice: ${states.openedTwice}; bit flipped: ${states.damaged} (rejected: ${states.refused}); drained after a crash: ${states.continued}`,
+      `compaction: ${runs.movedJobs} jobs rewritten, ${runs.freedBytes} bytes freed; leases expired: ${runs.expired}`,
       `crashed at I/O events: ${listed(states.events)}`,
-      `faults and events: ${listed(lives.faults)}`,
+      `faults and events: ${listed(runs.faults)}`,
       ...this.#invariants(),
     ].join('\n');
   }

@@ -37,7 +37,7 @@ class History {
   enqueue(id: number, spec: Partial<JobSpec> = {}): this {
     const open = this.ledger.enqueueBegins([{ ...SPEC, payload: `"${id}"`, ...spec }]);
     this.ledger.becameDurable(this.seq);
-    this.ledger.enqueueAnswered(open, id, this.seq);
+    this.ledger.enqueueConfirmed(open, id, this.seq);
     return this;
   }
 
@@ -340,7 +340,7 @@ describe("the simulator's checker", () => {
     acted(ledger, job, 'reprioritise', 0, leased, history.at);
     const { seq } = history;
     expect(violated(() => history.reopen([{ id: 1 }], 'unsynced', seq - 1))).toBeUndefined();
-    ledger.takeBackAfter(seq - 1);
+    ledger.rollBackAfter(seq - 1);
     // The open after the power failure wrote a commit of its own and was then killed.
     expect(violated(() => history.reopen([{ id: 1 }], 'kept', seq))).toBeUndefined();
   });

@@ -26,7 +26,7 @@ export function delivered(ledger: Ledger, claimed: ClaimedJob, leaseMs: number, 
   checks.that('no phantom', job !== undefined, () => `job ${id} (${String(claimed.payload)}) was never enqueued`);
   if (job === undefined) return;
   checkContents(ledger, job, claimed);
-  if (job.vagueUpToSeq < at.seq) {
+  if (job.uncertainUpToSeq < at.seq) {
     checkState(ledger, job, claimed, at);
     checkOrder(ledger, job, at);
   }
@@ -106,7 +106,7 @@ function checkOrder(ledger: Ledger, job: KnownJob, { wallMs, seq }: Moment): voi
       isInOrder(other) &&
       isBeside(other, job) &&
       other.runAtMs <= wallMs &&
-      other.vagueUpToSeq < seq,
+      other.uncertainUpToSeq < seq,
   );
   ledger.checks.that('order', passed === undefined, () => `job ${id} starts before job ${passed?.id}`);
 }

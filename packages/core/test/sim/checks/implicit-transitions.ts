@@ -6,7 +6,7 @@ import type { KnownJob } from './known-job.js';
 export const UNREADABLE = 'PayloadUnreadable';
 
 /** Records state changes that no call caused: jobs that expired, and attempts whose payload was unreadable. */
-export function noteSilentEnds(process: SimProcess): void {
+export function noteImplicitTransitions(process: SimProcess): void {
   const { ledger, files, world, writtenSeq } = process;
   for (const job of ledger.jobs.values()) {
     if (job.now.state !== 'waiting') continue;

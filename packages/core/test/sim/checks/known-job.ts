@@ -15,13 +15,13 @@ export interface JobSpec {
   readonly isClone?: boolean;
 }
 
-export type KnownStanding = Standing | 'removed';
+export type KnownState = Standing | 'removed';
 
 /** A job's state after a commit, as recovery would find it if all later commits were lost. */
-export interface Stand {
+export interface JobVersion {
   /** The commit that contains the change, or a later one written with it. */
   readonly seq: number;
-  readonly state: KnownStanding;
+  readonly state: KnownState;
   readonly attempts: number;
 }
 
@@ -45,7 +45,7 @@ export class KnownJob {
   readonly id: number;
   readonly spec: JobSpec;
   /** The job's versions, starting with the last one known to be durable. */
-  stands: Stand[];
+  versions: JobVersion[];
   priority: number;
   queue: string;
   token = 0;
@@ -63,12 +63,12 @@ export class KnownJob {
   /** A cancelled claim may have leased it, in which case it no longer expires. */
   wasOffered = false;
   /** Actions were in flight up to this commit, and it is unknown which commits contain them. */
-  vagueUpToSeq = 0;
+  uncertainUpToSeq = 0;
 
   constructor(id: number, spec: JobSpec, seq: number) {
     this.id = id;
     this.spec = spec;
-    this.stands = [{ seq, state: 'waiting', attempts: 0 }];
+    this.versions = [{ seq, state: 'waiting', attempts: 0 }];
     this.priority = spec.priority;
     this.queue = spec.queue;
     this.runAtMs = spec.runAtMs;
@@ -77,31 +77,31 @@ export class KnownJob {
     this.ordered = !spec.isDelayed && spec.isClone !== true && spec.expiresAtMs === undefined;
   }
 
-  get now(): Stand {
-    return this.stands.at(-1)!;
+  get now(): JobVersion {
+    return this.versions.at(-1)!;
   }
 
-  change(seq: number, state: KnownStanding, attempts: number): void {
-    this.stands.push({ seq, state, attempts });
+  change(seq: number, state: KnownState, attempts: number): void {
+    this.versions.push({ seq, state, attempts });
     this.wasDue = false;
   }
 
   /** Returns the job's version after commit `seq`. */
-  at(seq: number): Stand {
-    let found = this.stands[0]!;
-    for (const stand of this.stands) if (stand.seq <= seq) found = stand;
+  at(seq: number): JobVersion {
+    let found = this.versions[0]!;
+    for (const stand of this.versions) if (stand.seq <= seq) found = stand;
     return found;
   }
 
   /** Discards the versions that are superseded by a durable one. */
   settleUpTo(durableSeq: number): void {
-    if (this.stands.length === 1) return;
-    const last = this.stands.findLastIndex(({ seq }) => seq <= durableSeq);
-    if (last > 0) this.stands.splice(0, last);
+    if (this.versions.length === 1) return;
+    const last = this.versions.findLastIndex(({ seq }) => seq <= durableSeq);
+    if (last > 0) this.versions.splice(0, last);
   }
 
   copy(): KnownJob {
     const copy = new KnownJob(this.id, this.spec, 0);
-    return Object.assign(copy, this, { stands: [...this.stands], openCalls: [...this.openCalls] });
+    return Object.assign(copy, this, { versions: [...this.versions], openCalls: [...this.openCalls] });
   }
 }

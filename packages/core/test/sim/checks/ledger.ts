@@ -73,7 +73,7 @@ export class Ledger {
   }
 
   /** @param seq the last durable commit */
-  enqueueAnswered(open: OpenEnqueue, firstId: number, seq: number): void {
+  enqueueConfirmed(open: OpenEnqueue, firstId: number, seq: number): void {
     const { specs } = open;
     this.openEnqueues.delete(open);
     this.checks.that('ids', firstId > this.highestId, () => `ID ${firstId} follows ${this.highestId}`);
@@ -94,7 +94,7 @@ export class Ledger {
   }
 
   /** Records a job that an open found although its enqueue was never confirmed. */
-  knowSeen(id: number, spec: JobSpec, { specs }: OpenEnqueue, seq: number): KnownJob {
+  addRecovered(id: number, spec: JobSpec, { specs }: OpenEnqueue, seq: number): KnownJob {
     const job = new KnownJob(id, spec, seq);
     this.jobs.set(id, job);
     this.highestId = Math.max(this.highestId, id);
@@ -130,14 +130,14 @@ export class Ledger {
   }
 
   /** Rolls back the commits after `seq`, except for those known to be durable. */
-  takeBackAfter(seq: number): void {
+  rollBackAfter(seq: number): void {
     const lastSeq = Math.max(seq, this.durableSeq);
     for (const job of this.jobs.values()) {
-      const kept = job.stands.filter((stand, index) => index === 0 || stand.seq <= lastSeq);
-      if (kept.length < job.stands.length) job.repeat = 'rolled back';
-      job.stands = kept;
+      const kept = job.versions.filter((stand, index) => index === 0 || stand.seq <= lastSeq);
+      if (kept.length < job.versions.length) job.repeat = 'rolled back';
+      job.versions = kept;
       // The lost commits' sequence numbers will be reused, so this bound is meaningless.
-      if (job.vagueUpToSeq > lastSeq) job.vagueUpToSeq = Number.POSITIVE_INFINITY;
+      if (job.uncertainUpToSeq > lastSeq) job.uncertainUpToSeq = Number.POSITIVE_INFINITY;
     }
   }
 

@@ -2,7 +2,7 @@ import type { Loss } from '../sim-world.js';
 import type { StoreView, ViewedJob } from '../store-view.js';
 import { UNREADABLE } from './implicit-transitions.js';
 import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
-import type { JobSpec, KnownJob, OpenCall, Stand } from './known-job.js';
+import type { JobSpec, JobVersion, KnownJob, OpenCall } from './known-job.js';
 import type { Ledger, OpenEnqueue } from './ledger.js';
 
 /** What an open found, and what the preceding crash may have lost. */
@@ -61,8 +61,8 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   const left = job.at(Math.max(view.foundSeq, ledger.durableSeq));
   const stand = asOpened(job, left);
   const say = () =>
-    `job ${id} was ${stand.state} after ${stand.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.stands)} durable ${ledger.durableSeq} ${found.loss})`;
-  if (job.vagueUpToSeq > view.foundSeq) {
+    `job ${id} was ${stand.state} after ${stand.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.versions)} durable ${ledger.durableSeq} ${found.loss})`;
+  if (job.uncertainUpToSeq > view.foundSeq) {
     checks.that('no loss', row !== undefined || mayVanish(job, job.now), say);
     return;
   }
@@ -106,7 +106,7 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
 function checkDeath(
   { checks, openClaims }: Ledger,
   { spec, openCalls }: KnownJob,
-  stand: Stand,
+  stand: JobVersion,
   row: ViewedJob,
   say: () => string,
 ): void {
@@ -118,7 +118,7 @@ function checkDeath(
 function checkAttempts(
   { checks, openClaims }: Ledger,
   { openCalls }: KnownJob,
-  stand: Stand,
+  stand: JobVersion,
   row: ViewedJob,
   say: () => string,
 ): void {
@@ -129,7 +129,7 @@ function checkAttempts(
 }
 
 /** A lease does not survive its process, so the open ends the attempt. */
-function asOpened({ spec }: KnownJob, stand: Stand): Stand {
+function asOpened({ spec }: KnownJob, stand: JobVersion): JobVersion {
   if (stand.state !== 'leased') return stand;
   const { maxAttempts } = spec;
   return { ...stand, state: maxAttempts !== null && stand.attempts >= maxAttempts ? 'dead' : 'waiting' };
@@ -138,7 +138,7 @@ function asOpened({ spec }: KnownJob, stand: Stand): Stand {
 const ENDS: readonly OpenCall[] = ['ack', 'cancel', 'remove'];
 
 /** Finished jobs may be dropped by retention. Others may disappear only if a pending call could have ended them. */
-function mayVanish({ openCalls }: KnownJob, { state }: Stand): boolean {
+function mayVanish({ openCalls }: KnownJob, { state }: JobVersion): boolean {
   if (state === 'removed' || state === 'completed' || state === 'cancelled') return true;
   return openCalls.some((call) => ENDS.includes(call));
 }
@@ -191,7 +191,7 @@ export function adoptReopened(ledger: Ledger, found: Reopened): void {
   const seq = view.foundSeq;
   for (const [id, open] of met) {
     const spec = open.specs.find(({ payload }) => payload === found.payloadOf(id))!;
-    const job = ledger.knowSeen(id, spec, open, seq);
+    const job = ledger.addRecovered(id, spec, open, seq);
     ledger.openEnqueues.delete(open);
     job.answered = false;
   }
@@ -208,10 +208,10 @@ function adoptJob(job: KnownJob, row: ViewedJob | undefined, seq: number): void 
   const before = job.now;
   const state = row === undefined ? 'removed' : row.state;
   const attempts = row?.attempts ?? before.attempts;
-  job.stands = [{ seq, state, attempts }];
+  job.versions = [{ seq, state, attempts }];
   if (job.openCalls.length > 0) job.ordered = false;
   job.openCalls = [];
-  job.vagueUpToSeq = 0;
+  job.uncertainUpToSeq = 0;
   if (row === undefined) return;
   const hadRun = before.attempts > 0 || attempts > 0;
   if (hadRun) job.repeat = 'process ended';

@@ -14,7 +14,7 @@ export type SettleCall =
   | { readonly kind: 'extend'; readonly leaseMs: number }
   | { readonly kind: 'note'; readonly note: CheckedNote };
 
-const ACTS: readonly OpenCall[] = ['cancel', 'remove', 'redrive'];
+const ACTIONS: readonly OpenCall[] = ['cancel', 'remove', 'redrive'];
 
 /** Checks the result of a call with a lease token: it must be `ok` exactly when the token is the active lease's. */
 export function settled(
@@ -27,7 +27,7 @@ export function settled(
 ): void {
   const { checks } = ledger;
   const job = ledger.jobs.get(id);
-  const isVague = job !== undefined && job.vagueUpToSeq >= at.seq;
+  const isVague = job !== undefined && job.uncertainUpToSeq >= at.seq;
   const isLive = job?.now.state === 'leased' && job.token === token;
   const isRepeat = call.kind === 'ack' && job?.now.state === 'completed' && job.token === token;
   checks.that(
@@ -35,7 +35,7 @@ export function settled(
     answer !== 'ok' || isLive || isRepeat || isVague,
     () => `${call.kind} of job ${id} succeeded with a stale token`,
   );
-  const isDoubtful = isVague || (job?.openCalls.some((open) => ACTS.includes(open)) ?? false);
+  const isDoubtful = isVague || (job?.openCalls.some((open) => ACTIONS.includes(open)) ?? false);
   const say = () => `the lease of job ${id} ended ${(job?.deadlineMs ?? 0) - at.monotonicMs} ms early`;
   checks.that('lease time', answer === 'ok' || !isLive || isDoubtful, say);
   if (answer === 'ok' && isLive && job !== undefined) apply(job, call, at);
@@ -73,9 +73,9 @@ export function leasesExpired(ledger: Ledger, askedMs: number, at: Moment): numb
   const over = ledger.leased.filter(({ deadlineMs }) => deadlineMs <= askedMs);
   for (const job of over) {
     // A pending action may already have ended the lease.
-    if (!job.openCalls.some((open) => ACTS.includes(open))) attemptEnded(job, 'backoff', 'expired', at);
+    if (!job.openCalls.some((open) => ACTIONS.includes(open))) attemptEnded(job, 'backoff', 'expired', at);
     else {
-      job.vagueUpToSeq = Number.POSITIVE_INFINITY;
+      job.uncertainUpToSeq = Number.POSITIVE_INFINITY;
       job.repeat = 'expired';
     }
   }
@@ -114,20 +114,20 @@ export function acted(
   if (done > 0) job.ordered = false;
   const isOpen = job.openCalls.length > 0;
   const before = job.now;
-  const state = standingOf(found?.state);
+  const state = coarseStateOf(found?.state);
   const isUnchanged = state === before.state || (found === undefined && isForgettable(before.state));
   const isExpired = state === 'cancelled' && job.expiresAtMs !== undefined;
   // A waiting claim leased the job in this same turn, or failed to read it, and its result comes next.
   const isClaimed = ledger.openClaims > 0 && (state === 'leased' || found?.lastError?.class === UNREADABLE);
-  const isUnclear = isOpen || isClaimed || job.vagueUpToSeq > 0;
+  const isUnclear = isOpen || isClaimed || job.uncertainUpToSeq > 0;
   const isExplained = isUnchanged || isExpired || isUnclear || AFTER[call].includes(found?.state);
   checks.that(
     'actions persist',
     isExplained,
     () => `job ${job.id} was ${before.state}, and after ${call} it is ${found?.state}`,
   );
-  job.stands = [{ seq: ledger.durableSeq, state, attempts: found?.attempts ?? before.attempts }];
-  job.vagueUpToSeq = isOpen ? Number.POSITIVE_INFINITY : at.seq;
+  job.versions = [{ seq: ledger.durableSeq, state, attempts: found?.attempts ?? before.attempts }];
+  job.uncertainUpToSeq = isOpen ? Number.POSITIVE_INFINITY : at.seq;
   if (found === undefined) return;
   job.runAtMs = found.state === 'ready' ? Math.min(found.runAtMs, at.wallMs) : found.runAtMs;
   job.priority = found.priority;
@@ -138,7 +138,7 @@ function isForgettable(state: string): boolean {
   return state === 'completed' || state === 'cancelled';
 }
 
-function standingOf(state: JobDetail['state'] | undefined) {
+function coarseStateOf(state: JobDetail['state'] | undefined) {
   if (state === undefined) return 'removed';
   return state === 'scheduled' || state === 'ready' ? 'waiting' : state;
 }
