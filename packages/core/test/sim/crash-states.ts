@@ -19,12 +19,12 @@ export interface Depth {
   /** Crash the open itself at each of its I/O events. */
   readonly sweep: number;
   /** Flip a bit in a sealed segment. */
-  readonly rot: number;
+  readonly corrupt: number;
   /** Keep using the store until every job has finished. */
   readonly live: number;
 }
 
-export const DEPTH: Depth = { powerCuts: 2, twice: 0.1, sweep: 0.01, rot: 0.02, live: 0.003 };
+export const DEPTH: Depth = { powerCuts: 2, twice: 0.1, sweep: 0.01, corrupt: 0.02, live: 0.003 };
 
 export class CrashStateStats {
   states = 0;
@@ -86,10 +86,10 @@ export class CrashStates {
     const before = disk.copy();
     const { view } = this.#openAndCheck(world, ledger, loss);
     this.#compareTrail(world, view, loss);
-    const { twice, sweep, rot, live } = this.#depth;
+    const { twice, sweep, corrupt, live } = this.#depth;
     if (random.chance(twice)) this.#openTwice(world, view);
     if (random.chance(sweep)) this.#sweep(world, before, ledger, view, loss);
-    if (random.chance(rot)) this.#rot(world.fork(before), view);
+    if (random.chance(corrupt)) this.#corrupt(world.fork(before), view);
     if (!random.chance(live)) return;
     this.tally.continued++;
     this.#goOn(world.fork(before), ledger.copy(), loss);
@@ -165,7 +165,7 @@ export class CrashStates {
   }
 
   /** Corrupts a sealed segment. The open must either be rejected without writing or find unchanged contents. */
-  #rot(world: SimWorld, wanted: StoreView): void {
+  #corrupt(world: SimWorld, wanted: StoreView): void {
     const { disk, random, checks } = world;
     const names = segmentsOf(disk);
     if (names.length < 3) return;

@@ -62,7 +62,7 @@ export class KeyedClients {
   #enqueue(process: SimProcess): void {
     const random = this.#random;
     const { keys } = process.ledger;
-    const specs = Array.from({ length: random.pick([1, 1, 3]) }, () => keys.asked(this.#dedupe(), this.#payload()));
+    const specs = Array.from({ length: random.pick([1, 1, 3]) }, () => keys.requested(this.#dedupe(), this.#payload()));
     const jobs = specs.map(({ key, onConflict, forMs, payload }) => ({
       shape: { ...SHAPE, priority: random.below(2) },
       payload,
@@ -72,7 +72,11 @@ export class KeyedClients {
     const done = process.answer<EnqueueResult>(
       ({ firstId, each }) => {
         for (const [index, spec] of specs.entries()) {
-          keys.answered(spec, each?.ids[index] ?? firstId + index, OUTCOMES[each?.outcomes[index] ?? OUTCOME.created]!);
+          keys.confirmed(
+            spec,
+            each?.ids[index] ?? firstId + index,
+            OUTCOMES[each?.outcomes[index] ?? OUTCOME.created]!,
+          );
         }
       },
       ({ outcome }) => {
@@ -106,7 +110,7 @@ export class KeyedClients {
     const confirm =
       how === 'release' || how === 'backoff'
         ? () => ledger.keys.waitsAgain(lease.id)
-        : ledger.keys.endAsked(lease.id, how === 'ack' ? 'ack' : 'drop');
+        : ledger.keys.endRequested(lease.id, how === 'ack' ? 'ack' : 'drop');
     const done = process.answer<readonly SettleResult[]>(([answer]) => {
       if (answer === 'ok') confirm();
     });
@@ -118,7 +122,7 @@ export class KeyedClients {
 
   #act(process: SimProcess, id: number, act: JobAction): void {
     const { engine, ledger } = process;
-    const confirm = act.kind === 'cancel' || act.kind === 'remove' ? ledger.keys.endAsked(id, 'drop') : undefined;
+    const confirm = act.kind === 'cancel' || act.kind === 'remove' ? ledger.keys.endRequested(id, 'drop') : undefined;
     const done = process.answer<ActionOutcome>((outcome) => {
       if (outcome.done > 0) confirm?.();
     });

@@ -14,7 +14,7 @@ import { inColumns } from '../../src/engine/enqueue/engine-jobs.js';
 import { delivered } from './checks/delivery-check.js';
 import type { JobSpec, KnownJob } from './checks/known-job.js';
 import type { KnownRequest, Ledger } from './checks/ledger.js';
-import { acted, BACKOFF_MS, type SettleCall, settled } from './checks/settle-check.js';
+import { BACKOFF_MS, checkAction, type SettleCall, settled } from './checks/settle-check.js';
 import { KeyedClients } from './keyed-clients.js';
 import type { SeededRandom } from './seeded-random.js';
 import type { SimProcess } from './sim-process.js';
@@ -249,7 +249,7 @@ export class SimClients {
         // The next open checks the outcome.
         if (process.isClosing) return;
         const found = process.readJob(job.id);
-        acted(ledger, job, kind, outcome.done, found, process.moment);
+        checkAction(ledger, job, kind, outcome.done, found, process.moment);
       },
       ({ outcome }) => {
         if (outcome === 'rejected') ledger.end(job, kind);

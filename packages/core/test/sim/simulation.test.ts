@@ -23,7 +23,7 @@ it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 
 });
 
 it('is deterministic for a given seed', { timeout: 1_800_000 }, () => {
-  const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
+  const none = { powerCuts: 0, twice: 0, sweep: 0, corrupt: 0, live: 0 };
   const [first, second, other] = [seed, seed, seed + 1].map((runSeed) => {
     const simulation = new Simulation(runSeed, none);
     const transcript = simulation.runOnce();
@@ -34,7 +34,7 @@ it('is deterministic for a given seed', { timeout: 1_800_000 }, () => {
 });
 
 it('merges the statistics and violations of two simulations', { timeout: 1_800_000 }, () => {
-  const none = { powerCuts: 0, twice: 0, sweep: 0, rot: 0, live: 0 };
+  const none = { powerCuts: 0, twice: 0, sweep: 0, corrupt: 0, live: 0 };
   const [one, sum] = [new Simulation(seed, none), new Simulation(seed, none)];
   one.runOnce();
   one.violations.set('fencing', 1);

@@ -7,12 +7,12 @@ import { decodeSegmentHeader, SEGMENT_HEADER_BYTES } from '../../src/log/format/
 import type { SimDisk } from './sim-disk.js';
 
 /** `waiting` covers both scheduled and ready, which differ only by the clock. */
-export type Standing = 'waiting' | 'leased' | 'completed' | 'dead' | 'cancelled';
+export type CoarseState = 'waiting' | 'leased' | 'completed' | 'dead' | 'cancelled';
 
 export interface ViewedJob extends Omit<JobRow, 'id' | 'state'> {
   readonly shown: JobState;
   readonly id: number;
-  readonly state: Standing;
+  readonly state: CoarseState;
 }
 
 /** Everything that a store exposes about its contents. */
@@ -27,7 +27,7 @@ export interface StoreView {
   readonly text: string;
 }
 
-const STANDING: Record<JobState, Standing> = {
+const COARSE_STATE: Record<JobState, CoarseState> = {
   scheduled: 'waiting',
   ready: 'waiting',
   leased: 'leased',
@@ -43,7 +43,7 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   const jobs = new Map<number, ViewedJob>();
   for (const row of allRows(engine)) {
     const id = parseId(engine.storeTag, row.id) ?? 0;
-    jobs.set(id, { ...withLastError(engine, row), id, shown: row.state, state: STANDING[row.state] });
+    jobs.set(id, { ...withLastError(engine, row), id, shown: row.state, state: COARSE_STATE[row.state] });
   }
   const pauses = new Map<string, QueuePause>();
   for (const { name, paused } of engine.queues()) if (paused !== undefined) pauses.set(name, paused);

@@ -8,7 +8,7 @@ import { Checks, type Invariant, InvariantViolation } from './invariants.js';
 import type { JobSpec } from './known-job.js';
 import { Ledger } from './ledger.js';
 import { adoptReopened, checkReopened, type Reopened } from './reopen-check.js';
-import { acted, leasesExpired, settled } from './settle-check.js';
+import { checkAction, leasesExpired, settled } from './settle-check.js';
 
 const WALL_MS = 1_000_000;
 const SPEC: JobSpec = {
@@ -67,7 +67,7 @@ class History {
     const job = this.ledger.jobs.get(id)!;
     this.ledger.begin(job, 'cancel');
     this.ledger.becameDurable(++this.seq);
-    acted(this.ledger, job, 'cancel', 1, undefined, this.at);
+    checkAction(this.ledger, job, 'cancel', 1, undefined, this.at);
     this.seq++;
     return this;
   }
@@ -337,7 +337,7 @@ describe("the simulator's checker", () => {
     const job = ledger.jobs.get(1)!;
     ledger.begin(job, 'reprioritise');
     const leased = { state: 'leased', attempts: 1, priority: 0, runAtMs: WALL_MS } as JobDetail;
-    acted(ledger, job, 'reprioritise', 0, leased, history.at);
+    checkAction(ledger, job, 'reprioritise', 0, leased, history.at);
     const { seq } = history;
     expect(violated(() => history.reopen([{ id: 1 }], 'unsynced', seq - 1))).toBeUndefined();
     ledger.rollBackAfter(seq - 1);

@@ -6,11 +6,11 @@ import { type KeyedSpec, KeyLedger } from './key-ledger.js';
 let keys: KeyLedger;
 
 function ask(onConflict: KeyedSpec['onConflict'], payload = 'new'): KeyedSpec {
-  return keys.asked({ key: 'k', onConflict, forMs: 0 }, payload);
+  return keys.requested({ key: 'k', onConflict, forMs: 0 }, payload);
 }
 
 function answer(onConflict: KeyedSpec['onConflict'], id: number, outcome: Enqueued['outcome']): () => void {
-  return () => keys.answered(ask(onConflict), id, outcome);
+  return () => keys.confirmed(ask(onConflict), id, outcome);
 }
 
 /** @param payloads the payloads of live jobs 1, 2 and so on */
@@ -21,7 +21,7 @@ function reopen(...payloads: string[]): () => void {
 describe('when job 1 holds a dedupe key', () => {
   beforeEach(() => {
     keys = new KeyLedger(new Checks());
-    keys.answered(ask('keep', 'old'), 1, 'created');
+    keys.confirmed(ask('keep', 'old'), 1, 'created');
   });
 
   it.each<[Invariant, string, (() => unknown)[]]>([
@@ -36,7 +36,7 @@ describe('when job 1 holds a dedupe key', () => {
     [
       'one job per key',
       'a duplicate names a job that has ended',
-      [() => keys.endAsked(1, 'ack')(), answer('keep', 1, 'duplicate')],
+      [() => keys.endRequested(1, 'ack')(), answer('keep', 1, 'duplicate')],
     ],
     [
       'durable before visible',

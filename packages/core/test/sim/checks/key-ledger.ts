@@ -9,7 +9,7 @@ export const KEYED_QUEUE = 'keyed';
 export interface KeyedSpec extends CheckedDedupe {
   readonly payload: string;
   /** A logical timestamp: calls and results are numbered in the order in which they occur. */
-  readonly askedAt: number;
+  readonly requestedAt: number;
 }
 
 /** A live job found in the keyed queue after an open. */
@@ -57,14 +57,14 @@ export class KeyLedger {
     return copy;
   }
 
-  asked(dedupe: CheckedDedupe, payload: string): KeyedSpec {
-    const spec = { ...dedupe, payload, askedAt: ++this.#now };
+  requested(dedupe: CheckedDedupe, payload: string): KeyedSpec {
+    const spec = { ...dedupe, payload, requestedAt: ++this.#now };
     this.#open = [...this.#open, spec];
     return spec;
   }
 
   /** From now on every crash state must contain the returned job, which detects results sent before the sync. */
-  answered(spec: KeyedSpec, id: number, outcome: Enqueued['outcome']): void {
+  confirmed(spec: KeyedSpec, id: number, outcome: Enqueued['outcome']): void {
     this.close(spec);
     if (outcome === 'created') this.#created(spec, id);
     else this.#met(spec, id, outcome);
@@ -96,7 +96,7 @@ export class KeyLedger {
   }
 
   /** @returns a callback to run if the result confirms that the job ended */
-  endAsked(id: number, end: KeyedEnd): () => void {
+  endRequested(id: number, end: KeyedEnd): () => void {
     const holder = this.holders.get(id)!;
     const frees = end === 'drop' || holder.spec.forMs === 0;
     holder.mayHaveEnded = true;
@@ -137,7 +137,7 @@ export class KeyLedger {
     this.#checks.that('ids', !this.holders.has(id), () => `ID ${id} is reused`);
     for (const other of this.holders.values()) {
       if (other.spec.key !== spec.key) continue;
-      const isAllowed = other.mayHaveFreedKey || (isSecond && other.leasedUntil > spec.askedAt);
+      const isAllowed = other.mayHaveFreedKey || (isSecond && other.leasedUntil > spec.requestedAt);
       this.#checks.that(
         'one job per key',
         isAllowed,
@@ -149,14 +149,14 @@ export class KeyLedger {
 
   #met(spec: KeyedSpec, id: number, outcome: 'duplicate' | 'replaced'): void {
     const holder = this.holders.get(id);
-    const holds = holder?.spec.key === spec.key && holder.freedAt > spec.askedAt;
+    const holds = holder?.spec.key === spec.key && holder.freedAt > spec.requestedAt;
     this.#checks.that(
       'one job per key',
       holds,
       () => `job ${id} is named as ${outcome}, and does not hold ${spec.key}`,
     );
     const replaces = spec.onConflict === 'replace';
-    const fits = outcome === 'replaced' ? replaces : !replaces || holder!.leasedUntil > spec.askedAt;
+    const fits = outcome === 'replaced' ? replaces : !replaces || holder!.leasedUntil > spec.requestedAt;
     this.#checks.that('one job per key', fits, () => `${spec.onConflict} of job ${id} returned ${outcome}`);
     if (outcome === 'replaced') holder!.spec = spec;
   }

@@ -1,4 +1,4 @@
-import type { Standing } from '../store-view.js';
+import type { CoarseState } from '../store-view.js';
 
 /** A job as the producer requested it. */
 export interface JobSpec {
@@ -15,7 +15,7 @@ export interface JobSpec {
   readonly isClone?: boolean;
 }
 
-export type KnownState = Standing | 'removed';
+export type KnownState = CoarseState | 'removed';
 
 /** A job's state after a commit, as recovery would find it if all later commits were lost. */
 export interface JobVersion {
@@ -54,7 +54,7 @@ export class KnownJob {
   expiresAtMs: number | undefined;
   repeat: RepeatReason | undefined;
   /** Whether its enqueue was confirmed, as opposed to the job being found after an open. */
-  answered = true;
+  confirmed = true;
   /** Whether it still has its original position in the queue. */
   ordered: boolean;
   openCalls: OpenCall[] = [];

@@ -85,11 +85,11 @@ export class Ledger {
   }
 
   /** Checks the result of a request that was repeated after it had succeeded. */
-  requestRepeated({ id, firstId }: KnownRequest, answered: number): void {
+  requestRepeated({ id, firstId }: KnownRequest, confirmed: number): void {
     this.checks.that(
       'one job per key',
-      answered === firstId,
-      () => `${id} first returned job ${firstId}, and now returns ${answered}`,
+      confirmed === firstId,
+      () => `${id} first returned job ${firstId}, and now returns ${confirmed}`,
     );
   }
 

@@ -68,7 +68,7 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   }
   const isOver = (spec.expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs && stand.state === 'waiting';
   checks.that(
-    job.answered ? 'no loss' : 'durable before visible',
+    job.confirmed ? 'no loss' : 'durable before visible',
     row !== undefined || mayVanish(job, stand) || isOver,
     say,
   );
@@ -193,7 +193,7 @@ export function adoptReopened(ledger: Ledger, found: Reopened): void {
     const spec = open.specs.find(({ payload }) => payload === found.payloadOf(id))!;
     const job = ledger.addRecovered(id, spec, open, seq);
     ledger.openEnqueues.delete(open);
-    job.answered = false;
+    job.confirmed = false;
   }
   for (const job of ledger.jobs.values()) adoptJob(job, view.jobs.get(job.id), seq);
   ledger.keys.adoptReopened(liveKeyed(found));

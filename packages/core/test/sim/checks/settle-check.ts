@@ -96,7 +96,7 @@ const AFTER: Record<OpenCall, readonly (JobDetail['state'] | undefined)[]> = {
 };
 
 /** Checks the result of an action against `found`, the job as the store now shows it. */
-export function acted(
+export function checkAction(
   ledger: Ledger,
   job: KnownJob,
   call: OpenCall,
