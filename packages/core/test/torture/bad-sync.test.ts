@@ -9,7 +9,7 @@ const seed = chooseSeed();
 it(`trusts no later sync after one has failed (seed ${seed})`, { timeout: 300_000 }, async (context) => {
   context.skip(process.platform !== 'linux', 'needs LD_PRELOAD, which is Linux-only');
   context.skip(findProgram('cc') === undefined, 'needs a C compiler for the failing fdatasync');
-  const { figures, problems } = await shortRun({ name: 'badsync', run: failInjected }, seed, 6);
+  const { stats, problems } = await shortRun({ name: 'badsync', run: failInjected }, seed, 6);
   expect(problems).toEqual([]);
-  expect(Number(figures.failed) + Number(figures.atOpen)).toBeGreaterThan(0);
+  expect(Number(stats.failed) + Number(stats.atOpen)).toBeGreaterThan(0);
 });

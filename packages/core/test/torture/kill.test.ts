@@ -9,9 +9,9 @@ const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 25);
 it(`keeps its guarantees when processes are killed (seed ${seed}, ${ROUNDS} rounds)`, {
   timeout: 180_000,
 }, async () => {
-  const { figures, problems } = await shortRun(kill, seed, ROUNDS);
+  const { stats, problems } = await shortRun(kill, seed, ROUNDS);
   expect(problems).toEqual([]);
   // Check that most processes were killed while busy, with leased jobs and pending calls.
-  expect(figures.unclean).toBeGreaterThan(ROUNDS / 2);
-  expect(figures.acked).toBeGreaterThan(ROUNDS);
+  expect(stats.unclean).toBeGreaterThan(ROUNDS / 2);
+  expect(stats.acked).toBeGreaterThan(ROUNDS);
 });

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { cleanUp } from './machine/cleanup.js';
-import { machineInShort, probe } from './machine/prerequisites.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings } from './scenario.js';
+import { describeMachine, probe } from './machine/prerequisites.js';
+import { CannotRunError, type Scenario, type ScenarioOutcome, type ScenarioSettings } from './scenario.js';
 import { badSync } from './scenarios/bad-sync.js';
 import { kill } from './scenarios/kill.js';
 import { limits } from './scenarios/limits.js';
@@ -17,7 +17,7 @@ import { stall } from './scenarios/stall.js';
 import { syscalls } from './scenarios/syscalls.js';
 import { chooseSeed } from './seeded.mjs';
 
-const RIGS: readonly Rig[] = [kill, syscalls, power, sectors, noSpace, badSync, stall, openers, limits];
+const SCENARIOS: readonly Scenario[] = [kill, syscalls, power, sectors, noSpace, badSync, stall, openers, limits];
 
 const EXIT = { passed: 0, failed: 1, usage: 2, cannotRun: 3 } as const;
 const PROBLEMS_SHOWN = 20;
@@ -25,7 +25,7 @@ const PROBLEMS_SHOWN = 20;
 const USAGE = `npm run torture -- <scenario> [options]
 npm run torture -- probe      check which of the scenarios' prerequisites this machine meets
 
-${RIGS.map(({ name, about }) => `  ${name.padEnd(10)} ${about}`).join('\n')}
+${SCENARIOS.map(({ name, about }) => `  ${name.padEnd(10)} ${about}`).join('\n')}
 
   --rounds <n>      number of rounds
   --seed <n>        repeat the timing and jobs of the run that printed this seed
@@ -48,14 +48,14 @@ export async function main(programArguments: readonly string[]): Promise<number>
       help: { type: 'boolean', default: false },
     },
   });
-  if (positionals[0] === 'probe') return tellAbilities();
-  const rig = RIGS.find(({ name }) => name === positionals[0]);
-  if (rig === undefined || values.help) {
+  if (positionals[0] === 'probe') return printPrerequisites();
+  const scenario = SCENARIOS.find(({ name }) => name === positionals[0]);
+  if (scenario === undefined || values.help) {
     console.log(USAGE);
     return values.help ? EXIT.passed : EXIT.usage;
   }
-  const scratch = mkdtempSync(join(values.in, `holdfast-${rig.name}-`));
-  return run(rig, {
+  const scratch = mkdtempSync(join(values.in, `holdfast-${scenario.name}-`));
+  return run(scenario, {
     rounds: values.rounds === undefined ? undefined : Number(values.rounds),
     seed: values.seed === undefined ? chooseSeed() : Number(values.seed),
     fileSystems: values.fs.split(',').filter((name) => name !== ''),
@@ -65,39 +65,39 @@ export async function main(programArguments: readonly string[]): Promise<number>
 }
 
 /** Prints the prerequisites and returns the exit code. */
-function tellAbilities(): number {
-  console.log(machineInShort());
-  const abilities = probe();
+function printPrerequisites(): number {
+  console.log(describeMachine());
+  const prerequisites = probe();
   cleanUp();
-  for (const { ability, missing } of abilities) {
+  for (const { prerequisite, missing } of prerequisites) {
     console.log(
-      `  ${missing === undefined ? 'yes' : 'NO '} ${ability.name.padEnd(20)} ${missing ?? ''} (${ability.neededBy})`,
+      `  ${missing === undefined ? 'yes' : 'NO '} ${prerequisite.name.padEnd(20)} ${missing ?? ''} (${prerequisite.neededBy})`,
     );
   }
-  return abilities.every(({ missing }) => missing === undefined) ? EXIT.passed : EXIT.cannotRun;
+  return prerequisites.every(({ missing }) => missing === undefined) ? EXIT.passed : EXIT.cannotRun;
 }
 
-async function run(rig: Rig, settings: RigSettings): Promise<number> {
+async function run(scenario: Scenario, settings: ScenarioSettings): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => {
-      console.log(`torture ${rig.name} was interrupted by ${signal}; its files are in ${settings.scratch}`);
+      console.log(`torture ${scenario.name} was interrupted by ${signal}; its files are in ${settings.scratch}`);
       cleanUp();
       process.exit(EXIT.failed);
     });
   }
-  console.log(`torture ${rig.name}: seed ${settings.seed}, in ${settings.scratch}`);
+  console.log(`torture ${scenario.name}: seed ${settings.seed}, in ${settings.scratch}`);
   const startedMs = Date.now();
   try {
-    const outcome = await rig.run(settings);
+    const outcome = await scenario.run(settings);
     for (const problem of outcome.problems.slice(0, PROBLEMS_SHOWN)) console.log(`VIOLATION ${problem}`);
-    console.log(summary(rig, settings, outcome, Date.now() - startedMs));
+    console.log(summary(scenario, settings, outcome, Date.now() - startedMs));
     cleanUp();
     if (outcome.problems.length > 0) return EXIT.failed;
     rmSync(settings.scratch, { recursive: true, force: true });
     return EXIT.passed;
   } catch (error) {
     if (!(error instanceof CannotRunError)) throw error;
-    console.log(`torture ${rig.name} cannot run here: ${error.message}`);
+    console.log(`torture ${scenario.name} cannot run here: ${error.message}`);
     rmSync(settings.scratch, { recursive: true, force: true });
     return EXIT.cannotRun;
   } finally {
@@ -105,11 +105,16 @@ async function run(rig: Rig, settings: RigSettings): Promise<number> {
   }
 }
 
-function summary(rig: Rig, { seed, scratch }: RigSettings, { figures, problems }: RigOutcome, tookMs: number): string {
-  const all = { ...figures, seed, commit: commit(), seconds: Math.round(tookMs / 1000) };
+function summary(
+  scenario: Scenario,
+  { seed, scratch }: ScenarioSettings,
+  { stats, problems }: ScenarioOutcome,
+  tookMs: number,
+): string {
+  const all = { ...stats, seed, commit: commit(), seconds: Math.round(tookMs / 1000) };
   const told = Object.entries(all).map(([name, value]) => `${name}=${value}`);
   const verdict = problems.length === 0 ? 'passed' : `FAILED (${problems.length} problems; files kept in ${scratch})`;
-  return `torture ${rig.name} ${verdict}: ${told.join(' · ')}`;
+  return `torture ${scenario.name} ${verdict}: ${told.join(' · ')}`;
 }
 
 /** Returns the current commit, followed by a plus sign if the sources have uncommitted changes. */

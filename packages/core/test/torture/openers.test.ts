@@ -9,13 +9,13 @@ const seed = chooseSeed();
 it(`grants the store to exactly one of many racing processes or threads (seed ${seed})`, {
   timeout: 300_000,
 }, async () => {
-  const { figures, problems } = await shortRun({ name: 'openers', run: (settings) => race(settings, 6) }, seed, 5);
+  const { stats, problems } = await shortRun({ name: 'openers', run: (settings) => race(settings, 6) }, seed, 5);
   expect(problems).toEqual([]);
-  expect(figures).toMatchObject({ rounds: 5, refused: 25 });
+  expect(stats).toMatchObject({ rounds: 5, rejected: 25 });
 });
 
 it('never has two owners while processes open, close and are killed', { timeout: 300_000 }, async () => {
-  const { figures, problems } = await shortRun({ name: 'openers', run: (settings) => compete(settings, 4) }, seed, 6);
+  const { stats, problems } = await shortRun({ name: 'openers', run: (settings) => compete(settings, 4) }, seed, 6);
   expect(problems).toEqual([]);
-  expect(figures.owners).toBeGreaterThan(3);
+  expect(stats.owners).toBeGreaterThan(3);
 });

@@ -1,5 +1,5 @@
 /** A scenario's settings, from the command line. */
-export interface RigSettings {
+export interface ScenarioSettings {
   readonly rounds: number | undefined;
   readonly seed: number;
   /** The working directory, which is removed if the scenario passes. */
@@ -8,25 +8,25 @@ export interface RigSettings {
   readonly say: (line: string) => void;
 }
 
-export interface RigOutcome {
+export interface ScenarioOutcome {
   /** Statistics for the summary line, in order. */
-  readonly figures: Readonly<Record<string, number | string>>;
+  readonly stats: Readonly<Record<string, number | string>>;
   /** Empty if the scenario passed. */
   readonly problems: readonly string[];
 }
 
 /** Merges the outcomes of a scenario's parts. */
-export function together(outcomes: readonly RigOutcome[]): RigOutcome {
+export function mergeOutcomes(outcomes: readonly ScenarioOutcome[]): ScenarioOutcome {
   return {
-    figures: Object.assign({}, ...outcomes.map(({ figures }) => figures)),
+    stats: Object.assign({}, ...outcomes.map(({ stats }) => stats)),
     problems: outcomes.flatMap(({ problems }) => problems),
   };
 }
 
-export interface Rig {
+export interface Scenario {
   readonly name: string;
   readonly about: string;
-  run(settings: RigSettings): Promise<RigOutcome>;
+  run(settings: ScenarioSettings): Promise<ScenarioOutcome>;
 }
 
 /** A prerequisite is missing. This is not a failure, but nothing was tested. */

@@ -25,7 +25,7 @@ const OPCODE = {
 };
 const REQUEST_HEAD_BYTES = 40;
 const WRITE_HEAD_BYTES = 40;
-const ANSWER_HEAD_BYTES = 16;
+const REPLY_HEAD_BYTES = 16;
 const WRITE_BYTES_MAX = 128 * 1024;
 const BIG_WRITES = 1 << 5;
 const FILE_MODE = 0o100600;
@@ -57,7 +57,7 @@ export async function serve(device, file) {
     const opcode = request.readUInt32LE(4);
     if (opcode === OPCODE.forget || opcode === OPCODE.interrupt) continue;
     const body = answer(opcode, request.subarray(REQUEST_HEAD_BYTES, request.readUInt32LE(0)), file);
-    const whole = Buffer.concat([Buffer.alloc(ANSWER_HEAD_BYTES), body ?? NOTHING]);
+    const whole = Buffer.concat([Buffer.alloc(REPLY_HEAD_BYTES), body ?? NOTHING]);
     whole.writeUInt32LE(whole.length, 0);
     whole.writeInt32LE(body === undefined ? -constants.errno.ENOSYS : 0, 4);
     whole.writeBigUInt64LE(request.readBigUInt64LE(8), 8);

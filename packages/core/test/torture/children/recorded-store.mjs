@@ -72,10 +72,10 @@ export class RecordedStore {
   /** @param {readonly NewJob[]} jobs */
   async enqueue(jobs) {
     const call = ++this.#call;
-    const asked = jobs.map(({ queue, priority = 0, maxAttempts = 5, delayMs = 0, payload }) => {
+    const requested = jobs.map(({ queue, priority = 0, maxAttempts = 5, delayMs = 0, payload }) => {
       return { queue, priority, maxAttempts, delayMs, ...seenPayload(payload) };
     });
-    this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: asked, atMs: monotonicMs() });
+    this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: requested, atMs: monotonicMs() });
     return this.#answer(call, this.#store.enqueue(jobs), (enqueued) => {
       this.#journal.note({ event: 'enqueued', call, ids: enqueued.map(({ id }) => id), atMs: monotonicMs() });
     });
@@ -126,7 +126,7 @@ export class RecordedStore {
   }
 
   /**
-   * @param {import('../history/history-event.js').ActKind} kind
+   * @param {import('../history/history-event.js').ActionKind} kind
    * @param {string} id
    */
   async act(kind, id) {
@@ -164,9 +164,9 @@ export class RecordedStore {
    * @param {(answer: Answer) => void} note
    * @returns {Promise<Answer | undefined>}
    */
-  async #answer(call, asked, note) {
+  async #answer(call, requested, note) {
     try {
-      const answer = await asked;
+      const answer = await requested;
       note(answer);
       return answer;
     } catch (error) {

@@ -1,4 +1,4 @@
-// One process of the store under test. Its first argument is a LifePlan (machine/process-plan.ts) as JSON.
+// One process of the store under test. Its first argument is a ProcessPlan (machine/process-plan.ts) as JSON.
 import { setTimeout as pause } from 'node:timers/promises';
 import { Seeded } from '../seeded.mjs';
 import { Consumer } from './consumer.mjs';
@@ -6,7 +6,7 @@ import { Journal, monotonicMs } from './journal.mjs';
 import { Producer } from './producer.mjs';
 import { RecordedStore } from './recorded-store.mjs';
 
-/** @type {import('../machine/process-plan.js').LifePlan} */
+/** @type {import('../machine/process-plan.js').ProcessPlan} */
 const plan = JSON.parse(process.argv[2] ?? '');
 const random = new Seeded(plan.seed);
 const journal = new Journal(plan.journal);

@@ -51,10 +51,10 @@ export class CheckReport {
   deliveries = 0;
   acked = 0;
   /** Confirmed acks that a power or disk failure rolled back, and the age of the oldest. */
-  acksTakenBack = 0;
-  oldestTakenBackMs = 0;
+  acksRolledBack = 0;
+  oldestRolledBackMs = 0;
   longestSyncMs = 0;
-  staleRefused = 0;
+  staleRejected = 0;
   dead = 0;
   redriven = 0;
   cancelled = 0;

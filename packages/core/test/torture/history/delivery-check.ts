@@ -1,6 +1,6 @@
 import type { RedeliveryCause } from './check-report.js';
 import type { EnqueueCheck } from './enqueue-check.js';
-import type { ClaimAnswered, ClaimCalled, JobDelivered } from './history-event.js';
+import type { ClaimCalled, ClaimReturned, JobDelivered } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
@@ -21,7 +21,7 @@ export class DeliveryCheck {
     this.#tokensBefore.set(event.call, this.#ledger.lastToken);
   }
 
-  answered(event: ClaimAnswered): void {
+  returned(event: ClaimReturned): void {
     const ledger = this.#ledger;
     const claim = ledger.takeCall(event.call, 'claim');
     if (claim === undefined) return;
@@ -46,7 +46,7 @@ export class DeliveryCheck {
     job: JobHistory,
     { token, attempt }: JobDelivered,
     claim: ClaimCalled,
-    { atMs, wallMs }: ClaimAnswered,
+    { atMs, wallMs }: ClaimReturned,
   ): void {
     const ledger = this.#ledger;
     this.#checkState(job, token, claim);
@@ -54,23 +54,23 @@ export class DeliveryCheck {
     this.#checkFormerLease(job, token, atMs);
     this.#checkStart(job, wallMs);
     job.lease = { token, attempt, run: ledger.run, endsAtMs: claim.atMs + claim.leaseMs, settled: false };
-    job.setAttempts(attempt, ledger.blindOf(job.asked.queue));
+    job.setAttempts(attempt, ledger.unknownClaimsOf(job.requested.queue));
     job.deliveredAtMs.push(atMs);
     job.changedAtMs = atMs;
     job.dead = 'no';
-    job.redriveAsked = false;
+    job.redriveRequested = false;
   }
 
   #checkState(job: JobHistory, token: string, claim: ClaimCalled): void {
     const ledger = this.#ledger;
-    if (job.acked !== undefined && !ledger.takeBackAck(job)) {
+    if (job.acked !== undefined && !ledger.rollBackAck(job)) {
       ledger.violated('ack is final', `${job} was acked with ${job.acked.token} and is delivered with ${token}`);
     }
     // A claim made before the action may already have leased the job.
     if (job.ended !== undefined && claim.atMs > job.ended.atMs) {
       ledger.violated('actions persist', `${job} was ended by ${job.ended.how} and is delivered with ${token}`);
     }
-    if (job.dead === 'yes' && !job.redriveAsked) {
+    if (job.dead === 'yes' && !job.redriveRequested) {
       ledger.violated('dead only at max', `${job} is dead and is delivered with ${token}`);
     }
   }
@@ -81,7 +81,7 @@ export class DeliveryCheck {
     if (attempt < job.low + 1 || attempt > most) {
       ledger.violated('attempts', `${job} is delivered as attempt ${attempt}, expected ${job.low + 1} to ${most}`);
     }
-    const { maxAttempts } = job.asked;
+    const { maxAttempts } = job.requested;
     if (maxAttempts !== null && attempt > maxAttempts) {
       ledger.violated('attempts', `${job} is delivered as attempt ${attempt} of ${maxAttempts}`);
     }
@@ -108,9 +108,9 @@ export class DeliveryCheck {
   /** Returns why the previous lease ended, or `undefined` if nothing could have ended it. */
   #causeOf(job: JobHistory, atMs: number): RedeliveryCause | undefined {
     const { lease } = job;
-    if (job.redriveAsked) return 'redriven';
-    if (lease?.asked === 'fail') return 'failed';
-    if (lease?.asked === 'release') return 'released';
+    if (job.redriveRequested) return 'redriven';
+    if (lease?.requested === 'fail') return 'failed';
+    if (lease?.requested === 'release') return 'released';
     if (lease?.run !== this.#ledger.run) return 'restart';
     return atMs >= lease.endsAtMs ? 'leaseExpired' : undefined;
   }
@@ -121,7 +121,7 @@ export class DeliveryCheck {
     if (wallMs < job.dueWallMs) {
       this.#ledger.violated('delay', `${job} is delivered ${job.dueWallMs - wallMs} ms before its time`);
     }
-    if (job.asked.delayMs > 0 && job.deliveredAtMs.length === 0 && job.high === 0) {
+    if (job.requested.delayMs > 0 && job.deliveredAtMs.length === 0 && job.high === 0) {
       report.latestStartMs = Math.max(report.latestStartMs, wallMs - Math.max(job.dueWallMs, openedWallMs));
     }
   }

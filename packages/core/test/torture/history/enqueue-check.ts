@@ -1,9 +1,9 @@
-import type { CallFailed, EnqueueAnswered, EnqueueCalled, JobAsked, PayloadSeen } from './history-event.js';
+import type { CallFailed, EnqueueCalled, EnqueueReturned, PayloadSeen, RequestedJob } from './history-event.js';
 import { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
 /** A job's visible fields other than its payload. */
-type Shown = Pick<JobAsked, 'queue' | 'priority' | 'maxAttempts'>;
+type Shown = Pick<RequestedJob, 'queue' | 'priority' | 'maxAttempts'>;
 
 /** Checks enqueues: confirmed jobs exist, rejected ones do not, and no job appears without an enqueue. */
 export class EnqueueCheck {
@@ -22,16 +22,16 @@ export class EnqueueCheck {
     const { byKey, live, calls } = this.#ledger;
     calls.set(event.call, event);
     this.#idsBefore.set(event.call, this.#ledger.lastIdNumber);
-    const jobs = event.jobs.map((asked) => new JobHistory(asked, event.call, event.wallMs));
+    const jobs = event.jobs.map((requested) => new JobHistory(requested, event.call, event.wallMs));
     for (const job of jobs) {
-      job.blindClaims = this.#ledger.blindOf(job.asked.queue);
-      byKey.set(job.asked.key, job);
+      job.unknownClaims = this.#ledger.unknownClaimsOf(job.requested.queue);
+      byKey.set(job.requested.key, job);
       live.add(job);
     }
     this.#jobsOf.set(event.call, jobs);
   }
 
-  answered(event: EnqueueAnswered): void {
+  returned(event: EnqueueReturned): void {
     const ledger = this.#ledger;
     const call = ledger.takeCall(event.call, 'enqueue');
     if (call === undefined) return;
@@ -89,7 +89,7 @@ export class EnqueueCheck {
   }
 
   /** Call this after all of an open's rows. Checks that each enqueue was stored completely or not at all. */
-  settleUntold(): void {
+  resolveUnknown(): void {
     const { report, live } = this.#ledger;
     for (const [call, jobs] of this.#untold) {
       const found = jobs.filter((job) => job.visible).length;
@@ -119,9 +119,13 @@ export class EnqueueCheck {
 }
 
 function matches(job: JobHistory, seen: PayloadSeen | undefined, shown: Shown): boolean {
-  const { asked } = job;
-  if (seen !== undefined && (seen.key !== asked.key || seen.hash !== asked.hash)) return false;
-  return shown.queue === asked.queue && shown.priority === asked.priority && shown.maxAttempts === asked.maxAttempts;
+  const { requested } = job;
+  if (seen !== undefined && (seen.key !== requested.key || seen.hash !== requested.hash)) return false;
+  return (
+    shown.queue === requested.queue &&
+    shown.priority === requested.priority &&
+    shown.maxAttempts === requested.maxAttempts
+  );
 }
 
 function idNumber(id: string): number {

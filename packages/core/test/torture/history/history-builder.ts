@@ -1,12 +1,12 @@
 import type { CheckReport } from './check-report.js';
 import { HistoryChecker } from './history-checker.js';
-import type { ActKind, HistoryEvent, JobAsked, JobDelivered, SettleKind, StoreRow } from './history-event.js';
+import type { ActionKind, HistoryEvent, JobDelivered, RequestedJob, SettleKind, StoreRow } from './history-event.js';
 import type { CheckOptions } from './ledger.js';
 
 const QUEUE = 'mail';
 
 /** A fluent builder for test histories. Each event advances the time by 10 ms. */
-export class Story {
+export class HistoryBuilder {
   readonly #events: HistoryEvent[] = [];
   #atMs = 1_000_000;
   #call = 0;
@@ -52,12 +52,19 @@ export class Story {
   }
 
   /** @returns the call number, for adding its result later */
-  asksToEnqueue(...keys: readonly string[]): number {
-    return this.asksToEnqueueWith({}, ...keys);
+  callEnqueue(...keys: readonly string[]): number {
+    return this.callEnqueueWith({}, ...keys);
   }
 
-  asksToEnqueueWith(asked: Partial<JobAsked>, ...keys: readonly string[]): number {
-    const jobs = keys.map((key) => ({ ...seen(key), queue: QUEUE, priority: 0, maxAttempts: 3, delayMs: 0, ...asked }));
+  callEnqueueWith(requested: Partial<RequestedJob>, ...keys: readonly string[]): number {
+    const jobs = keys.map((key) => ({
+      ...seen(key),
+      queue: QUEUE,
+      priority: 0,
+      maxAttempts: 3,
+      delayMs: 0,
+      ...requested,
+    }));
     this.#add({ event: 'enqueue', call: ++this.#call, wallMs: this.#atMs, jobs });
     return this.#call;
   }
@@ -68,10 +75,10 @@ export class Story {
 
   /** Adds a confirmed enqueue, using the IDs as keys. */
   enqueue(...ids: readonly string[]): this {
-    return this.enqueued(this.asksToEnqueue(...ids), ...ids);
+    return this.enqueued(this.callEnqueue(...ids), ...ids);
   }
 
-  asksToClaim(leaseMs = 1000): number {
+  callClaim(leaseMs = 1000): number {
     this.#add({ event: 'claim', call: ++this.#call, queues: [QUEUE], leaseMs });
     return this.#call;
   }
@@ -92,10 +99,10 @@ export class Story {
   }
 
   claim(...jobs: readonly (Partial<JobDelivered> & { readonly id: string; readonly token: string })[]): this {
-    return this.claimed(this.asksToClaim(), ...jobs);
+    return this.claimed(this.callClaim(), ...jobs);
   }
 
-  asksTo(
+  callSettle(
     kind: SettleKind,
     id: string,
     token: string,
@@ -116,10 +123,10 @@ export class Story {
     answer = 'ok',
     more: { readonly dead?: boolean; readonly leaseMs?: number } = {},
   ): this {
-    return this.settled(this.asksTo(kind, id, token, more), answer);
+    return this.settled(this.callSettle(kind, id, token, more), answer);
   }
 
-  asksToAct(kind: ActKind, id: string): number {
+  callAction(kind: ActionKind, id: string): number {
     this.#add({ event: 'act', call: ++this.#call, kind, id });
     return this.#call;
   }
@@ -128,8 +135,8 @@ export class Story {
     return this.#add({ event: 'acted', call, done });
   }
 
-  act(kind: ActKind, id: string): this {
-    return this.acted(this.asksToAct(kind, id));
+  act(kind: ActionKind, id: string): this {
+    return this.acted(this.callAction(kind, id));
   }
 
   failed(call: number, outcome: 'rejected' | 'unknown'): this {

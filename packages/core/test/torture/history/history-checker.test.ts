@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Invariant } from './check-report.js';
-import { Story } from './history-builder.js';
+import { HistoryBuilder } from './history-builder.js';
 
 const A = 's-a';
 const B = 's-b';
@@ -11,12 +11,12 @@ const completed = { id: A, state: 'completed', attempts: 1 };
 const ready = { id: A, state: 'ready', payload: { key: A, hash: `hash of ${A}` } };
 
 /** Returns the distinct invariants that a history violates. */
-function found(story: Story): Invariant[] {
-  return [...new Set(story.check({ takenBackMs: 50 }).violations.map(({ invariant }) => invariant))];
+function found(newHistory: HistoryBuilder): Invariant[] {
+  return [...new Set(newHistory.check({ rollbackWindowMs: 50 }).violations.map(({ invariant }) => invariant))];
 }
 
-const story = () => new Story().open();
-const delivered = () => story().enqueue(A).claim({ id: A, token: T1 });
+const newHistory = () => new HistoryBuilder().open();
+const delivered = () => newHistory().enqueue(A).claim({ id: A, token: T1 });
 const acked = () => delivered().settle('ack', A, T1);
 
 describe('a valid history', () => {
@@ -36,14 +36,14 @@ describe('a valid history', () => {
   });
 
   it('may end during any call, whose outcome the next open reveals', () => {
-    const enqueues = story();
-    enqueues.asksToEnqueue(A, B);
+    const enqueues = newHistory();
+    enqueues.callEnqueue(A, B);
     expect(found(enqueues.end().open([]).close())).toEqual([]);
     const acks = delivered();
-    acks.asksTo('ack', A, T1);
+    acks.callSettle('ack', A, T1);
     expect(found(acks.end().open([completed]).close())).toEqual([]);
-    const claims = story().enqueue(A);
-    claims.asksToClaim();
+    const claims = newHistory().enqueue(A);
+    claims.callClaim();
     const counted = { ...ready, state: 'scheduled', attempts: 1 };
     expect(
       found(
@@ -89,12 +89,12 @@ describe('a valid history', () => {
   });
 
   it('may drop a removed job or cancel a job, whether or not the action was confirmed', () => {
-    const removed = story().enqueue(A);
-    removed.asksToAct('remove', A);
+    const removed = newHistory().enqueue(A);
+    removed.callAction('remove', A);
     expect(found(removed.end().open([]).end().open([]))).toEqual([]);
     const cancelled = delivered().act('cancel', A).settle('ack', A, T1, 'stale');
     expect(found(cancelled.end('power').open([{ ...ready, state: 'cancelled', attempts: 1 }]))).toEqual([]);
-    expect(found(story().enqueue(A).act('remove', A).end('power').open([]))).toEqual([]);
+    expect(found(newHistory().enqueue(A).act('remove', A).end('power').open([]))).toEqual([]);
   });
 
   it('may roll back an unconfirmed redrive along with its consequences', () => {
@@ -105,19 +105,19 @@ describe('a valid history', () => {
         .claim({ id: A, token: T2, attempt: 2 })
         .settle('fail', A, T2, 'ok', { dead: true });
     const shown = { ...ready, state: 'dead', attempts: 2, outcomes: ['failed', 'failed'] };
-    const unanswered = dead();
-    unanswered.asksToAct('redrive', A);
-    expect(found(unanswered.claim({ id: A, token: T3 }).end('power').open([shown]))).toEqual([]);
-    const answered = dead().act('redrive', A).claim({ id: A, token: T3 });
-    expect(found(answered.end('power').open([shown]))).toEqual(['attempts']);
+    const unconfirmed = dead();
+    unconfirmed.callAction('redrive', A);
+    expect(found(unconfirmed.claim({ id: A, token: T3 }).end('power').open([shown]))).toEqual([]);
+    const returned = dead().act('redrive', A).claim({ id: A, token: T3 });
+    expect(found(returned.end('power').open([shown]))).toEqual(['attempts']);
   });
 
   it('may lose the most recent acks in a power failure, and reports their age', () => {
     const report = acked()
       .end('power')
       .open([{ ...ready, attempts: 1 }])
-      .check({ takenBackMs: 50 });
-    expect(report).toMatchObject({ acksTakenBack: 1, oldestTakenBackMs: 10 });
+      .check({ rollbackWindowMs: 50 });
+    expect(report).toMatchObject({ acksRolledBack: 1, oldestRolledBackMs: 10 });
     expect(
       found(
         acked()
@@ -130,16 +130,22 @@ describe('a valid history', () => {
 });
 
 describe('an invalid history', () => {
-  const bad: Record<string, readonly [Invariant, () => Story]> = {
-    'a confirmed job is missing after a kill': ['no loss', () => story().enqueue(A).end().open([])],
-    'a confirmed job is missing after a power failure': ['no loss', () => story().enqueue(A).end('power').open([])],
-    'the store ID changes': ['no loss', () => story().end().open([], 2, 'other')],
-    'a job was never enqueued': ['no phantom', () => story().claim({ id: A, token: T1 })],
-    'a job has the wrong payload': ['no phantom', () => story().enqueue(A).claim({ id: A, token: T1, hash: 'other' })],
+  const bad: Record<string, readonly [Invariant, () => HistoryBuilder]> = {
+    'a confirmed job is missing after a kill': ['no loss', () => newHistory().enqueue(A).end().open([])],
+    'a confirmed job is missing after a power failure': [
+      'no loss',
+      () => newHistory().enqueue(A).end('power').open([]),
+    ],
+    'the store ID changes': ['no loss', () => newHistory().end().open([], 2, 'other')],
+    'a job was never enqueued': ['no phantom', () => newHistory().claim({ id: A, token: T1 })],
+    'a job has the wrong payload': [
+      'no phantom',
+      () => newHistory().enqueue(A).claim({ id: A, token: T1, hash: 'other' }),
+    ],
     'a job is in the wrong queue': [
       'no phantom',
       () =>
-        story()
+        newHistory()
           .enqueue(A)
           .end()
           .open([{ ...ready, queue: 'other' }]),
@@ -147,8 +153,8 @@ describe('an invalid history', () => {
     'a delivered job was not durable': [
       'durable before visible',
       () => {
-        const s = story();
-        s.asksToEnqueue(A);
+        const s = newHistory();
+        s.callEnqueue(A);
         return s.claim({ id: A, token: T1 }).end('power').open([]);
       },
     ],
@@ -206,7 +212,7 @@ describe('an invalid history', () => {
     ],
     'a token is issued twice': [
       'token order',
-      () => story().enqueue(A, B).claim({ id: A, token: T1 }).claim({ id: B, token: T1 }),
+      () => newHistory().enqueue(A, B).claim({ id: A, token: T1 }).claim({ id: B, token: T1 }),
     ],
     'tokens restart after a kill': [
       'token order',
@@ -220,21 +226,21 @@ describe('an invalid history', () => {
     'an ID is issued twice': [
       'ids',
       () => {
-        const s = story().enqueue(A);
-        return s.enqueued(s.asksToEnqueue('other'), A);
+        const s = newHistory().enqueue(A);
+        return s.enqueued(s.callEnqueue('other'), A);
       },
     ],
     'IDs restart after a kill': [
       'ids',
       () => {
-        const s = story()
+        const s = newHistory()
           .enqueue(B)
           .end()
           .open([{ ...ready, id: B, payload: { key: B, hash: `hash of ${B}` } }]);
-        return s.enqueued(s.asksToEnqueue(A), A);
+        return s.enqueued(s.callEnqueue(A), A);
       },
     ],
-    'an epoch is reused': ['ids', () => story().end().open([], 1)],
+    'an epoch is reused': ['ids', () => newHistory().end().open([], 1)],
     'an attempt is not counted': [
       'attempts',
       () => delivered().settle('fail', A, T1).claim({ id: A, token: T2, attempt: 1 }),
@@ -247,9 +253,9 @@ describe('an invalid history', () => {
     'more attempts than allowed': [
       'attempts',
       () => {
-        const s = story();
+        const s = newHistory();
         return s
-          .enqueued(s.asksToEnqueueWith({ maxAttempts: 1 }, A), A)
+          .enqueued(s.callEnqueueWith({ maxAttempts: 1 }, A), A)
           .claim({ id: A, token: T1, maxAttempts: 1 })
           .pass(2000)
           .claim({ id: A, token: T2, attempt: 2, maxAttempts: 1 });
@@ -290,68 +296,68 @@ describe('an invalid history', () => {
     'an unconfirmed job is stored twice': [
       'ids',
       () => {
-        const s = story();
-        s.asksToEnqueue(A);
+        const s = newHistory();
+        s.callEnqueue(A);
         return s.end().open([ready, { ...ready, id: B }]);
       },
     ],
     'the counts do not match the jobs': [
       'conservation',
-      () => story().enqueue(A).end().open([ready]).counting({ ready: 2 }),
+      () => newHistory().enqueue(A).end().open([ready]).counting({ ready: 2 }),
     ],
-    'a job is shown twice': ['conservation', () => story().enqueue(A).end().open([ready, ready])],
+    'a job is shown twice': ['conservation', () => newHistory().enqueue(A).end().open([ready, ready])],
     'a job starts before its time': [
       'delay',
       () => {
-        const s = story();
-        return s.enqueued(s.asksToEnqueueWith({ delayMs: 500 }, A), A).claim({ id: A, token: T1 });
+        const s = newHistory();
+        return s.enqueued(s.callEnqueueWith({ delayMs: 500 }, A), A).claim({ id: A, token: T1 });
       },
     ],
     'a lease is rejected before it expires': ['lease time', () => delivered().settle('ack', A, T1, 'stale')],
     'only half of a commit is stored': [
       'atomic commits',
       () => {
-        const s = story();
-        s.asksToEnqueue(A, B);
+        const s = newHistory();
+        s.callEnqueue(A, B);
         return s.end().open([ready]);
       },
     ],
-    'a log that was closed is not clean': ['atomic commits', () => story().close().open([])],
+    'a log that was closed is not clean': ['atomic commits', () => newHistory().close().open([])],
     'a rejected job exists': [
       'accurate errors',
       () => {
-        const s = story();
-        return s.failed(s.asksToEnqueue(A), 'rejected').end().open([ready]);
+        const s = newHistory();
+        return s.failed(s.callEnqueue(A), 'rejected').end().open([ready]);
       },
     ],
     'an absent job appears later': [
       'accurate errors',
       () => {
-        const s = story();
-        s.asksToEnqueue(A);
+        const s = newHistory();
+        s.callEnqueue(A);
         return s.end().open([]).end().open([ready]);
       },
     ],
     'a cancelled job is delivered': [
       'actions persist',
-      () => story().enqueue(A).act('cancel', A).claim({ id: A, token: T1 }),
+      () => newHistory().enqueue(A).act('cancel', A).claim({ id: A, token: T1 }),
     ],
     'a cancelled job is back after a kill': [
       'actions persist',
-      () => story().enqueue(A).act('cancel', A).end().open([ready]),
+      () => newHistory().enqueue(A).act('cancel', A).end().open([ready]),
     ],
     'a cancelled job is back after a power failure': [
       'actions persist',
-      () => story().enqueue(A).act('cancel', A).end('power').open([ready]),
+      () => newHistory().enqueue(A).act('cancel', A).end('power').open([ready]),
     ],
     'a removed job is back after a kill': [
       'actions persist',
-      () => story().enqueue(A).act('remove', A).end().open([ready]),
+      () => newHistory().enqueue(A).act('remove', A).end().open([ready]),
     ],
     'a job is cancelled without a request': [
       'actions persist',
       () =>
-        story()
+        newHistory()
           .enqueue(A)
           .end()
           .open([{ ...ready, state: 'cancelled' }]),
@@ -363,33 +369,33 @@ describe('an invalid history', () => {
     'an enqueue returns too few IDs': [
       'accurate errors',
       () => {
-        const s = story();
-        return s.enqueued(s.asksToEnqueue(A, B), A);
+        const s = newHistory();
+        return s.enqueued(s.callEnqueue(A, B), A);
       },
     ],
     'a call succeeds after the disk failed': [
       'poison',
       () => {
-        const s = story();
-        const call = s.asksToEnqueue(A);
+        const s = newHistory();
+        const call = s.callEnqueue(A);
         return s.health('failed').enqueued(call, A);
       },
     ],
     'a call never completes': [
       'liveness',
       () => {
-        const s = story();
-        s.asksToEnqueue(A);
+        const s = newHistory();
+        s.callEnqueue(A);
         return s.close();
       },
     ],
-    'a job never finishes': ['liveness', () => story().enqueue(A).end().open([ready])],
+    'a job never finishes': ['liveness', () => newHistory().enqueue(A).end().open([ready])],
     'a job starts long after its time': [
       'liveness',
       () => {
-        const s = story();
+        const s = newHistory();
         return s
-          .enqueued(s.asksToEnqueueWith({ delayMs: 500 }, A), A)
+          .enqueued(s.callEnqueueWith({ delayMs: 500 }, A), A)
           .pass(20_000)
           .claim({ id: A, token: T1 })
           .settle('ack', A, T1)
@@ -399,8 +405,8 @@ describe('an invalid history', () => {
     ],
   };
 
-  it.each(Object.entries(bad))('%s', (_name, [invariant, tell]) => {
-    expect(found(tell())).toContain(invariant);
+  it.each(Object.entries(bad))('%s', (_name, [invariant, send]) => {
+    expect(found(send())).toContain(invariant);
   });
 
   it('is tested for each invariant', () => {

@@ -1,4 +1,4 @@
-import { ActCheck } from './action-check.js';
+import { ActionCheck } from './action-check.js';
 import type { CheckReport } from './check-report.js';
 import { DeliveryCheck } from './delivery-check.js';
 import { EnqueueCheck } from './enqueue-check.js';
@@ -21,7 +21,7 @@ export class HistoryChecker {
   readonly #enqueues: EnqueueCheck;
   readonly #deliveries: DeliveryCheck;
   readonly #settles: SettleCheck;
-  readonly #acts: ActCheck;
+  readonly #acts: ActionCheck;
   readonly #reopens: ReopenCheck;
   #failed = false;
   #closed = false;
@@ -32,7 +32,7 @@ export class HistoryChecker {
     this.#enqueues = new EnqueueCheck(this.#ledger);
     this.#deliveries = new DeliveryCheck(this.#ledger, this.#enqueues);
     this.#settles = new SettleCheck(this.#ledger);
-    this.#acts = new ActCheck(this.#ledger);
+    this.#acts = new ActionCheck(this.#ledger);
     this.#reopens = new ReopenCheck(this.#ledger, this.#enqueues);
   }
 
@@ -93,25 +93,25 @@ export class HistoryChecker {
         this.#enqueues.called(event);
         break;
       case 'enqueued':
-        this.#enqueues.answered(event);
+        this.#enqueues.returned(event);
         break;
       case 'claim':
         this.#deliveries.called(event);
         break;
       case 'claimed':
-        this.#deliveries.answered(event);
+        this.#deliveries.returned(event);
         break;
       case 'settle':
         this.#settles.called(event);
         break;
       case 'settled':
-        this.#settles.answered(event);
+        this.#settles.returned(event);
         break;
       case 'act':
         this.#acts.called(event);
         break;
       case 'acted':
-        this.#acts.answered(event);
+        this.#acts.returned(event);
         break;
       case 'started':
         break;
@@ -136,7 +136,7 @@ export class HistoryChecker {
     this.#closedInOrder = false;
     ledger.storeId = event.storeId;
     ledger.epoch = event.epoch;
-    ledger.epochTold = true;
+    ledger.epochKnown = true;
     ledger.openedWallMs = event.wallMs;
     this.#reopens.opened();
   }
@@ -147,20 +147,20 @@ export class HistoryChecker {
     this.#ledger.calls.delete(event.call);
     if (call.event === 'enqueue') this.#enqueues.failed(event);
     else if (call.event === 'settle') this.#settles.failed(call, event);
-    else if (call.event === 'claim' && event.outcome === 'unknown') this.#ledger.addBlindClaim(call);
+    else if (call.event === 'claim' && event.outcome === 'unknown') this.#ledger.addUnknownClaim(call);
   }
 
   #healthChanged({ status, atMs }: HealthChanged): void {
     if (status === 'failed' && !this.#failed) {
-      this.#ledger.epochTold = false;
-      this.#reopens.engineEnded({ atMs }, this.#ledger.options.takenBackMs);
+      this.#ledger.epochKnown = false;
+      this.#reopens.engineEnded({ atMs }, this.#ledger.options.rollbackWindowMs);
     }
     this.#failed = status === 'failed';
   }
 
   #checkPoison(event: HistoryEvent): void {
-    const answered = event.event === 'enqueued' || event.event === 'settled' || event.event === 'acted';
-    if (answered || (event.event === 'claimed' && event.jobs.length > 0)) {
+    const returned = event.event === 'enqueued' || event.event === 'settled' || event.event === 'acted';
+    if (returned || (event.event === 'claimed' && event.jobs.length > 0)) {
       this.#ledger.violated('poison', `call ${event.call} succeeded after the store had failed`);
     }
   }
@@ -176,10 +176,10 @@ export class HistoryChecker {
       }
       this.#closedInOrder = true;
     }
-    for (const call of calls.values()) if (call.event === 'claim') this.#ledger.addBlindClaim(call);
+    for (const call of calls.values()) if (call.event === 'claim') this.#ledger.addUnknownClaim(call);
     calls.clear();
     this.#enqueues.ended();
-    this.#reopens.engineEnded(event, event.how === 'power' ? this.#ledger.options.takenBackMs : 0);
+    this.#reopens.engineEnded(event, event.how === 'power' ? this.#ledger.options.rollbackWindowMs : 0);
     this.#failed = false;
     this.#closed = false;
   }

@@ -11,13 +11,13 @@ export type HistoryEvent =
   | StoreRow
   | StoreCounts
   | EnqueueCalled
-  | EnqueueAnswered
+  | EnqueueReturned
   | ClaimCalled
-  | ClaimAnswered
+  | ClaimReturned
   | SettleCalled
-  | SettleAnswered
-  | ActCalled
-  | ActAnswered
+  | SettleReturned
+  | ActionCalled
+  | ActionReturned
   | CallFailed
   | HealthChanged
   | SyncsSeen
@@ -73,7 +73,7 @@ export interface StoreCounts {
   readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-export interface JobAsked extends PayloadSeen {
+export interface RequestedJob extends PayloadSeen {
   readonly queue: string;
   readonly priority: number;
   readonly maxAttempts: number | null;
@@ -84,10 +84,10 @@ export interface EnqueueCalled extends Timed {
   readonly event: 'enqueue';
   readonly call: number;
   readonly wallMs: number;
-  readonly jobs: readonly JobAsked[];
+  readonly jobs: readonly RequestedJob[];
 }
 
-export interface EnqueueAnswered extends Timed {
+export interface EnqueueReturned extends Timed {
   readonly event: 'enqueued';
   readonly call: number;
   readonly ids: readonly string[];
@@ -109,7 +109,7 @@ export interface JobDelivered extends PayloadSeen {
   readonly maxAttempts: number | null;
 }
 
-export interface ClaimAnswered extends Timed {
+export interface ClaimReturned extends Timed {
   readonly event: 'claimed';
   readonly call: number;
   readonly wallMs: number;
@@ -134,23 +134,23 @@ export interface SettleCalled extends Timed {
   readonly leaseMs?: number;
 }
 
-export interface SettleAnswered extends Timed {
+export interface SettleReturned extends Timed {
   readonly event: 'settled';
   readonly call: number;
   readonly answers: readonly string[];
 }
 
-export type ActKind = 'redrive' | 'cancel' | 'remove';
+export type ActionKind = 'redrive' | 'cancel' | 'remove';
 
 /** An operator action on one job. */
-export interface ActCalled extends Timed {
+export interface ActionCalled extends Timed {
   readonly event: 'act';
   readonly call: number;
-  readonly kind: ActKind;
+  readonly kind: ActionKind;
   readonly id: string;
 }
 
-export interface ActAnswered extends Timed {
+export interface ActionReturned extends Timed {
   readonly event: 'acted';
   readonly call: number;
   readonly done: boolean;

@@ -1,4 +1,4 @@
-import type { JobAsked } from './history-event.js';
+import type { RequestedJob } from './history-event.js';
 
 /** A lease as its holder knows it. */
 export interface HeldLease {
@@ -9,7 +9,7 @@ export interface HeldLease {
   /** The earliest time at which the lease can expire. */
   endsAtMs: number;
   /** The call that the holder made to end the lease, whether or not it returned. */
-  asked?: 'ack' | 'fail' | 'release';
+  requested?: 'ack' | 'fail' | 'release';
   settled: boolean;
 }
 
@@ -29,21 +29,21 @@ export class JobHistory {
    * The queue's number of claims with an unknown outcome when the bounds were set. Each later one may have added an
    * attempt.
    */
-  blindClaims = 0;
+  unknownClaims = 0;
   lease: HeldLease | undefined;
   /** The number of acks that were sent and not rejected, by token. */
-  readonly acksAsked = new Map<string, number>();
+  readonly acksRequested = new Map<string, number>();
   acked: { readonly token: string; readonly atMs: number } | undefined;
   /** Set if the ack was confirmed this long before a power failure, and so may have been lost. */
   doubtedAckMs: number | undefined;
   dead: 'no' | 'maybe' | 'yes' = 'no';
   /** Whether the handler asked to dead-letter the job immediately. */
-  deadAsked = false;
-  redriveAsked = false;
+  deadRequested = false;
+  redriveRequested = false;
   /** The upper bound on attempts before an unconfirmed redrive, which may be rolled back with everything after it. */
   highBeforeRedrive: number | undefined;
-  cancelAsked = false;
-  removeAsked = false;
+  cancelRequested = false;
+  removeRequested = false;
   /** A confirmed cancellation or removal, and when it was confirmed. */
   ended: { readonly how: 'cancel' | 'remove'; readonly atMs: number } | undefined;
   /** The state found by the last open. */
@@ -55,11 +55,11 @@ export class JobHistory {
   dueWallMs: number;
 
   constructor(
-    readonly asked: JobAsked,
+    readonly requested: RequestedJob,
     readonly call: number,
     calledWallMs: number,
   ) {
-    this.dueWallMs = calledWallMs + asked.delayMs;
+    this.dueWallMs = calledWallMs + requested.delayMs;
   }
 
   /** Whether the job's enqueue was confirmed or the job has been observed. */
@@ -69,30 +69,30 @@ export class JobHistory {
 
   /** Whether the job may legitimately have disappeared. */
   get mayBeForgotten(): boolean {
-    return this.mayBeCompleted || this.removeAsked || this.ended?.how === 'remove';
+    return this.mayBeCompleted || this.removeRequested || this.ended?.how === 'remove';
   }
 
   get mayBeCompleted(): boolean {
-    return this.acked !== undefined || this.acksAsked.size > 0;
+    return this.acked !== undefined || this.acksRequested.size > 0;
   }
 
-  askAck(token: string): void {
-    this.acksAsked.set(token, (this.acksAsked.get(token) ?? 0) + 1);
+  requestAck(token: string): void {
+    this.acksRequested.set(token, (this.acksRequested.get(token) ?? 0) + 1);
   }
 
-  refuseAck(token: string): void {
-    const left = (this.acksAsked.get(token) ?? 0) - 1;
-    if (left > 0) this.acksAsked.set(token, left);
-    else this.acksAsked.delete(token);
+  rejectAck(token: string): void {
+    const left = (this.acksRequested.get(token) ?? 0) - 1;
+    if (left > 0) this.acksRequested.set(token, left);
+    else this.acksRequested.delete(token);
   }
 
-  setAttempts(attempts: number, blindClaims: number): void {
+  setAttempts(attempts: number, unknownClaims: number): void {
     this.low = attempts;
     this.high = attempts;
-    this.blindClaims = blindClaims;
+    this.unknownClaims = unknownClaims;
   }
 
   toString(): string {
-    return `job ${this.id ?? '(no id yet)'} "${this.asked.key}"`;
+    return `job ${this.id ?? '(no id yet)'} "${this.requested.key}"`;
   }
 }

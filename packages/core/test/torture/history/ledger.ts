@@ -1,21 +1,21 @@
 import { CheckReport, type Invariant } from './check-report.js';
-import type { ActCalled, ClaimCalled, EnqueueCalled, SettleCalled } from './history-event.js';
+import type { ActionCalled, ClaimCalled, EnqueueCalled, SettleCalled } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 
-export type OpenCall = EnqueueCalled | ClaimCalled | SettleCalled | ActCalled;
+export type OpenCall = EnqueueCalled | ClaimCalled | SettleCalled | ActionCalled;
 
 export interface CheckOptions {
   /**
    * Results other than enqueues may be rolled back if they came within this time before a power failure or failed sync.
    */
-  readonly takenBackMs: number;
+  readonly rollbackWindowMs: number;
   /** The maximum delay before a due job is delivered to a waiting consumer. */
   readonly startWithinMs: number;
   /** Set if the wall clock was changed during the history, which disables the start time checks. */
   readonly wallClockIsSet: boolean;
 }
 
-export const CHECK_DEFAULTS: CheckOptions = { takenBackMs: 2000, startWithinMs: 10_000, wallClockIsSet: false };
+export const CHECK_DEFAULTS: CheckOptions = { rollbackWindowMs: 2000, startWithinMs: 10_000, wallClockIsSet: false };
 
 /** The state that all checks share while reading a history. */
 export class Ledger {
@@ -26,12 +26,12 @@ export class Ledger {
   readonly live = new Set<JobHistory>();
   readonly calls = new Map<number, OpenCall>();
   /** The number of claims with an unknown outcome, by queue. */
-  readonly blindClaims = new Map<string, number>();
+  readonly unknownClaims = new Map<string, number>();
   /** Counts engine instances. A process that reopens its store has several. */
   run = 0;
   epoch = 0;
   /** False after an in-process reopen, when the new epoch is only known to be greater. */
-  epochTold = true;
+  epochKnown = true;
   line = 0;
   storeId: string | undefined;
   /** When the current process opened the store. No job can have started earlier. */
@@ -72,33 +72,33 @@ export class Ledger {
     this.provenUpToMs = Math.max(this.provenUpToMs, call.atMs);
   }
 
-  blindOf(queue: string): number {
-    return this.blindClaims.get(queue) ?? 0;
+  unknownClaimsOf(queue: string): number {
+    return this.unknownClaims.get(queue) ?? 0;
   }
 
   /** The upper bound on attempts. Each claim with an unknown outcome may have leased the job. */
   highOf(job: JobHistory): number {
-    return job.high + this.blindOf(job.asked.queue) - job.blindClaims;
+    return job.high + this.unknownClaimsOf(job.requested.queue) - job.unknownClaims;
   }
 
   /** Records a claim whose outcome is unknown. */
-  addBlindClaim(claim: ClaimCalled): void {
-    for (const queue of claim.queues) this.blindClaims.set(queue, this.blindOf(queue) + 1);
+  addUnknownClaim(claim: ClaimCalled): void {
+    for (const queue of claim.queues) this.unknownClaims.set(queue, this.unknownClaimsOf(queue) + 1);
   }
 
   checkEpoch(epoch: number, what: string): void {
-    if (this.epochTold ? epoch !== this.epoch : epoch <= this.epoch) {
+    if (this.epochKnown ? epoch !== this.epoch : epoch <= this.epoch) {
       this.violated('token order', `${what} has epoch ${epoch}, but the last reported epoch is ${this.epoch}`);
     }
   }
 
   /** Handles a confirmed ack that turns out to be lost. Returns whether a power or disk failure explains the loss. */
-  takeBackAck(job: JobHistory): boolean {
+  rollBackAck(job: JobHistory): boolean {
     const { report } = this;
     const ageMs = job.doubtedAckMs;
     if (ageMs === undefined) return false;
-    report.acksTakenBack++;
-    report.oldestTakenBackMs = Math.max(report.oldestTakenBackMs, ageMs);
+    report.acksRolledBack++;
+    report.oldestRolledBackMs = Math.max(report.oldestRolledBackMs, ageMs);
     job.acked = undefined;
     job.doubtedAckMs = undefined;
     return true;
@@ -106,7 +106,8 @@ export class Ledger {
 
   give(job: JobHistory, id: string): void {
     const other = this.byId.get(id);
-    if (other !== undefined && other !== job) this.violated('ids', `${other} and "${job.asked.key}" have the same ID`);
+    if (other !== undefined && other !== job)
+      this.violated('ids', `${other} and "${job.requested.key}" have the same ID`);
     if (job.id !== undefined && job.id !== id) this.violated('ids', `${job} also exists as ${id}`);
     job.id = id;
     this.byId.set(id, job);

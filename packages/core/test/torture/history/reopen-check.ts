@@ -53,12 +53,12 @@ export class ReopenCheck {
     if (row.state === 'completed') this.#completed(job);
     else this.#notCompleted(job, row);
     this.#checkAttempts(job, row);
-    job.setAttempts(row.attempts, ledger.blindOf(job.asked.queue));
+    job.setAttempts(row.attempts, ledger.unknownClaimsOf(job.requested.queue));
     job.deliveredAtMs = [];
-    job.redriveAsked = false;
+    job.redriveRequested = false;
     job.highBeforeRedrive = undefined;
-    job.cancelAsked = false;
-    job.removeAsked = false;
+    job.cancelRequested = false;
+    job.removeRequested = false;
   }
 
   #checkActs(job: JobHistory, { state }: StoreRow): void {
@@ -68,7 +68,7 @@ export class ReopenCheck {
     if (ended?.how === 'cancel' && state !== 'cancelled')
       ledger.violated('actions persist', `${job} was cancelled and is ${state}`);
     if (state !== 'cancelled') return;
-    if (ended === undefined && !job.cancelAsked)
+    if (ended === undefined && !job.cancelRequested)
       ledger.violated('actions persist', `${job} is cancelled without a request`);
     job.ended ??= { how: 'cancel', atMs: 0 };
   }
@@ -80,22 +80,22 @@ export class ReopenCheck {
 
   #notCompleted(job: JobHistory, row: StoreRow): void {
     const ledger = this.#ledger;
-    if (job.acked !== undefined && !ledger.takeBackAck(job)) {
+    if (job.acked !== undefined && !ledger.rollBackAck(job)) {
       ledger.violated('ack is final', `${job} was acked with ${job.acked.token} and is ${row.state}`);
       job.acked = undefined;
     }
     // The recovered log shows that the pending acks were not applied.
-    job.acksAsked.clear();
+    job.acksRequested.clear();
     this.#checkDead(job, row);
   }
 
   #checkDead(job: JobHistory, row: StoreRow): void {
     const ledger = this.#ledger;
     if (row.state === 'dead') {
-      if (row.attempts !== job.asked.maxAttempts && !job.deadAsked) {
+      if (row.attempts !== job.requested.maxAttempts && !job.deadRequested) {
         ledger.violated(
           'dead only at max',
-          `${job} is dead after ${row.attempts} of ${job.asked.maxAttempts} attempts`,
+          `${job} is dead after ${row.attempts} of ${job.requested.maxAttempts} attempts`,
         );
       }
       const ended = row.outcomes?.filter((outcome) => outcome !== 'running' && outcome !== 'released').length;
@@ -104,10 +104,10 @@ export class ReopenCheck {
       }
       job.dead = 'yes';
     } else {
-      if (job.dead === 'yes' && !job.redriveAsked)
+      if (job.dead === 'yes' && !job.redriveRequested)
         ledger.violated('dead only at max', `${job} was dead and is ${row.state}`);
       job.dead = 'no';
-      job.deadAsked = false;
+      job.deadRequested = false;
     }
   }
 
@@ -129,13 +129,13 @@ export class ReopenCheck {
         ledger.live.delete(job);
       } else if (job.mustExist) this.#forgotten(job);
     }
-    this.#enqueues.settleUntold();
+    this.#enqueues.resolveUnknown();
     this.#checkCounts(counts);
   }
 
   /** The job was removed, or completed and dropped by retention. It must never reappear. */
   #forgotten(job: JobHistory): void {
-    if (job.mayBeCompleted) job.acked ??= { token: [...job.acksAsked.keys()].at(-1) ?? '', atMs: 0 };
+    if (job.mayBeCompleted) job.acked ??= { token: [...job.acksRequested.keys()].at(-1) ?? '', atMs: 0 };
     else job.ended ??= { how: 'remove', atMs: 0 };
     job.doubtedAckMs = undefined;
     this.#ledger.live.delete(job);

@@ -1,4 +1,4 @@
-import type { CallFailed, SettleAnswered, SettleCalled, SettleItem } from './history-event.js';
+import type { CallFailed, SettleCalled, SettleItem, SettleReturned } from './history-event.js';
 import type { JobHistory } from './job-history.js';
 import type { Ledger } from './ledger.js';
 
@@ -20,21 +20,21 @@ export class SettleCheck {
 
   /** The call may take effect from now on, whether or not it ever returns. */
   #widen(job: JobHistory, token: string, { kind, dead, leaseMs, atMs }: SettleCalled): void {
-    if (kind === 'ack') job.askAck(token);
+    if (kind === 'ack') job.requestAck(token);
     const { lease } = job;
     if (lease?.token !== token || lease.run !== this.#ledger.run || lease.settled) return;
     if (kind === 'extend') {
       lease.endsAtMs = Math.min(lease.endsAtMs, atMs + (leaseMs ?? 0));
       return;
     }
-    lease.asked ??= kind;
+    lease.requested ??= kind;
     if (kind === 'release') job.low = Math.min(job.low, lease.attempt - 1);
     if (kind !== 'fail') return;
-    if (dead || lease.attempt === job.asked.maxAttempts) job.dead = 'maybe';
-    if (dead) job.deadAsked = true;
+    if (dead || lease.attempt === job.requested.maxAttempts) job.dead = 'maybe';
+    if (dead) job.deadRequested = true;
   }
 
-  answered(event: SettleAnswered): void {
+  returned(event: SettleReturned): void {
     const call = this.#ledger.takeCall(event.call, 'settle');
     if (call === undefined) return;
     for (const [index, item] of call.items.entries()) {
@@ -44,7 +44,7 @@ export class SettleCheck {
         if (answer !== 'missing')
           this.#ledger.violated('fencing', `${item.id} is unknown, but the result was ${answer}`);
       } else if (answer === 'ok') this.#settled(job, item, call, event.atMs);
-      else this.#refused(job, item, call, event.atMs, answer);
+      else this.#rejected(job, item, call, event.atMs, answer);
     }
   }
 
@@ -76,23 +76,29 @@ export class SettleCheck {
       job.acked = { token, atMs };
       report.acked++;
     } else if (call.kind === 'release') {
-      job.setAttempts(attempt - 1, this.#ledger.blindOf(job.asked.queue));
-    } else if (call.dead || attempt === job.asked.maxAttempts) {
+      job.setAttempts(attempt - 1, this.#ledger.unknownClaimsOf(job.requested.queue));
+    } else if (call.dead || attempt === job.requested.maxAttempts) {
       job.dead = 'yes';
     } else {
       job.dead = 'no';
     }
   }
 
-  #refused(job: JobHistory, { token }: SettleItem, call: SettleCalled, atMs: number, answer: string | undefined): void {
+  #rejected(
+    job: JobHistory,
+    { token }: SettleItem,
+    call: SettleCalled,
+    atMs: number,
+    answer: string | undefined,
+  ): void {
     const ledger = this.#ledger;
     const { lease } = job;
-    ledger.report.staleRefused++;
-    if (call.kind === 'ack') job.refuseAck(token);
+    ledger.report.staleRejected++;
+    if (call.kind === 'ack') job.rejectAck(token);
     if (answer === 'missing' && job.mustExist && !job.mayBeForgotten) ledger.violated('no loss', `${job} is missing`);
     if (lease?.token !== token || lease.run !== ledger.run) return;
-    const acted = job.cancelAsked || job.removeAsked || job.ended !== undefined;
-    const ownWay = acted || lease.settled || (lease.asked !== undefined && lease.asked !== call.kind);
+    const acted = job.cancelRequested || job.removeRequested || job.ended !== undefined;
+    const ownWay = acted || lease.settled || (lease.requested !== undefined && lease.requested !== call.kind);
     if (!ownWay && atMs < lease.endsAtMs && job.acked === undefined) {
       const early = Math.round(lease.endsAtMs - atMs);
       ledger.violated(
@@ -100,12 +106,12 @@ export class SettleCheck {
         `${job}: ${call.kind} with ${token} was rejected ${early} ms before the lease expires`,
       );
     }
-    if (lease.attempt === job.asked.maxAttempts && job.dead === 'no') job.dead = 'maybe';
+    if (lease.attempt === job.requested.maxAttempts && job.dead === 'no') job.dead = 'maybe';
   }
 
   failed(call: SettleCalled, event: CallFailed): void {
     if (event.outcome === 'unknown' || call.kind !== 'ack') return;
-    for (const { id, token } of call.items) this.#ledger.byId.get(id)?.refuseAck(token);
+    for (const { id, token } of call.items) this.#ledger.byId.get(id)?.rejectAck(token);
   }
 }
 
@@ -113,5 +119,5 @@ export class SettleCheck {
  * Whether this ack repeats one that succeeded or has an unknown outcome, so that this token may have completed the job.
  */
 function isRepeated(job: JobHistory, token: string): boolean {
-  return job.acked?.token === token || (job.acksAsked.get(token) ?? 0) > 1;
+  return job.acked?.token === token || (job.acksRequested.get(token) ?? 0) > 1;
 }

@@ -57,7 +57,7 @@ export class Child {
   }
 
   /** Resolves to `true` once the child prints the line, or to `false` if it exits first. */
-  async says(line: string | RegExp): Promise<boolean> {
+  async waitForLine(line: string | RegExp): Promise<boolean> {
     const isSaid = () => this.lines.some((said) => (typeof line === 'string' ? said === line : line.test(said)));
     const said = new Promise<void>((resolve) => {
       this.#onLine = () => isSaid() && resolve();
@@ -67,7 +67,7 @@ export class Child {
     return isSaid();
   }
 
-  tell(line: string): void {
+  send(line: string): void {
     this.#process.stdin?.write(`${line}\n`);
   }
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { CannotRunError } from '../scenario.js';
 import { cleanUpLater } from './cleanup.js';
-import { againWhileBusy } from './disk.js';
+import { retryWhileBusy } from './disk.js';
 
 /** A version 1 cgroup for child processes. It is nested in this process's cgroup, whose limits still apply. */
 export class ControlGroup {
@@ -19,11 +19,11 @@ export class ControlGroup {
     }
     this.#directory = join(parent, `holdfast-torture-${process.pid}`);
     mkdirSync(this.#directory);
-    this.remove = cleanUpLater(() => againWhileBusy(() => rmdirSync(this.#directory)));
+    this.remove = cleanUpLater(() => retryWhileBusy(() => rmdirSync(this.#directory)));
   }
 
   /** A wrapper command that puts a process in the cgroup before it starts. */
-  get entrance(): string[] {
+  get wrapper(): string[] {
     return ['sh', '-c', 'echo $$ > "$0" && exec "$@"', join(this.#directory, 'cgroup.procs')];
   }
 

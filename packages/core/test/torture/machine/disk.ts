@@ -95,11 +95,11 @@ export class Disk {
 }
 
 export function unmountSoon(path: string): void {
-  againWhileBusy(() => runProgram('umount', path));
+  retryWhileBusy(() => runProgram('umount', path));
 }
 
 /** Retries for two seconds, because a process that was just killed may still hold its files and be in its cgroup. */
-export function againWhileBusy(act: () => unknown): void {
+export function retryWhileBusy(act: () => unknown): void {
   for (let tries = 0; ; tries++) {
     try {
       act();

@@ -1,10 +1,10 @@
 import { Child } from './child-process.js';
-import { giveOrder } from './send-command.js';
+import { sendCommand } from './send-command.js';
 
 const HELD_JOBS = 20;
 
 /** A command's reply. */
-export interface OrderAnswer {
+export interface CommandReply {
   readonly started?: boolean;
   readonly afterMs?: number;
   readonly atMostMs?: number;
@@ -28,7 +28,7 @@ export class HeldJobs {
     count = HELD_JOBS,
   ): Promise<HeldJobs> {
     const child = new Child('hold-jobs.mjs', [directory, String(count), String(leaseMs)], { env });
-    if (await child.says('holding')) return new HeldJobs(child, count);
+    if (await child.waitForLine('holding')) return new HeldJobs(child, count);
     throw new Error(`The job-holding process exited early: ${(await child.ended).errors}`);
   }
 
@@ -37,8 +37,8 @@ export class HeldJobs {
     this.#count = count;
   }
 
-  order(line: string): Promise<OrderAnswer> {
-    return giveOrder<OrderAnswer>(this.child, line);
+  order(line: string): Promise<CommandReply> {
+    return sendCommand<CommandReply>(this.child, line);
   }
 
   /** Lets the jobs finish. Reports a problem unless each one started once and completed on that attempt. */

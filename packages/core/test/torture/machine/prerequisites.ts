@@ -12,7 +12,7 @@ import { assertStrace } from './strace.js';
 import { assertFuse } from './write-cache.js';
 
 /** Something that a scenario needs from this machine. `missing` returns why it is unavailable, or `undefined`. */
-export interface Ability {
+export interface Prerequisite {
   readonly name: string;
   readonly neededBy: string;
   missing(scratch: string): string | undefined;
@@ -20,7 +20,7 @@ export interface Ability {
 
 const MIB = 1024 * 1024;
 
-export const ABILITIES: readonly Ability[] = [
+export const PREREQUISITES: readonly Prerequisite[] = [
   {
     name: 'root',
     neededBy: 'power, sectors, nospace, limits, the real EIO of badsync',
@@ -61,10 +61,10 @@ export const ABILITIES: readonly Ability[] = [
 ];
 
 /** Tests every prerequisite in a temporary directory. */
-export function probe(): { readonly ability: Ability; readonly missing: string | undefined }[] {
+export function probe(): { readonly prerequisite: Prerequisite; readonly missing: string | undefined }[] {
   const scratch = mkdtempSync(join(tmpdir(), 'holdfast-probe-'));
   try {
-    return ABILITIES.map((ability) => ({ ability, missing: ability.missing(scratch) }));
+    return PREREQUISITES.map((prerequisite) => ({ prerequisite, missing: prerequisite.missing(scratch) }));
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
@@ -87,6 +87,6 @@ function whyNot(act: () => unknown): string | undefined {
 }
 
 /** Returns the kernel and Node versions. */
-export function machineInShort(): string {
+export function describeMachine(): string {
   return `${runProgram('uname', '-srm').trim()}, Node ${process.versions.node}`;
 }

@@ -1,6 +1,6 @@
 import type { RetentionOptions } from '@holdfast/contract';
 /** What one store process does between opening the store and exiting. */
-export interface LifePlan {
+export interface ProcessPlan {
   readonly directory: string;
   readonly journal: string;
   readonly seed: number;

@@ -1,14 +1,14 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Child } from './child-process.js';
 
-const ANSWER_MS_MAX = 150_000;
+const REPLY_MS_MAX = 150_000;
 
 /** Sends a command to a child and waits for its JSON reply. Commands with different names may run concurrently. */
-export async function giveOrder<Answer>(child: Child, line: string): Promise<Answer> {
+export async function sendCommand<Answer>(child: Child, line: string): Promise<Answer> {
   const from = child.lines.length;
   const begin = `{"order":"${line.split(' ')[0]}"`;
-  child.tell(line);
-  for (let waitedMs = 0; waitedMs < ANSWER_MS_MAX && !child.isGone; waitedMs += 5) {
+  child.send(line);
+  for (let waitedMs = 0; waitedMs < REPLY_MS_MAX && !child.isGone; waitedMs += 5) {
     const answer = child.lines.slice(from).find((each) => each.startsWith(begin));
     if (answer !== undefined) return JSON.parse(answer);
     await pause(5);

@@ -5,9 +5,9 @@ import type { CheckOptions } from '../history/ledger.js';
 import { Child, type ChildEnd, type ChildOptions } from './child-process.js';
 import { JournalReader } from './journal-reader.js';
 import { monotonicMs } from './monotonic.js';
-import { EXIT_UNCLOSED, type LifePlan } from './process-plan.js';
+import { EXIT_UNCLOSED, type ProcessPlan } from './process-plan.js';
 
-export interface StoreLifeOptions {
+export interface StoreRunnerOptions {
   readonly directory: string;
   /** Must be outside `directory`, on a disk that has no injected faults. */
   readonly journal: string;
@@ -19,7 +19,7 @@ export interface StoreLifeOptions {
   readonly check?: Partial<CheckOptions>;
 }
 
-export type LifeOrder = Pick<LifePlan, 'what' | 'seed'> & Partial<Pick<LifePlan, 'ownEnd'>>;
+export type ProcessRequest = Pick<ProcessPlan, 'what' | 'seed'> & Partial<Pick<ProcessPlan, 'ownEnd'>>;
 
 const OLD_LEASES_TRIED = 5;
 /** Retention by count only, because some scenarios change the clock. */
@@ -29,19 +29,19 @@ const LIVE_JOBS_MAX = 400;
 const END_MS_MAX = 90_000;
 
 /** Runs one store through a series of processes, and checks each against the history of all earlier ones. */
-export class StoreLife {
+export class StoreRunner {
   /** Problems other than invariant violations, such as processes that exited unexpectedly. */
   readonly problems: string[] = [];
   /** When the latest process last reported a failed store; Infinity if it never did. */
   failedAtMs = Number.POSITIVE_INFINITY;
-  readonly #options: StoreLifeOptions;
+  readonly #options: StoreRunnerOptions;
   readonly #reader: JournalReader;
   readonly #checker: HistoryChecker;
   #round = 0;
   #lastCall = 0;
   #oldLeases: { readonly id: string; readonly token: string }[] = [];
 
-  constructor(options: StoreLifeOptions) {
+  constructor(options: StoreRunnerOptions) {
     this.#options = options;
     this.#reader = new JournalReader(options.journal);
     this.#checker = new HistoryChecker(options.check);
@@ -51,13 +51,13 @@ export class StoreLife {
     return this.#checker.report;
   }
 
-  get isWell(): boolean {
+  get isPassing(): boolean {
     return this.problems.length === 0 && this.report.violations.length === 0;
   }
 
-  start(order: LifeOrder, options: ChildOptions = {}): Child {
+  start(order: ProcessRequest, options: ChildOptions = {}): Child {
     const { directory, journal, segmentBytes, diskReserveBytes } = this.#options;
-    const plan: LifePlan = {
+    const plan: ProcessPlan = {
       ...order,
       directory,
       journal,
@@ -81,12 +81,12 @@ export class StoreLife {
   }
 
   /** Waits for a process whose open may fail with an error code that starts with `code`. Returns whether it did. */
-  async endOrBeRefused(child: Child, code: string): Promise<boolean> {
+  async endOrFailToOpen(child: Child, code: string): Promise<boolean> {
     const end = await this.#endOf(child);
-    const refused = end.code === 1 && end.errors.includes(code);
-    if (end.code === 0 || refused) this.#noteEnd('exit', monotonicMs());
+    const rejected = end.code === 1 && end.errors.includes(code);
+    if (end.code === 0 || rejected) this.#noteEnd('exit', monotonicMs());
     else this.#noteEnd('exit', monotonicMs(), `ended (${end.code}): ${end.errors}`);
-    return refused;
+    return rejected;
   }
 
   /** Drains the store, reopens it to confirm that all jobs are finished, and runs the final checks. */

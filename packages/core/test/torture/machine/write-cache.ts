@@ -34,7 +34,8 @@ export class WriteCache {
   static async before(disk: Disk): Promise<WriteCache> {
     disk.unmount();
     const server = new Child('write-cache.mjs', [disk.source]);
-    if (!(await server.says('mounted'))) throw new CannotRunError(`no FUSE mount: ${(await server.ended).errors}`);
+    if (!(await server.waitForLine('mounted')))
+      throw new CannotRunError(`no FUSE mount: ${(await server.ended).errors}`);
     const cache = new WriteCache(server, disk);
     disk.mount();
     return cache;
@@ -48,14 +49,14 @@ export class WriteCache {
 
   /** Cuts the power during the nth flush from now, and kills the process at that moment. */
   cutPower(victim: Child, flushes: number, seed: number): void {
-    this.#server.tell(`cut ${victim.pid} ${flushes} ${seed}`);
+    this.#server.send(`cut ${victim.pid} ${flushes} ${seed}`);
   }
 
   /** Unmounts the disk, keeping whatever reached the image. Returns the power failure, if it happened. */
   async remove(): Promise<PowerCut | undefined> {
     // Disarm first, so that the unmount's flushes cannot kill a process that has reused the victim's PID.
-    this.#server.tell('spare');
-    await this.#server.says('spared');
+    this.#server.send('spare');
+    await this.#server.waitForLine('spared');
     this.#disk.unmount();
     this.#unmount();
     const { code, errors } = await this.#server.ended;

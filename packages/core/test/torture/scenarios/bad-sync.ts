@@ -3,11 +3,17 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Disk } from '../machine/disk.js';
 import { compileNative } from '../machine/preloads.js';
-import { StoreLife } from '../machine/store-runner.js';
+import { StoreRunner } from '../machine/store-runner.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
-import { CannotRunError, type Rig, type RigOutcome, type RigSettings, together } from '../scenario.js';
+import {
+  CannotRunError,
+  mergeOutcomes,
+  type Scenario,
+  type ScenarioOutcome,
+  type ScenarioSettings,
+} from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
-import { checkFigures, checkProblems, joined } from '../summary-stats.js';
+import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 60;
 const REAL_ROUNDS = 5;
@@ -21,33 +27,38 @@ interface Sums {
   atOpen: number;
   reopened: number;
   /** Writes made after the background sync failed but before the engine was notified. */
-  writesUntilHeard: number;
+  writesBeforeNotified: number;
 }
 
 /** One `fdatasync` fails and later ones succeed, as on Linux. The store must not trust the later ones. */
-export const badSync: Rig = {
+export const badSync: Scenario = {
   name: 'badsync',
   about: 'one fdatasync fails with EIO, later ones succeed (LD_PRELOAD, gcc); real EIO from a loop device (root)',
   async run(settings) {
     const outcomes = [await failInjected(settings)];
     if (process.getuid?.() === 0) outcomes.push(await failForReal(settings));
     else settings.say('skipping real EIO: mounting a file system needs root');
-    return together(outcomes);
+    return mergeOutcomes(outcomes);
   },
 };
 
-export async function failInjected({ rounds = ROUNDS, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
+export async function failInjected({
+  rounds = ROUNDS,
+  seed,
+  scratch,
+  say,
+}: ScenarioSettings): Promise<ScenarioOutcome> {
   if (process.platform !== 'linux') throw new CannotRunError('LD_PRELOAD needs Linux');
   const random = new Seeded(seed);
   const library = compileNative('fail-sync', scratch, 'library');
-  const life = new StoreLife({
+  const runner = new StoreRunner({
     directory: join(scratch, 'store'),
     journal: join(scratch, 'journal.jsonl'),
     segmentBytes: random.pick([64 * 1024, MIB / 4]),
   });
-  const sums: Sums = { failed: 0, atOpen: 0, reopened: 0, writesUntilHeard: 0 };
+  const sums: Sums = { failed: 0, atOpen: 0, reopened: 0, writesBeforeNotified: 0 };
   const problems: string[] = [];
-  for (let round = 1; round <= rounds && life.isWell && problems.length === 0; round++) {
+  for (let round = 1; round <= rounds && runner.isPassing && problems.length === 0; round++) {
     const log = join(scratch, `failed-sync-${round}.txt`);
     const env = {
       LD_PRELOAD: library,
@@ -55,39 +66,39 @@ export async function failInjected({ rounds = ROUNDS, seed, scratch, say }: RigS
       FAIL_SYNC_HOW: random.pick(HOW),
       FAIL_SYNC_LOG: log,
     };
-    await liveThroughFailure(life, random, env, sums);
-    if (existsSync(log)) problems.push(...touchedAgain(readFileSync(log, 'utf8'), life.failedAtMs, sums));
+    await runThroughFailure(runner, random, env, sums);
+    if (existsSync(log)) problems.push(...touchedAgain(readFileSync(log, 'utf8'), runner.failedAtMs, sums));
     if (round % 20 === 0) say(`${round} rounds, ${sums.failed} failed while open, ${sums.atOpen} at an open`);
   }
-  if (life.isWell) await life.finish(random.below(2 ** 32));
+  if (runner.isPassing) await runner.finish(random.below(2 ** 32));
   return {
-    figures: { rounds, ...sums, ...checkFigures(life.report) },
-    problems: [...checkProblems(life), ...problems],
+    stats: { rounds, ...sums, ...summaryStats(runner.report) },
+    problems: [...checkProblems(runner), ...problems],
   };
 }
 
-async function liveThroughFailure(
-  life: StoreLife,
+async function runThroughFailure(
+  runner: StoreRunner,
   random: Seeded,
   env: Readonly<Record<string, string>>,
   sums: Sums,
 ): Promise<void> {
-  const child = life.start({ what: 'work', seed: random.below(2 ** 32) }, { env });
-  const failed = (await child.says('open')) && (await waitForHealth(child, 'failed', 10_000));
+  const child = runner.start({ what: 'work', seed: random.below(2 ** 32) }, { env });
+  const failed = (await child.waitForLine('open')) && (await waitForHealth(child, 'failed', 10_000));
   if (child.isGone) {
     sums.atOpen++;
-    const refused = await life.endOrBeRefused(child, 'STORE_');
-    if (!refused) life.problems.push('A process exited before it was killed.');
+    const rejected = await runner.endOrFailToOpen(child, 'STORE_');
+    if (!rejected) runner.problems.push('A process exited before it was killed.');
     return;
   }
   if (failed) {
     sums.failed++;
     if (await waitForHealth(child, 'open', REOPEN_MS_MAX)) sums.reopened++;
-    else life.problems.push(`The store had not reopened ${REOPEN_MS_MAX} ms after its sync failed.`);
+    else runner.problems.push(`The store had not reopened ${REOPEN_MS_MAX} ms after its sync failed.`);
   }
   await pause(random.below(100));
   child.kill();
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
 }
 
 /** A file whose sync failed must never be synced again, nor written after the store has reported the failure. */
@@ -98,7 +109,7 @@ function touchedAgain(log: string, toldAtMs: number, sums: Sums): string[] {
     if (what === 'synced again') problems.push('A file was synced again after its sync had failed.');
     if (what !== 'written again') continue;
     if (atMs > toldAtMs) problems.push('A file was written after the store had reported that its sync failed.');
-    else sums.writesUntilHeard++;
+    else sums.writesBeforeNotified++;
   }
   return problems;
 }
@@ -106,42 +117,42 @@ function touchedAgain(log: string, toldAtMs: number, sums: Sums): string[] {
 /**
  * Puts the disk image on a tmpfs and fills the tmpfs, so that the kernel itself reports EIO once and drops the pages.
  */
-async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
+async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
-  const sums = { disks: 0, failed: 0, enqueued: 0, lost: 0, acksTakenBack: 0 };
+  const sums = { disks: 0, failed: 0, enqueued: 0, lost: 0, acksRolledBack: 0 };
   const problems: string[] = [];
   for (let round = 1; round <= Math.min(rounds, REAL_ROUNDS) && problems.length === 0; round++) {
     const memory = Disk.make(scratch, `memory-${round}`, 'tmpfs', 48 * MIB);
     const disk = Disk.make(memory.directory, 'disk', 'ext4', 256 * MIB);
-    const life = new StoreLife({
+    const runner = new StoreRunner({
       directory: join(disk.directory, 'store'),
       journal: join(scratch, `real-${round}.jsonl`),
       segmentBytes: 1 * MIB,
-      check: { takenBackMs: 10_000 },
+      check: { rollbackWindowMs: 10_000 },
     });
-    const child = life.start({ what: 'work', seed: random.below(2 ** 32) });
-    await child.says('open');
+    const child = runner.start({ what: 'work', seed: random.below(2 ** 32) });
+    await child.waitForLine('open');
     await pause(random.below(300));
     const ballast = fill(memory);
     if (await waitForHealth(child, 'failed', 30_000)) sums.failed++;
     else problems.push('The store did not fail although the underlying disk was full.');
     await pause(500);
     child.kill();
-    await life.end(child, 'killed');
+    await runner.end(child, 'killed');
     rmSync(ballast);
     disk.restart();
-    if (life.isWell) await life.finish(random.below(2 ** 32));
-    problems.push(...checkProblems(life).map((problem) => `real EIO: ${problem}`));
+    if (runner.isPassing) await runner.finish(random.below(2 ** 32));
+    problems.push(...checkProblems(runner).map((problem) => `real EIO: ${problem}`));
     disk.remove();
     memory.remove();
-    const { enqueued, lost, acksTakenBack } = life.report;
+    const { enqueued, lost, acksRolledBack } = runner.report;
     sums.disks++;
     sums.enqueued += enqueued;
     sums.lost += lost;
-    sums.acksTakenBack += acksTakenBack;
+    sums.acksRolledBack += acksRolledBack;
   }
   say(`real EIO on ${sums.failed} of ${sums.disks} disks: ${sums.lost} of ${sums.enqueued} confirmed jobs lost`);
-  return { figures: { real: joined(sums) }, problems };
+  return { stats: { real: joined(sums) }, problems };
 }
 
 /** Fills the disk with one file and returns its path. */

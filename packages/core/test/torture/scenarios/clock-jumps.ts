@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { FakeClock } from '../machine/fake-clock.js';
-import { HeldJobs, type OrderAnswer } from '../machine/held-jobs.js';
-import { StoreLife } from '../machine/store-runner.js';
-import { CannotRunError, type RigOutcome, type RigSettings } from '../scenario.js';
+import { type CommandReply, HeldJobs } from '../machine/held-jobs.js';
+import { StoreRunner } from '../machine/store-runner.js';
+import { CannotRunError, type ScenarioOutcome, type ScenarioSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
-import { checkProblems, lifeInShort } from '../summary-stats.js';
+import { briefStats, checkProblems } from '../summary-stats.js';
 
 const HOUR_MS = 3_600_000;
 const LEASE_MS = 1500;
@@ -16,14 +16,14 @@ const START_LATE_MS_MAX = 1000;
 const IDLE_LATE_MS_MAX = 62_000;
 
 /** Checks that leases ignore the wall clock and that delayed jobs follow it. */
-export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSettings): Promise<RigOutcome> {
+export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const clock = new FakeClock(scratch, 'jumps');
   const jobs = await HeldJobs.start(join(scratch, 'jumps'), LEASE_MS, clock.env);
   await requireJumps(jobs, clock);
   const problems: string[] = [];
   const latest = { expiryMs: 0, startMs: 0 };
-  const expect = (holds: boolean, what: string, answer: OrderAnswer) => {
+  const expect = (holds: boolean, what: string, answer: CommandReply) => {
     if (!holds) problems.push(`${what}: ${JSON.stringify(answer)}`);
   };
   let offsetMs = 0;
@@ -66,13 +66,13 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: RigSe
     `${rounds} jumps: leases ended at most ${Math.round(latest.expiryMs)} ms late, delayed jobs started at most ${Math.round(latest.startMs)} ms late`,
   );
   return {
-    figures: { jumps: rounds, latestExpiryMs: Math.round(latest.expiryMs), latestStartMs: Math.round(latest.startMs) },
+    stats: { jumps: rounds, latestExpiryMs: Math.round(latest.expiryMs), latestStartMs: Math.round(latest.startMs) },
     problems: [...problems, ...held.problems],
   };
 }
 
 /** Checks that an idle store notices a forward clock jump without any call. */
-export async function jumpWhileIdle({ scratch, say }: RigSettings): Promise<RigOutcome> {
+export async function jumpWhileIdle({ scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
   const clock = new FakeClock(scratch, 'idle');
   const jobs = await HeldJobs.start(join(scratch, 'idle'), LEASE_MS, clock.env, 0);
   const delayed = jobs.order(`delay ${HOUR_MS}`);
@@ -84,33 +84,33 @@ export async function jumpWhileIdle({ scratch, say }: RigSettings): Promise<RigO
   say(`an idle store noticed after ${late} ms that its clock was set forward`);
   if (!started || late > IDLE_LATE_MS_MAX)
     problems.push(`A job was started ${late} ms after the clock had passed its time.`);
-  return { figures: { idleNoticedAfterMs: late }, problems };
+  return { stats: { idleNoticedAfterMs: late }, problems };
 }
 
 /** Changes the clock and kills the process while producers and consumers are running. */
-export async function jumpAtWork({ rounds = 10, seed, scratch }: RigSettings): Promise<RigOutcome> {
+export async function jumpAtWork({ rounds = 10, seed, scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed + 2);
   const clock = new FakeClock(scratch, 'work');
-  const life = new StoreLife({
+  const runner = new StoreRunner({
     directory: join(scratch, 'jumps-at-work'),
     journal: join(scratch, 'jumps-at-work.jsonl'),
     segmentBytes: 256 * 1024,
     check: { wallClockIsSet: true },
   });
-  for (let round = 1; round <= Math.ceil(rounds / 2) && life.isWell; round++) {
-    const child = life.start({ what: 'work', seed: random.below(2 ** 32) }, { env: clock.env });
-    await child.says('open');
+  for (let round = 1; round <= Math.ceil(rounds / 2) && runner.isPassing; round++) {
+    const child = runner.start({ what: 'work', seed: random.below(2 ** 32) }, { env: clock.env });
+    await child.waitForLine('open');
     for (let jumps = 0; jumps < 5; jumps++) {
       await pause(random.below(300));
       clock.set((random.fraction() - 0.5) * 20 * HOUR_MS);
     }
     child.kill();
-    await life.end(child, 'killed');
+    await runner.end(child, 'killed');
   }
   // Make every delayed job due.
   clock.set(24 * HOUR_MS);
-  if (life.isWell) await life.finish(random.below(2 ** 32), { env: clock.env });
-  return { figures: { jumpedAtWork: lifeInShort(life) }, problems: checkProblems(life) };
+  if (runner.isPassing) await runner.finish(random.below(2 ** 32), { env: clock.env });
+  return { stats: { jumpedAtWork: briefStats(runner) }, problems: checkProblems(runner) };
 }
 
 /** Checks that both of the child's threads see the fake clock; otherwise nothing would be tested. */

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OwnEnd } from '../machine/process-plan.js';
-import { StoreLife } from '../machine/store-runner.js';
-import type { Rig } from '../scenario.js';
+import { StoreRunner } from '../machine/store-runner.js';
+import type { Scenario } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
-import { checkFigures, checkProblems } from '../summary-stats.js';
+import { checkProblems, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 200;
 
@@ -17,22 +17,23 @@ type Moment =
 /**
  * Kills producers and consumers at random moments, reopens the store, and checks it against every result they received.
  */
-export const kill: Rig = {
+export const kill: Scenario = {
   name: 'kill',
   about: 'SIGKILL and process.exit at random moments: during recovery, under load, and just before a call',
   async run({ rounds = ROUNDS, seed, scratch, say }) {
     const random = new Seeded(seed);
-    const life = new StoreLife({
+    const runner = new StoreRunner({
       directory: join(scratch, 'store'),
       journal: join(scratch, 'journal.jsonl'),
       segmentBytes: random.pick([64 * 1024, 64 * 1024, 256 * 1024]),
     });
-    for (let round = 1; round <= rounds && life.isWell; round++) {
-      await liveAndDie(life, drawMoment(random), random.below(2 ** 32));
-      if (round % 25 === 0) say(`${round} rounds, ${life.report.enqueued} jobs enqueued, ${life.report.acked} acked`);
+    for (let round = 1; round <= rounds && runner.isPassing; round++) {
+      await runUntilKilled(runner, drawMoment(random), random.below(2 ** 32));
+      if (round % 25 === 0)
+        say(`${round} rounds, ${runner.report.enqueued} jobs enqueued, ${runner.report.acked} acked`);
     }
-    if (life.isWell) await life.finish(random.below(2 ** 32));
-    return { figures: { rounds, ...checkFigures(life.report) }, problems: checkProblems(life) };
+    if (runner.isPassing) await runner.finish(random.below(2 ** 32));
+    return { stats: { rounds, ...summaryStats(runner.report) }, problems: checkProblems(runner) };
   },
 };
 
@@ -43,13 +44,13 @@ function drawMoment(random: Seeded): Moment {
   return { when: 'noted', afterLines: 1 + random.below(600), by: dice < 0.9 ? 'kill' : 'exit' };
 }
 
-async function liveAndDie(life: StoreLife, moment: Moment, seed: number): Promise<void> {
+async function runUntilKilled(runner: StoreRunner, moment: Moment, seed: number): Promise<void> {
   const end = moment.when === 'noted' ? { ownEnd: moment } : {};
-  const child = life.start({ what: 'work', seed, ...end });
+  const child = runner.start({ what: 'work', seed, ...end });
   if (moment.when !== 'noted') {
-    await child.says(moment.when === 'opening' ? 'opening' : 'open');
+    await child.waitForLine(moment.when === 'opening' ? 'opening' : 'open');
     await pause(moment.afterMs);
     child.kill();
   }
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
 }

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Child } from '../machine/child-process.js';
 import { canMakeDisk, Disk } from '../machine/disk.js';
-import { StoreLife } from '../machine/store-runner.js';
-import type { Rig, RigSettings } from '../scenario.js';
+import { StoreRunner } from '../machine/store-runner.js';
+import type { Scenario, ScenarioSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
-import { checkFigures, checkProblems, joined } from '../summary-stats.js';
+import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 import { FullDiskWatch } from './full-disk-watch.js';
 
 const KIB = 1024;
@@ -27,14 +27,14 @@ const BLOCK_BYTES = 4096;
 
 interface Sums {
   disks: number;
-  quiteFull: number;
+  completelyFull: number;
   opensWhileFull: number;
   openedWhileFull: number;
   recovered: number;
 }
 
 /** Fills a small disk until enqueues are rejected, keeps working, then frees space with or without a restart. */
-export const noSpace: Rig = {
+export const noSpace: Scenario = {
   name: 'nospace',
   about: 'full disks: tmpfs (short writes) in many sizes and small ext4 disks (root)',
   async run(settings) {
@@ -43,39 +43,39 @@ export const noSpace: Rig = {
       settings.fileSystems.length > 0
         ? settings.fileSystems
         : ['tmpfs', 'ext4'].filter((name) => name === 'tmpfs' || canMakeDisk(name));
-    const figures: Record<string, string> = {};
+    const stats: Record<string, string> = {};
     const problems: string[] = [];
     for (const fileSystem of chosen) {
-      const sums: Sums = { disks: 0, quiteFull: 0, opensWhileFull: 0, openedWhileFull: 0, recovered: 0 };
+      const sums: Sums = { disks: 0, completelyFull: 0, opensWhileFull: 0, openedWhileFull: 0, recovered: 0 };
       const told: Record<string, number> = {};
       for (const bytes of (SIZES[fileSystem] ?? []).slice(0, settings.rounds)) {
         const watch = new FullDiskWatch();
-        const life = await fillOne(settings, fileSystem, bytes, random, sums, watch);
-        const found = [...checkProblems(life), ...watch.problems];
+        const runner = await fillOne(settings, fileSystem, bytes, random, sums, watch);
+        const found = [...checkProblems(runner), ...watch.problems];
         problems.push(...found.map((problem) => `${fileSystem} of ${bytes} bytes: ${problem}`));
-        addUp(told, { ...watch.figures, ...checkFigures(life.report) });
-        const { enqueued, rejected, lost } = life.report;
-        const { timesFull, timesFailed, settledWhileFull } = watch.figures;
+        addUp(told, { ...watch.stats, ...summaryStats(runner.report) });
+        const { enqueued, rejected, lost } = runner.report;
+        const { timesFull, timesFailed, settledWhileFull } = watch.stats;
         settings.say(
           `${fileSystem} of ${bytes / KIB} KiB: full ${timesFull} times, failed ${timesFailed}, ${settledWhileFull} settled while full, ` +
             `${enqueued} enqueued, ${rejected} rejected, ${lost} lost`,
         );
         if (problems.length > 0) break;
       }
-      figures[fileSystem] = joined({ ...sums, ...told });
+      stats[fileSystem] = joined({ ...sums, ...told });
     }
-    return { figures, problems };
+    return { stats, problems };
   },
 };
 
 async function fillOne(
-  { scratch }: RigSettings,
+  { scratch }: ScenarioSettings,
   fileSystem: string,
   bytes: number,
   random: Seeded,
   sums: Sums,
   watch: FullDiskWatch,
-): Promise<StoreLife> {
+): Promise<StoreRunner> {
   const name = `${fileSystem}-${bytes}`;
   const disk = Disk.make(scratch, name, fileSystem, bytes);
   const { bavail, bsize } = statfsSync(disk.directory);
@@ -84,7 +84,7 @@ async function fillOne(
     writeFileSync(path, Buffer.alloc(Math.floor(bavail * part) * bsize, index + 1));
     return path;
   });
-  const life = new StoreLife({
+  const runner = new StoreRunner({
     directory: join(disk.directory, 'store'),
     journal: join(scratch, `${name}.jsonl`),
     segmentBytes: 64 * KIB,
@@ -93,21 +93,21 @@ async function fillOne(
     onEvent: (event) => watch.take(event),
   });
   sums.disks++;
-  const child = life.start({ what: 'work', seed: random.below(2 ** 32) });
-  if (await child.says('health full')) await pause(random.below(FULL_MS));
-  const isQuiteFull = random.chance(0.5);
-  if (isQuiteFull) await fillUp(disk, random, sums);
-  if (random.chance(0.5)) await makeRoomAndGoOn(life, child, ballast[0] ?? '', disk, sums);
-  else await endAndMakeRoom(life, child, ballast[0] ?? '', disk, sums);
-  if (life.isWell) {
+  const child = runner.start({ what: 'work', seed: random.below(2 ** 32) });
+  if (await child.waitForLine('health full')) await pause(random.below(FULL_MS));
+  const isCompletelyFull = random.chance(0.5);
+  if (isCompletelyFull) await fillUp(disk, random, sums);
+  if (random.chance(0.5)) await freeSpaceAndContinue(runner, child, ballast[0] ?? '', disk, sums);
+  else await killAndFreeSpace(runner, child, ballast[0] ?? '', disk, sums);
+  if (runner.isPassing) {
     rmSync(ballast[1] ?? '');
-    await life.finish(random.below(2 ** 32));
+    await runner.finish(random.below(2 ** 32));
   }
-  if (watch.figures.settledWhileFull === 0) life.problems.push('No lease could be settled while the disk was full.');
-  if (watch.figures.timesFailed > 0 && !isQuiteFull)
-    life.problems.push('The store failed although nothing else filled its disk.');
+  if (watch.stats.settledWhileFull === 0) runner.problems.push('No lease could be settled while the disk was full.');
+  if (watch.stats.timesFailed > 0 && !isCompletelyFull)
+    runner.problems.push('The store failed although nothing else filled its disk.');
   disk.remove();
-  return life;
+  return runner;
 }
 
 /** Takes every remaining block, leaving the store only its reserve. */
@@ -116,7 +116,7 @@ async function fillUp(disk: Disk, random: Seeded, sums: Sums): Promise<void> {
   try {
     for (;;) writeSync(file, Buffer.alloc(BLOCK_BYTES, 7));
   } catch {
-    sums.quiteFull++;
+    sums.completelyFull++;
   } finally {
     closeSync(file);
   }
@@ -128,31 +128,43 @@ function fillerOf(disk: Disk): string {
 }
 
 /** Frees space and checks that the running process recovers automatically. */
-async function makeRoomAndGoOn(life: StoreLife, child: Child, ballast: string, disk: Disk, sums: Sums): Promise<void> {
+async function freeSpaceAndContinue(
+  runner: StoreRunner,
+  child: Child,
+  ballast: string,
+  disk: Disk,
+  sums: Sums,
+): Promise<void> {
   const before = child.lines.filter((line) => line === 'health open').length;
   rmSync(fillerOf(disk), { force: true });
   rmSync(ballast);
   const isOpen = () => child.lines.filter((line) => line === 'health open').length > before;
   for (let waitedMs = 0; waitedMs < RECOVER_MS_MAX && !isOpen() && !child.isGone; waitedMs += 10) await pause(10);
   if (isOpen()) sums.recovered++;
-  else life.problems.push(`The store still rejected jobs ${RECOVER_MS_MAX} ms after space was freed.`);
+  else runner.problems.push(`The store still rejected jobs ${RECOVER_MS_MAX} ms after space was freed.`);
   await pause(100);
   child.kill();
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
 }
 
 /** Kills the process, tries to reopen the store while the disk is still full, then frees space. */
-async function endAndMakeRoom(life: StoreLife, child: Child, ballast: string, disk: Disk, sums: Sums): Promise<void> {
+async function killAndFreeSpace(
+  runner: StoreRunner,
+  child: Child,
+  ballast: string,
+  disk: Disk,
+  sums: Sums,
+): Promise<void> {
   child.kill();
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
   sums.opensWhileFull++;
-  if (!(await life.endOrBeRefused(life.start({ what: 'look', seed: 0 }), 'STORE_'))) sums.openedWhileFull++;
+  if (!(await runner.endOrFailToOpen(runner.start({ what: 'look', seed: 0 }), 'STORE_'))) sums.openedWhileFull++;
   rmSync(fillerOf(disk), { force: true });
   rmSync(ballast);
 }
 
-function addUp(sums: Record<string, number>, figures: Readonly<Record<string, number | string>>): void {
-  for (const [name, value] of Object.entries(figures)) {
+function addUp(sums: Record<string, number>, stats: Readonly<Record<string, number | string>>): void {
+  for (const [name, value] of Object.entries(stats)) {
     if (typeof value === 'number') sums[name] = (sums[name] ?? 0) + value;
   }
 }

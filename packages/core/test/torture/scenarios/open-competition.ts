@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Child } from '../machine/child-process.js';
 import { monotonicMs } from '../machine/monotonic.js';
-import { giveOrder } from '../machine/send-command.js';
-import type { RigOutcome, RigSettings } from '../scenario.js';
+import { sendCommand } from '../machine/send-command.js';
+import type { ScenarioOutcome, ScenarioSettings } from '../scenario.js';
 
 const READY = /^{"ready"/;
 const KILL_EVERY_MS = 400;
@@ -28,15 +28,18 @@ interface Competitor {
 }
 
 /** Runs uncoordinated processes against one directory. No two may own the store at once, and no job may be lost. */
-export async function compete({ rounds = 40, scratch, say }: RigSettings, count: number): Promise<RigOutcome> {
+export async function compete(
+  { rounds = 40, scratch, say }: ScenarioSettings,
+  count: number,
+): Promise<ScenarioOutcome> {
   const directory = join(scratch, 'competed');
   const ready = () => new Child('opener.mjs', [directory]);
   const first = Array.from({ length: count }, ready);
-  await Promise.all(first.map((child) => child.says(READY)));
+  await Promise.all(first.map((child) => child.waitForLine(READY)));
   const untilMs = monotonicMs() + LAST_KILL_BEFORE_MS + rounds * KILL_EVERY_MS;
   const start = (child: Child): Competitor => {
     // A killed process never replies.
-    const done = giveOrder<{ unexpected: string[] }>(child, `compete ${untilMs}`).catch(() => undefined);
+    const done = sendCommand<{ unexpected: string[] }>(child, `compete ${untilMs}`).catch(() => undefined);
     return { child, done };
   };
   const all = first.map(start);
@@ -63,7 +66,7 @@ export async function compete({ rounds = 40, scratch, say }: RigSettings, count:
   const kills = all.filter(({ killedAtMs }) => killedAtMs !== undefined).length;
   say(`${owned.length} successive owners, ${kills} of them killed`);
   return {
-    figures: { competitors: count, owners: owned.length, ownersKilled: kills, jobsStored: stored, jobsFound: jobs },
+    stats: { competitors: count, owners: owned.length, ownersKilled: kills, jobsStored: stored, jobsFound: jobs },
     problems,
   };
 }
@@ -103,7 +106,7 @@ function overlaps(owned: readonly Ownership[]): string[] {
 
 async function jobsIn(directory: string): Promise<number> {
   const child = new Child('opener.mjs', [directory]);
-  const { jobs = -1 } = await giveOrder<{ readonly jobs?: number }>(child, 'count');
+  const { jobs = -1 } = await sendCommand<{ readonly jobs?: number }>(child, 'count');
   child.kill();
   return jobs;
 }

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Child } from '../machine/child-process.js';
 import { monotonicMs } from '../machine/monotonic.js';
-import { giveOrder } from '../machine/send-command.js';
-import type { Rig, RigOutcome, RigSettings } from '../scenario.js';
+import { sendCommand } from '../machine/send-command.js';
+import type { Scenario, ScenarioOutcome, ScenarioSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
 import { compete } from './open-competition.js';
 
@@ -12,7 +12,7 @@ const OPENERS = 50;
 const THREADS = 8;
 const COMPETITORS = 10;
 
-interface OpenAnswer {
+interface OpenResult {
   readonly result: string;
   readonly holderPid?: number;
 }
@@ -21,34 +21,37 @@ interface OpenAnswer {
  * Many processes open one store at the same moment, and exactly one must succeed. Owners close or are killed, leaving
  * the lock file behind.
  */
-export const openers: Rig = {
+export const openers: Scenario = {
   name: 'openers',
   about: `${OPENERS} processes, and several threads of one process, open the same directory at once`,
   async run(settings) {
     const raced = await race(settings, OPENERS);
     const competed = await compete(settings, COMPETITORS);
-    return { figures: { ...raced.figures, ...competed.figures }, problems: [...raced.problems, ...competed.problems] };
+    return { stats: { ...raced.stats, ...competed.stats }, problems: [...raced.problems, ...competed.problems] };
   },
 };
 
-export async function race({ rounds = ROUNDS, seed, scratch, say }: RigSettings, count: number): Promise<RigOutcome> {
+export async function race(
+  { rounds = ROUNDS, seed, scratch, say }: ScenarioSettings,
+  count: number,
+): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const directory = join(scratch, 'raced');
   const children = Array.from({ length: count }, () => new Child('opener.mjs', [directory]));
-  const sums = { openers: count, rounds: 0, kills: 0, refused: 0, toldFormerHolder: 0, toldNobody: 0 };
+  const sums = { openers: count, rounds: 0, kills: 0, rejected: 0, sawPreviousPid: 0, sawNoPid: 0 };
   const problems: string[] = [];
   for (let round = 1; round <= rounds && problems.length === 0; round++) {
     sums.rounds++;
     const atMs = monotonicMs() + (round === 1 ? 100 * count : 100);
-    const answers = await Promise.all(children.map((child) => giveOrder<OpenAnswer>(child, `open ${atMs}`)));
+    const answers = await Promise.all(children.map((child) => sendCommand<OpenResult>(child, `open ${atMs}`)));
     const owners = children.filter((_, index) => answers[index]?.result === 'open');
-    problems.push(...wrongAnswers(answers, owners, sums));
+    problems.push(...checkResults(answers, owners, sums));
     const [owner] = owners;
     if (owner === undefined) break;
-    const again = await giveOrder<OpenAnswer>(owner, 'again');
+    const again = await sendCommand<OpenResult>(owner, 'again');
     if (again.result !== 'STORE_LOCKED' || again.holderPid !== owner.pid)
       problems.push(`The owner opened again: ${JSON.stringify(again)}`);
-    if (random.chance(0.5)) await giveOrder(owner, 'close');
+    if (random.chance(0.5)) await sendCommand(owner, 'close');
     else {
       sums.kills++;
       owner.kill();
@@ -61,30 +64,30 @@ export async function race({ rounds = ROUNDS, seed, scratch, say }: RigSettings,
   problems.push(...(await raceInThreads(children[0])));
   for (const child of children) child.kill();
   await Promise.all(children.map((child) => child.ended));
-  return { figures: { ...sums, threads: THREADS }, problems };
+  return { stats: { ...sums, threads: THREADS }, problems };
 }
 
-function wrongAnswers(
-  answers: readonly OpenAnswer[],
+function checkResults(
+  answers: readonly OpenResult[],
   owners: readonly Child[],
-  sums: { refused: number; toldFormerHolder: number; toldNobody: number },
+  sums: { rejected: number; sawPreviousPid: number; sawNoPid: number },
 ): string[] {
   const problems = owners.length === 1 ? [] : [`${owners.length} of ${answers.length} openers own the store.`];
   for (const { result, holderPid } of answers) {
     if (result === 'open') continue;
-    sums.refused++;
+    sums.rejected++;
     if (result !== 'STORE_LOCKED') problems.push(`An open failed unexpectedly with ${result}.`);
     // The owner writes its PID after taking the lock, so an open in between sees the previous PID or none.
-    if (holderPid === undefined) sums.toldNobody++;
-    else if (holderPid !== owners[0]?.pid) sums.toldFormerHolder++;
+    if (holderPid === undefined) sums.sawNoPid++;
+    else if (holderPid !== owners[0]?.pid) sums.sawPreviousPid++;
   }
   return problems;
 }
 
 async function raceInThreads(child: Child | undefined): Promise<string[]> {
   if (child === undefined) return [];
-  const { results } = await giveOrder<{ readonly results: readonly string[] }>(child, `threads ${THREADS}`);
+  const { results } = await sendCommand<{ readonly results: readonly string[] }>(child, `threads ${THREADS}`);
   const opened = results.filter((result) => result === 'open').length;
-  const refused = results.filter((result) => result === 'STORE_LOCKED').length;
-  return opened === 1 && refused === THREADS - 1 ? [] : [`Of ${THREADS} threads: ${results.join(', ')}`];
+  const rejected = results.filter((result) => result === 'STORE_LOCKED').length;
+  return opened === 1 && rejected === THREADS - 1 ? [] : [`Of ${THREADS} threads: ${results.join(', ')}`];
 }

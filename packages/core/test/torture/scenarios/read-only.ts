@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { runProgram } from '../machine/command.js';
 import { Disk } from '../machine/disk.js';
-import { StoreLife } from '../machine/store-runner.js';
+import { StoreRunner } from '../machine/store-runner.js';
 import { waitForHealth } from '../machine/wait-for-health.js';
-import type { RigOutcome, RigSettings } from '../scenario.js';
+import type { ScenarioOutcome, ScenarioSettings } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
 import { checkProblems, joined } from '../summary-stats.js';
 
@@ -17,59 +17,59 @@ const FAIL_MS_MAX = 10_000;
  * Makes ext4 turn read-only after an error under a working store. Then tries to open the store there and on a read-only
  * mount.
  */
-export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: RigSettings): Promise<RigOutcome> {
+export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const disk = Disk.make(scratch, 'read-only', 'ext4', DISK_BYTES);
   const codes = new Set<string>();
-  const life = new StoreLife({
+  const runner = new StoreRunner({
     directory: join(disk.directory, 'store'),
     journal: join(scratch, 'read-only.jsonl'),
     segmentBytes: 256 * 1024,
     onEvent: (event) => event.event === 'failed' && codes.add(event.code),
   });
-  const sums = { failed: 0, opensRefused: 0 };
-  for (let round = 1; round <= rounds && life.isWell; round++) {
-    if (await workUntilReadOnly(life, disk, random)) sums.failed++;
-    if (await isOpenRefused(life, disk)) sums.opensRefused++;
+  const sums = { failed: 0, opensRejected: 0 };
+  for (let round = 1; round <= rounds && runner.isPassing; round++) {
+    if (await workUntilReadOnly(runner, disk, random)) sums.failed++;
+    if (await isOpenRejected(runner, disk)) sums.opensRejected++;
     disk.restart();
     runProgram('mount', '-o', 'remount,ro', disk.directory);
-    if (await isOpenRefused(life, disk)) sums.opensRefused++;
+    if (await isOpenRejected(runner, disk)) sums.opensRejected++;
     disk.restart();
   }
-  if (life.isWell) await life.finish(random.below(2 ** 32));
+  if (runner.isPassing) await runner.finish(random.below(2 ** 32));
   disk.unmount();
-  const { enqueued, lost, acksTakenBack, violations } = life.report;
+  const { enqueued, lost, acksRolledBack, violations } = runner.report;
   const told = [...codes].filter((code) => code.startsWith('STORE_')).join(', ');
   return {
-    figures: { readOnly: joined({ ...sums, told, enqueued, lost, acksTakenBack, violations: violations.length }) },
-    problems: checkProblems(life).map((problem) => `read-only: ${problem}`),
+    stats: { readOnly: joined({ ...sums, told, enqueued, lost, acksRolledBack, violations: violations.length }) },
+    problems: checkProblems(runner).map((problem) => `read-only: ${problem}`),
   };
 }
 
 /** @returns whether the store reported a failure */
-async function workUntilReadOnly(life: StoreLife, disk: Disk, random: Seeded): Promise<boolean> {
+async function workUntilReadOnly(runner: StoreRunner, disk: Disk, random: Seeded): Promise<boolean> {
   runProgram('mount', '-o', 'remount,errors=remount-ro', disk.directory);
-  const child = life.start({ what: 'work', seed: random.below(2 ** 32) });
-  await child.says('open');
+  const child = runner.start({ what: 'work', seed: random.below(2 ** 32) });
+  await child.waitForLine('open');
   await pause(random.below(600));
   // A plain read-only remount fails while files are open for writing.
   writeFileSync(`/sys/fs/ext4/${disk.device('KNAME')}/trigger_fs_error`, 'torture');
   const failed = await waitForHealth(child, 'failed', FAIL_MS_MAX);
-  if (!failed) life.problems.push('The store did not report a failure.');
+  if (!failed) runner.problems.push('The store did not report a failure.');
   // Give the store time to attempt its automatic reopens.
   await pause(500);
   child.kill();
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
   return failed;
 }
 
-async function isOpenRefused(life: StoreLife, disk: Disk): Promise<boolean> {
-  if (!isReadOnly(disk)) life.problems.push('Inconclusive round: the file system does not return EROFS.');
-  const child = life.start({ what: 'look', seed: 0 });
-  const refused = await life.endOrBeRefused(child, 'STORE_OPEN_FAILED');
+async function isOpenRejected(runner: StoreRunner, disk: Disk): Promise<boolean> {
+  if (!isReadOnly(disk)) runner.problems.push('Inconclusive round: the file system does not return EROFS.');
+  const child = runner.start({ what: 'look', seed: 0 });
+  const rejected = await runner.endOrFailToOpen(child, 'STORE_OPEN_FAILED');
   const { errors } = await child.ended;
-  if (!refused || !errors.includes('EROFS')) life.problems.push(`An open did not fail with EROFS. ${errors}`);
-  return refused;
+  if (!rejected || !errors.includes('EROFS')) runner.problems.push(`An open did not fail with EROFS. ${errors}`);
+  return rejected;
 }
 
 function isReadOnly({ directory }: Disk): boolean {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Child } from '../machine/child-process.js';
 import { runProgram } from '../machine/command.js';
 import { ControlGroup } from '../machine/control-group.js';
-import type { RigOutcome, RigSettings } from '../scenario.js';
+import type { ScenarioOutcome, ScenarioSettings } from '../scenario.js';
 import { joined } from '../summary-stats.js';
 
 const OPEN_MIB = 150;
@@ -22,19 +22,19 @@ interface Drained {
  * Recovers and drains a log that is many times larger than the memory limit. As a control, a process that loads the
  * whole log must be killed.
  */
-export async function openInLittleMemory({ scratch }: RigSettings): Promise<RigOutcome> {
+export async function openInLittleMemory({ scratch }: ScenarioSettings): Promise<ScenarioOutcome> {
   const group = new ControlGroup('memory');
   group.set('memory.limit_in_bytes', OPEN_MIB * 2 ** 20);
   group.set('memory.swappiness', 0);
   const directory = join(scratch, 'large');
   const filled = await new Child('large-log.mjs', [directory, 'fill', String(JOBS)]).ended;
   if (filled.code !== 0) throw new Error(`The large log was not written: ${filled.errors}`);
-  const hoarded = await new Child('large-log.mjs', [directory, 'hoard'], { under: group.entrance }).ended;
+  const hoarded = await new Child('large-log.mjs', [directory, 'hoard'], { under: group.wrapper }).ended;
   forgetCachedPages(directory);
-  const child = new Child('large-log.mjs', [directory, 'drain'], { under: group.entrance });
-  const isOpen = await child.says('open');
+  const child = new Child('large-log.mjs', [directory, 'drain'], { under: group.wrapper });
+  const isOpen = await child.waitForLine('open');
   group.set('memory.limit_in_bytes', DRAIN_MIB * 2 ** 20);
-  child.tell('drain');
+  child.send('drain');
   const { code, errors } = await child.ended;
   group.remove();
   const drained: Drained = JSON.parse(child.lines[1] ?? '{}');
@@ -46,7 +46,7 @@ export async function openInLittleMemory({ scratch }: RigSettings): Promise<RigO
     problems.push('The memory limit had no effect: a process that loaded the whole log was not killed.');
   if (problems.length === 0) rmSync(directory, { recursive: true });
   return {
-    figures: {
+    stats: {
       memory: joined({ openInMiB: OPEN_MIB, drainInMiB: DRAIN_MIB, jobs: JOBS, ...drained, control: hoarded.code }),
     },
     problems,

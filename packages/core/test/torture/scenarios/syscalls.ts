@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { StoreLife } from '../machine/store-runner.js';
+import { StoreRunner } from '../machine/store-runner.js';
 import { assertStrace, killedAtCall } from '../machine/strace.js';
-import type { Rig } from '../scenario.js';
+import type { Scenario } from '../scenario.js';
 import { Seeded } from '../seeded.mjs';
-import { checkFigures, checkProblems, joined } from '../summary-stats.js';
+import { checkProblems, joined, summaryStats } from '../summary-stats.js';
 
 const ROUNDS = 30;
 const SYSCALLS = ['pwrite64', 'fdatasync', 'fsync', 'rename', 'unlink', 'ftruncate'] as const;
@@ -18,13 +18,13 @@ type Death = 'opening' | 'working' | 'notReached';
  * kills, this reliably hits gaps such as that between a rename and its directory sync. Segments are small, so that
  * rotation and compaction happen within a few calls.
  */
-export const syscalls: Rig = {
+export const syscalls: Scenario = {
   name: 'syscalls',
   about: 'SIGKILL at the n-th write, sync, rename, unlink and truncation, for each n up to --rounds (strace)',
   async run({ rounds = ROUNDS, seed, scratch, say }) {
     assertStrace();
     const random = new Seeded(seed);
-    const life = new StoreLife({
+    const runner = new StoreRunner({
       directory: join(scratch, 'store'),
       journal: join(scratch, 'journal.jsonl'),
       segmentBytes: 64 * 1024,
@@ -32,31 +32,32 @@ export const syscalls: Rig = {
       check: { startWithinMs: 30_000 },
     });
     const sweeps = SYSCALLS.map((syscall) => ({ syscall, deaths: { opening: 0, working: 0, notReached: 0 } }));
-    for (let nth = 1; nth <= rounds && life.isWell; nth++) {
+    for (let nth = 1; nth <= rounds && runner.isPassing; nth++) {
       for (const { syscall, deaths } of sweeps) {
-        if (life.isWell) deaths[await dieAt(life, syscall, nth, random.below(2 ** 32), join(scratch, 'trace.txt'))]++;
+        if (runner.isPassing)
+          deaths[await dieAt(runner, syscall, nth, random.below(2 ** 32), join(scratch, 'trace.txt'))]++;
       }
-      if (nth % 5 === 0) say(`up to call ${nth} of each kind, ${life.report.enqueued} jobs enqueued`);
+      if (nth % 5 === 0) say(`up to call ${nth} of each kind, ${runner.report.enqueued} jobs enqueued`);
     }
-    if (life.isWell) await life.finish(random.below(2 ** 32));
+    if (runner.isPassing) await runner.finish(random.below(2 ** 32));
     const missed = sweeps.filter(({ deaths }) => deaths.working === 0);
     return {
-      figures: {
+      stats: {
         ...Object.fromEntries(sweeps.map(({ syscall, deaths }) => [syscall, joined(deaths)])),
-        ...checkFigures(life.report),
+        ...summaryStats(runner.report),
       },
       problems: [
-        ...checkProblems(life),
+        ...checkProblems(runner),
         ...missed.map(({ syscall }) => `No ${syscall} was reached after the store opened; increase --rounds.`),
       ],
     };
   },
 };
 
-async function dieAt(life: StoreLife, syscall: Syscall, nth: number, seed: number, trace: string): Promise<Death> {
+async function dieAt(runner: StoreRunner, syscall: Syscall, nth: number, seed: number, trace: string): Promise<Death> {
   // strace counts calls per thread, and any pool thread may remove a retired segment, so use a single one.
   const options = { under: killedAtCall(syscall, nth, trace), env: { UV_THREADPOOL_SIZE: '1' } };
-  const child = life.start({ what: 'work', seed }, options);
+  const child = runner.start({ what: 'work', seed }, options);
   let isReached = true;
   const giveUp = setTimeout(() => {
     isReached = false;
@@ -64,9 +65,9 @@ async function dieAt(life: StoreLife, syscall: Syscall, nth: number, seed: numbe
   }, CALL_MS_MAX);
   await child.ended;
   clearTimeout(giveUp);
-  await life.end(child, 'killed');
+  await runner.end(child, 'killed');
   if (!isReached) return 'notReached';
   // strace marks a call that never returned with "= ?".
-  if (!/ = \?$/m.test(readFileSync(trace, 'utf8'))) life.problems.push(`Not killed in call ${nth} of ${syscall}.`);
+  if (!/ = \?$/m.test(readFileSync(trace, 'utf8'))) runner.problems.push(`Not killed in call ${nth} of ${syscall}.`);
   return child.lines.includes('open') ? 'working' : 'opening';
 }
