@@ -3,7 +3,7 @@ import { type FactoryProvider, type InjectionToken, type Provider, type Type } f
 import { type FromProviders } from './holdfast-options.js';
 import { CHECKED_ELSEWHERE, FUNCTION, LIST, type OptionRule } from './option-rules.js';
 
-/** The options of each call that takes something from other providers. */
+/** Rules for the options that `forRootAsync` and `registerQueueAsync` have in common. */
 export const ASYNC_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
   imports: LIST,
   extraProviders: LIST,
@@ -16,9 +16,10 @@ export const ASYNC_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
 const WAYS = ['useFactory', 'useClass', 'useExisting'] as const;
 
 /**
- * The providers behind `useFactory`, `useClass` and `useExisting`: under `token` is what they make, a class with the method `create`.
- * @param place The call, for messages.
- * @throws InvalidArgumentError unless there is exactly one of the three
+ * Builds the providers that bind `token` to the result of `useFactory`, `useClass` or `useExisting`.
+ * @param place the name of the calling method, for error messages
+ * @param create the method to call on a `useClass` or `useExisting` instance
+ * @throws InvalidArgumentError unless exactly one of the three is set
  */
 export function providersOf<Made, Create extends string>(
   place: string,
@@ -38,7 +39,7 @@ export function providersOf<Made, Create extends string>(
     inject: [factory],
     useFactory: (instance: Factory) => {
       if (typeof instance[create] === 'function') return instance[create]();
-      throw new InvalidArgumentError(`${create} of what makes the options of ${place}`, instance[create], 'a method');
+      throw new InvalidArgumentError(`${create} of the options factory of ${place}`, instance[create], 'a method');
     },
   };
   return isOwn ? [factory, made] : [made];
@@ -48,9 +49,9 @@ function checkOneSource(place: string, options: object): void {
   const given = WAYS.filter((way) => Reflect.get(options, way) !== undefined);
   if (given.length === 1) return;
   throw new InvalidArgumentError(
-    `the way to the options of ${place}`,
+    `The options source of ${place}`,
     given.length === 0 ? 'absent' : given.join(' and '),
     `exactly one of ${WAYS.join(', ')}`,
-    'A class that is undefined here is often one of a circle of imports.',
+    'If a class is undefined here, check for a circular import.',
   );
 }

@@ -3,86 +3,87 @@ import { type FactoryProvider, type ModuleMetadata, type Provider, type Type } f
 import { type StoreSource } from './connection/store-source.js';
 
 export interface HoldfastOptions {
-  /** Where the jobs are kept: `logStore({ directory })`, or anything else that opens a `JobStore`. */
+  /** Where jobs are stored: `logStore({ directory })`, or any other source that opens a `JobStore`. */
   readonly store: StoreSource;
   /**
-   * `false`: this process enqueues jobs and runs no handlers for this connection, whatever processors its modules
-   * provide. For seed scripts and API-only instances. Default: true.
+   * Set to `false` to enqueue jobs without running any processors of this connection, for example in seed scripts and
+   * API-only instances. Default: true.
    */
   readonly workers?: boolean;
-  /** How long the end of the application lets handlers work on before it aborts their signals. Default 10 s. */
+  /** How long shutdown waits for running handlers before it aborts their signals, in milliseconds. Default: 10,000. */
   readonly graceMs?: number;
-  /** A store that is not open after that long ends the boot. Milliseconds; default 300,000 (5 minutes). */
+  /** How long the boot waits for the store to open before it fails, in milliseconds. Default: 300,000 (5 minutes). */
   readonly openTimeoutMs?: number;
   /**
-   * How long the boot waits for another process, or another application of this one, that has the log directory open, such as the one that this
-   * one replaces, before it fails. One of this process that never came up gives way at once.
-   * Milliseconds; default `graceMs` and 5,000, which is what an end takes; 0: not at all.
+   * How long the boot waits for another process or application to release the log directory, in milliseconds. Use 0 to
+   * fail immediately. An application in the same process that never started is closed without waiting. Default:
+   * `graceMs` + 5,000, which is enough for the previous instance to shut down.
    */
   readonly lockWaitMs?: number;
   /**
-   * Guards, interceptors, pipes and filters that are global in the application stand around job handlers too. Most are
-   * written for requests, and a guard that looks for a user in one would fail every job: hence the default, false.
+   * Applies the application's global guards, interceptors, pipes and filters to job handlers. Default: false, because
+   * most are written for HTTP requests: an authentication guard would fail every job.
    */
   readonly globalEnhancers?: boolean;
   /**
-   * Called around each job: what it enters before it calls `work` (an `AsyncLocalStorage`, a span) is there in the handler
-   * and, afterwards, in the hooks of the job. What it answers is the outcome of the handler.
+   * Wraps every attempt, and must call `work` to run the handler. Context entered before that call, such as an
+   * `AsyncLocalStorage` store or a span, is visible in the handler and in the job's event hooks. The return value
+   * becomes the job's result.
    */
   readonly around?: (job: Job, context: JobContext, work: () => Promise<unknown>) => Promise<unknown>;
   /**
-   * Spans of OpenTelemetry for what is enqueued and for each attempt, joined by the headers of the job. Needs
+   * Creates OpenTelemetry spans for each enqueue and each attempt, linked through the job's headers. Requires
    * `@opentelemetry/api`. Default: false.
    */
   readonly tracing?: boolean;
 }
 
-/** Which store is meant, where an application has several. */
+/** Selects a store in an application that has several. */
 export interface OnConnection {
-  /** Default: the connection without a name. */
+  /** The connection name given to `forRoot`. Default: the unnamed connection. */
   readonly connection?: string;
 }
 
-/** Made by `useClass` and `useExisting` of `forRootAsync`. */
+/** Implemented by the class passed as `useClass` or `useExisting` to `forRootAsync`. */
 export interface HoldfastOptionsFactory {
   createHoldfastOptions(): HoldfastOptions | Promise<HoldfastOptions>;
 }
 
-/** Exactly one of the three ways to get something from other providers. */
+/** Exactly one of `useFactory`, `useClass` and `useExisting`. */
 export type FromProviders<Made, Factory> =
   | { readonly useFactory: FactoryProvider<Made>['useFactory']; readonly inject?: FactoryProvider['inject'] }
   | { readonly useClass: Type<Factory> }
   | { readonly useExisting: Type<Factory> };
 
 interface AsyncImports extends Pick<ModuleMetadata, 'imports'> {
-  /** Only for what makes the options: providers that no imported module has. */
+  /** Additional providers that the options factory can inject, besides those exported by `imports`. */
   readonly extraProviders?: readonly Provider[];
 }
 
 export type HoldfastAsyncOptions = OnConnection & AsyncImports & FromProviders<HoldfastOptions, HoldfastOptionsFactory>;
 
-/** What is said about the jobs of a queue, in one place or, the same, in several. */
+/** The settings of a queue. If several modules set the same one, the values must be equal. */
 export interface QueueSettings {
-  /** What the store calls the queue, when configuration decides that. Default: its name. */
+  /** The name of the queue in the store, for example with a prefix from configuration. Default: `name`. */
   readonly queueName?: string;
-  /** For every job of the queue that does not say otherwise itself. */
+  /** Default job options. Options passed to `enqueue` take precedence. */
   readonly defaults?: JobDefaults;
-  /** Default: JSON. */
+  /** Encodes and decodes payloads and results. Default: JSON. */
   readonly codec?: PayloadCodec;
-  /** By job name, of any library that speaks Standard Schema: payloads are checked by producers and before each handler. */
+  /** Payload schemas by job name, from any Standard Schema library. Checked on enqueue and before each handler runs. */
   readonly schemas?: AnySchemas;
 }
 
-/** By which name the application knows a queue. */
+/** Identifies a queue for `@InjectQueue` and `@Processor`. */
 export interface NamedQueue extends OnConnection {
   readonly name: string;
-  /** Injectable in every module, as if each had imported this. Default: false. */
+  /** Makes the queue injectable in every module. Default: false. */
   readonly isGlobal?: boolean;
 }
 
 export interface RegisterQueueOptions extends NamedQueue, QueueSettings {}
 
-/** Made by `useClass` and `useExisting` of `registerQueueAsync`. */
+/** Implemented by the class passed as `useClass` or `useExisting` to `registerQueueAsync`. */
 export interface QueueSettingsFactory {
   createQueueSettings(): QueueSettings | Promise<QueueSettings>;
 }

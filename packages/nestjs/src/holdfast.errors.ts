@@ -1,21 +1,21 @@
 import { HoldfastError } from '@holdfast/contract';
 import { connectionToken, getQueueToken } from './holdfast.tokens.js';
 
-/** Two roots have one name, or none: nobody could say which store a queue is in. */
+/** `forRoot` or `forRootAsync` was called more than once for the same connection. */
 export class SeveralRootsError extends HoldfastError {
   constructor(roots: number, connection?: string) {
     const which = connection === undefined ? 'without a connection name' : `for the connection "${connection}"`;
     super(
       'SEVERAL_ROOTS',
       'rejected',
-      `HoldfastModule.forRoot or forRootAsync was called ${roots} times ${which}, but each store has one root. ` +
-        'Call it once, in the root module; other modules import HoldfastModule.registerQueue. ' +
-        "A second store is a connection of its own: forRoot({ connection: 'reports', store }).",
+      `HoldfastModule.forRoot or forRootAsync was called ${roots} times ${which}. ` +
+        'Call it once, in the root module, and import HoldfastModule.registerQueue in other modules. ' +
+        "To add a second store, name its connection: forRoot({ connection: 'reports', store }).",
     );
   }
 }
 
-/** Two methods of the application handle the same jobs. */
+/** Two handlers are declared for the same job name in one queue. */
 export class DuplicateHandlerError extends HoldfastError {
   readonly methods: readonly [string, string];
 
@@ -24,7 +24,7 @@ export class DuplicateHandlerError extends HoldfastError {
     super(
       'DUPLICATE_HANDLER',
       'rejected',
-      `${methods[0]} and ${methods[1]} both handle ${which} of the queue "${queue}". Each job needs one handler: remove one of them.`,
+      `${methods[0]} and ${methods[1]} both handle ${which} of the queue "${queue}". A job can have only one handler. Remove one of them.`,
     );
     this.methods = methods;
   }
@@ -47,41 +47,46 @@ export class QueueNotRegisteredError extends HoldfastError {
   }
 }
 
-/** A processor that could never process anything. */
+/** A processor has no handler that could run. */
 export class NoHandlerError extends HoldfastError {
   constructor(processor: string, queue: string, problem: string) {
     super('NO_HANDLER', 'rejected', `${processor} is a processor of the queue "${queue}", but ${problem}`);
   }
 }
 
-/** What processors say of their worker is not possible. The cause names the option and its bounds. */
+/** A `@Processor` option is invalid. The cause names the option and its allowed values. */
 export class ProcessorOptionError extends HoldfastError {
   readonly queue: string;
   readonly processors: readonly string[];
 
   constructor(queue: string, processors: readonly string[], cause: HoldfastError) {
     const who = processors.join(', ');
-    super('INVALID_ARGUMENT', 'rejected', `The queue "${queue}" has no worker, processors: ${who}. ${cause.message}`, {
-      cause,
-    });
+    super(
+      'INVALID_ARGUMENT',
+      'rejected',
+      `Cannot create the worker for the queue "${queue}" (processors: ${who}). ${cause.message}`,
+      {
+        cause,
+      },
+    );
     this.queue = queue;
     this.processors = processors;
   }
 }
 
-/** A class that handles jobs, but that nobody would ask to. */
+/** A class has handlers or event hooks, but no `@Processor` decorator. */
 export class NoProcessorError extends HoldfastError {
   constructor(provider: string, sign: string) {
     super(
       'NO_HANDLER',
       'rejected',
-      `${provider} is meant to be a processor (${sign}), but its class has no @Processor: no job would reach it. ` +
-        "Put @Processor('queue') on the class.",
+      `${provider} looks like a processor (${sign}), but it has no @Processor decorator, so it would never receive a job. ` +
+        "Add @Processor('queue') to the class.",
     );
   }
 }
 
-/** A processor names a connection that no `forRoot` brings. */
+/** A processor names a connection that no `forRoot` call configures. */
 export class ConnectionNotFoundError extends HoldfastError {
   readonly connection: string;
 
@@ -89,15 +94,15 @@ export class ConnectionNotFoundError extends HoldfastError {
     super(
       'CONNECTION_NOT_FOUND',
       'rejected',
-      `${processor} processes a queue of the connection "${connection}", which this application does not have ` +
-        `(it has: ${known.map((name) => `"${name}"`).join(', ') || 'none'}). ` +
+      `${processor} uses the connection "${connection}", which is not configured ` +
+        `(configured: ${known.map((name) => `"${name}"`).join(', ') || 'none'}). ` +
         `Import ${connectionToken(connection)} in the root module, or correct the name in @Processor.`,
     );
     this.connection = connection;
   }
 }
 
-/** Two modules say different things about one queue. */
+/** Two modules register the same queue with different settings. */
 export class QueueConflictError extends HoldfastError {
   readonly queue: string;
   readonly places: readonly [string, string];
@@ -107,7 +112,7 @@ export class QueueConflictError extends HoldfastError {
       'QUEUE_CONFLICT',
       'rejected',
       `The queue "${queue}" is registered with two different values of ${setting}: in ${places[0]} and in ${places[1]}. ` +
-        'Give it the same ones everywhere, or the name alone in all places but one.',
+        'Use the same settings everywhere, or set them in one module and pass only the name in the others.',
     );
     this.queue = queue;
     this.places = places;
@@ -115,8 +120,8 @@ export class QueueConflictError extends HoldfastError {
 }
 
 /**
- * Another application of this process opened the log directory of this one while this one was not up. Nest does not tell that it has failed
- * to make an application, so this one was taken for one of those.
+ * Another application in this process opened this application's log directory before it had started. Nest does not
+ * report failed boots, so Holdfast assumed that this one had failed and closed its stores.
  */
 export class StoreTakenOverError extends HoldfastError {
   readonly directory: string;
@@ -125,8 +130,8 @@ export class StoreTakenOverError extends HoldfastError {
     super(
       'STORE_TAKEN_OVER',
       'rejected',
-      `Another application of this process opened ${directory} before this one was up, and took it over. ` +
-        'One application at a time owns a log directory: await the end of the one before you start the other.',
+      `Another application in this process took over ${directory} before this one had started. ` +
+        'Only one application at a time can use a log directory. Await app.close() before you start the next one.',
     );
     this.directory = directory;
   }

@@ -17,16 +17,16 @@ import { HoldfastWorkersModule } from './worker/holdfast-workers.module.js';
 type Imports = NonNullable<DynamicModule['imports']>;
 
 /**
- * Queues that survive crashes: in the root module `forRoot` or `forRootAsync`, once a store, and `registerQueue` or
- * `registerQueueAsync` in each module that uses a queue.
+ * Provides durable job queues. Import `forRoot` or `forRootAsync` in the root module, once per store, and
+ * `registerQueue` or `registerQueueAsync` in each module that uses a queue.
  */
 @Module({})
 export class HoldfastModule {
   /**
-   * Opens the store while the application boots; the boot fails if it cannot be opened. Visible in all modules. Call
-   * `app.enableShutdownHooks()` so that signals end the application in order, or end it with `app.close()`.
+   * Opens the store at boot and makes it available to all modules. The boot fails if the store cannot be opened. Call
+   * `app.enableShutdownHooks()` or `app.close()` for a graceful shutdown.
    *
-   * An application with several stores calls it for each and names them: `connection: 'reports'`.
+   * To use several stores, call it once for each, with a name such as `connection: 'reports'`.
    */
   static forRoot(given: HoldfastOptions & OnConnection): DynamicModule {
     checkKeys('HoldfastModule.forRoot', given);
@@ -34,7 +34,7 @@ export class HoldfastModule {
     return root(connection, [{ provide: optionsToken(connection), useValue: options }], []);
   }
 
-  /** The same with options that come from other providers: `useFactory`, `useClass` or `useExisting`. */
+  /** Like `forRoot`, with options from `useFactory`, `useClass` or `useExisting`. */
   static forRootAsync(options: HoldfastAsyncOptions): DynamicModule {
     const made = optionsProviders(options);
     const { connection, imports = [], extraProviders = [] } = options;
@@ -42,14 +42,14 @@ export class HoldfastModule {
   }
 
   /**
-   * Makes the queues injectable in the module that imports it. Any number of modules may register a queue: they share
-   * it. What they say about it has to agree, or the boot fails and names them.
+   * Makes the queues injectable in the importing module. Modules that register the same name share one queue. The boot
+   * fails if their settings conflict.
    */
   static registerQueue(...queues: RegisterQueueOptions[]): DynamicModule {
     return registration(queues.map(queueProviders), []);
   }
 
-  /** The same with settings that come from other providers: `useFactory`, `useClass` or `useExisting`. */
+  /** Like `registerQueue`, with settings from `useFactory`, `useClass` or `useExisting`. */
   static registerQueueAsync(...queues: RegisterQueueAsyncOptions[]): DynamicModule {
     return registration(
       queues.map(asyncQueueProviders),
@@ -70,8 +70,8 @@ function root(connection: string | undefined, options: readonly Provider[], impo
 }
 
 /**
- * Global queues live in a module of their own, since a module is global as a whole. Nest makes every module import that one, so it could not
- * tell who registers them: that is said here.
+ * Global queues get a separate module, because only a whole module can be global. Their registrations stay in the local
+ * module: Nest adds a global module to every module's imports, so errors could not name the one that registered them.
  */
 function registration(queues: readonly QueueProviders[], imports: Imports): DynamicModule {
   const global = queues.filter(({ isGlobal }) => isGlobal);

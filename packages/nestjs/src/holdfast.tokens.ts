@@ -1,22 +1,22 @@
 import { type Queue } from '@holdfast/core';
 import { type Type } from '@nestjs/common';
 
-/** What a store is called where nobody names it. */
+/** The name of the unnamed connection. */
 export const DEFAULT_CONNECTION = 'default';
 
-/** Injects the application's `JobStore`; that of a named connection: `getStoreToken(connection)`. */
+/** Injection token of the default `JobStore`. For a named connection, use `getStoreToken(connection)`. */
 export const HOLDFAST_STORE = 'HOLDFAST_STORE';
 
-/** Injects what `HoldfastModule.forRoot` or `forRootAsync` was given for the connection without a name. */
+/** Injection token of the options of the default connection. */
 export const HOLDFAST_OPTIONS = 'HOLDFAST_OPTIONS';
 
 /**
- * Injects the job that a class is made for: whoever injects it is made anew for each job, and so is who injects that.
- * `undefined` where it is made for a request instead.
+ * Injection token of the current job. It is request-scoped, so a class that depends on it is instantiated for each
+ * attempt. Resolves to `undefined` in an HTTP request.
  */
 export const HOLDFAST_JOB = 'HOLDFAST_JOB';
 
-/** Injects the `JobStore` of a connection. */
+/** Returns the injection token of a connection's `JobStore`. */
 export function getStoreToken(connection?: string): string {
   return named(HOLDFAST_STORE, connection);
 }
@@ -26,26 +26,26 @@ export function optionsToken(connection?: string): string {
 }
 
 /**
- * Injects a `Connection`. Nest prints the token of what it cannot find, so it names what brings it: whoever forgot the
- * call reads it in the failed boot.
+ * Returns the injection token of a `Connection`. Nest prints the token of a missing provider, so the token spells out
+ * the call that the user has to add.
  */
 export function connectionToken(connection?: string): string {
   return `HoldfastModule.forRoot({ ${isDefault(connection) ? '' : `connection: '${connection}', `}store })`;
 }
 
-/** A text. `app.get(token)` answers a `Queue<Jobs>`, which is what the rest of the type is for. */
+/** A string at run time. The class type lets `app.get(token)` infer `Queue<Jobs>`. */
 export type QueueToken<Jobs extends object> = string & Type<Queue<Jobs>>;
 
 /**
- * Injects the `Queue` of that name, for `overrideProvider`, `useFactory` and tests; classes say `@InjectQueue(name)`.
- * It too is the call that brings it.
+ * Returns the injection token of a `Queue`, for `overrideProvider`, `inject` and `app.get`. In constructors, use
+ * `@InjectQueue(name)`.
  */
 export function getQueueToken<Jobs extends object = Record<string, unknown>>(
   queue: string,
   connection?: string,
 ): QueueToken<Jobs> {
   const options = isDefault(connection) ? `name: '${queue}'` : `name: '${queue}', connection: '${connection}'`;
-  // Nest takes texts for tokens; only the compiler sees the class.
+  // The token spells out the call that registers the queue, because Nest prints it if the provider is missing.
   return `HoldfastModule.registerQueue({ ${options} })` as QueueToken<Jobs>;
 }
 

@@ -1,4 +1,4 @@
-// What handlers and producers need, so that an application installs one package.
+// Re-exported so that an application needs to install only this package.
 export {
   type Backoff,
   CancelJob,

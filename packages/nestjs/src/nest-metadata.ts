@@ -1,10 +1,7 @@
 import 'reflect-metadata';
 import { Body, Injectable, type Type, UseFilters, UseGuards, UseInterceptors, UsePipes } from '@nestjs/common';
 
-/*
- * The keys under which Nest keeps what its own decorators say. They are no part of its public face, so they are read off
- * a class that was decorated for that.
- */
+/* Nest does not export its metadata keys, so they are discovered by applying its decorators to this class. */
 
 class Decorated {
   method(_first: unknown): void {}
@@ -26,9 +23,9 @@ function keyOf(decorator: ClassDecorator): string {
 }
 
 Body()(Decorated.prototype, 'method', 0);
-/** Under which the decorated parameters of a method are kept, those of `createParamDecorator` too. */
+/** The metadata key of a method's decorated parameters, including those from `createParamDecorator`. */
 export const PARAMETERS: string = Reflect.getOwnMetadataKeys(Decorated, 'method').find(isAboutParameters)!;
-/** The number by which Nest knows parameters that pipes treat as a body. */
+/** Nest's numeric parameter type for `@Body()`. */
 export const BODY: number = Number.parseInt(
   Object.keys(Reflect.getOwnMetadata(PARAMETERS, Decorated, 'method'))[0]!,
   10,
@@ -38,7 +35,7 @@ function isAboutParameters(key: string): boolean {
   return !key.startsWith('design:');
 }
 
-/** What of Nest's stands around a method: on it, or on its class. */
+/** Which kinds of enhancer apply to a method, directly or through its class. */
 export interface Enhancers {
   readonly guards: boolean;
   readonly interceptors: boolean;
@@ -60,7 +57,7 @@ export function hasPipes(type: object): boolean {
   return Reflect.hasMetadata(PIPES, type);
 }
 
-/** Those around a method and before its parameters that are given as classes: Nest has to make instances of them. */
+/** The enhancers and parameter pipes of a method that are given as classes, which Nest has to instantiate. */
 export function enhancerClassesOf(type: object, name: string, method: object): Type[] {
   const around = ENHANCER_KEYS.flatMap((key) => [Reflect.getMetadata(key, type), Reflect.getMetadata(key, method)]);
   const parameters: Record<string, { readonly pipes?: unknown }> = Reflect.getMetadata(PARAMETERS, type, name) ?? {};

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { checkKeys } from '@holdfast/contract/rules';
 
-/** What an option may be: in words, and for a value. */
+/** A validation rule for one option. `allowed` completes the phrase "must be …". */
 export interface OptionRule {
   readonly allowed: string;
   readonly fits: (value: unknown) => boolean;
@@ -11,16 +11,17 @@ export const FLAG: OptionRule = { allowed: 'true or false', fits: (value) => typ
 export const FUNCTION: OptionRule = { allowed: 'a function', fits: (value) => typeof value === 'function' };
 export const LIST: OptionRule = { allowed: 'a list', fits: Array.isArray };
 export const TEXT: OptionRule = {
-  allowed: 'a text that is not empty',
+  allowed: 'a non-empty string',
   fits: (value) => typeof value === 'string' && value !== '',
 };
-/** Where it is used, or by Nest. */
+/** For an option whose value is validated where it is used, or by Nest. */
 export const CHECKED_ELSEWHERE: OptionRule = { allowed: 'anything', fits: () => true };
 
 /**
- * Types say all this where there are types: not in plain JavaScript, and not of an object that comes from elsewhere. A misspelt option would
- * be a default that nobody wanted.
- * @throws InvalidArgumentError naming the option and the place
+ * Validates options at run time, for plain JavaScript callers and for objects loaded from configuration. Unknown keys
+ * are rejected, because a misspelled option would silently fall back to its default.
+ * @param place the call or decorator that received the options, for error messages
+ * @throws InvalidArgumentError
  */
 export function checkOptions(place: string, given: object, rules: Readonly<Record<string, OptionRule>>): void {
   checkKeys(place, given, Object.keys(rules));

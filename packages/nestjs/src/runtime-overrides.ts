@@ -1,23 +1,23 @@
 import { type Clock, type JobStore } from '@holdfast/contract';
 import { type Connection } from './connection/connection.js';
 
-/** Injects the `Surroundings` of the application, where they are not the real ones. */
+/** Injection token of the `RuntimeOverrides`. Only `HoldfastTestingModule` provides it. */
 export const RUNTIME_OVERRIDES = 'HoldfastTestingModule';
 
-/** What stands in the place of the world around an application: tests bring it. */
+/** The points at which `HoldfastTestingModule` replaces the clock and the stores, and takes control of the workers. */
 export interface RuntimeOverrides {
-  /** The time of workers and stores. */
+  /** The clock of workers and stores. */
   readonly clock: Clock;
-  /** In place of the store that the options of the connection name, which is never opened. */
+  /** Opens a replacement for the connection's configured store, which is never opened. */
   openStore(connection: string): Promise<JobStore>;
-  /** Called once for each connection, before any queue of it is made. */
+  /** Called once for each connection, before any of its queues is created. */
   meet(connection: Connection): void;
-  /** The store as workers get it. */
+  /** Wraps the store that is passed to workers. */
   storeForWorkers(store: JobStore): JobStore;
-  /** Calls a hook of a processor, and hands on how it ends. */
+  /** Calls an event hook of a processor and returns its result. */
   runHook(name: string, hook: () => unknown): unknown;
-  /** Called when workers have started, and may find jobs that were enqueued before. */
+  /** Called after workers have started, so that jobs enqueued earlier can be processed. */
   afterWorkersStart(): Promise<void>;
-  /** A worker closes, which may take time. */
+  /** Waits for a worker to close, which may need the clock to advance. */
   awaitWorkerClose(closing: Promise<void>): Promise<void>;
 }

@@ -1,6 +1,8 @@
 import type { Clock } from '@holdfast/contract';
 
-/** Injects the clock that stamps answers and times what they share; `overrideProvider` replaces it. */
+/**
+ * Injection token of the clock for response timestamps and cache lifetimes. Tests replace it with `overrideProvider`.
+ */
 export const ADMIN_CLOCK = 'HOLDFAST_ADMIN_CLOCK';
 
 export const adminClock: Pick<Clock, 'now' | 'monotonicMs'> = {

@@ -4,18 +4,18 @@ import type { InjectionToken, ModuleMetadata, OptionalFactoryDependency } from '
 import { CHECKED_ELSEWHERE, checkOptions, FLAG, FUNCTION, LIST, type OptionRule } from '../option-rules.js';
 import { type AdminUser, checkUsers } from './auth/admin-users.js';
 
-/** Injects the options of one mounted dashboard. */
+/** Injection token of the options of one mounted dashboard. */
 export const ADMIN_OPTIONS = 'HOLDFAST_ADMIN_OPTIONS';
 
-/** What `authorize` decides by. `request` is the framework's own, with whatever the application's guards put on it. */
+/** The argument of `authorize`. `request` is the Express or Fastify request, including anything that guards added. */
 export interface AdminContext<Request = unknown> {
   readonly request: Request;
   readonly headers: IncomingHttpHeaders;
-  /** As the application's trust-proxy setting sees it. */
+  /** The client address, according to the application's trust-proxy setting. */
   readonly ip: string | undefined;
 }
 
-/** Who acts. `actor` (1 to 255 bytes of UTF-8) is recorded with every act. */
+/** An authenticated user. `actor` (1 to 255 bytes of UTF-8) is recorded with each of their actions. */
 export interface AdminIdentity {
   readonly role: AdminRole;
   readonly actor: string;
@@ -23,7 +23,7 @@ export interface AdminIdentity {
 
 export type AdminEnvironment = NonNullable<MetaResponse['environment']>;
 
-/** Everything but the path: what a factory of `forRootAsync` gives. */
+/** All options except `path`. The factory of `forRootAsync` returns these. */
 export interface HoldfastAdminSettings {
   /**
    * Called for every request to the page, its files and the API. Return `null` to reject with 403, or throw a Nest
@@ -34,39 +34,47 @@ export interface HoldfastAdminSettings {
   readonly users?: readonly AdminUser[];
   /** Without `authorize` or `users`: admits requests from this machine as admin. Ignored with NODE_ENV=production. */
   readonly allowLoopbackInDevelopment?: boolean;
-  /** A badge in the dashboard, so that nobody takes production for a playground. */
+  /** Shown as a badge in the dashboard, so that users can tell production from staging. */
   readonly environment?: AdminEnvironment;
   /**
-   * Allows admins to enqueue a copy of a job, with another payload if they want one ("edit and retry"). Default: false, because a payload
-   * from the dashboard has passed none of the application's checks.
+   * Allows admins to enqueue a copy of a job, optionally with a new payload ("edit and retry"). Default: false, because
+   * an edited payload bypasses the application's validation.
    */
   readonly allowClone?: boolean;
-  /** Allows admins to enqueue jobs from a form, validated by the queue's schemas. Default: false. */
+  /**
+   * Allows admins to enqueue jobs from a form or an imported file, validated by the queue's schemas. Default: false.
+   */
   readonly allowEnqueue?: boolean;
-  /** How long a bulk removal waits before it begins; until then it can be aborted with nothing lost. Default 10 s, at most an hour. */
+  /**
+   * How long a bulk deletion waits before it starts, in milliseconds. Aborting it within this time deletes nothing.
+   * Default: 10,000. Maximum: one hour.
+   */
   readonly undoWindowMs?: number;
   /**
-   * Values under keys that look like secrets (`password`, `token`, `authorization`, …) are not shown. Default: true. Holds for payloads and
-   * results that are JSON, headers, and `key=value` in error texts.
+   * Hides values whose keys look like secrets (`password`, `token`, `authorization`, …). Applies to JSON payloads and
+   * results, to headers, and to `key=value` pairs in error messages. Default: true.
    */
   readonly redactByDefault?: boolean;
-  /** Further places in payloads and results that are not shown: `user.email`, `lines.*.card`. */
+  /** Additional paths to hide in payloads and results, such as `user.email` or `lines.*.card`. */
   readonly redactPaths?: readonly string[];
-  /** Gives the copy of a job that its detail page may show. If it throws, nothing of the job is sent. With it, no payload can be searched. */
+  /**
+   * Returns a copy of the job that is safe to show. If it throws, the job is not sent. Setting it disables searching by
+   * payload path.
+   */
   redact?(job: JobDetail): JobDetail;
 }
 
 export interface HoldfastAdminOptions extends HoldfastAdminSettings {
-  /** Where the dashboard is mounted, below the global prefix: `/admin/queues`. */
+  /** Where the dashboard is mounted, relative to the global prefix. For example, `/admin/queues`. */
   readonly path: string;
 }
 
 export interface HoldfastAdminAsyncOptions<Injected extends unknown[] = unknown[]> {
-  /** As in `HoldfastAdminOptions`; Nest maps routes before a factory runs. */
+  /** Where the dashboard is mounted. It cannot come from the factory, because Nest needs it before factories run. */
   readonly path: string;
   readonly imports?: NonNullable<ModuleMetadata['imports']>;
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[];
-  /** Is given what `inject` names, in that order. */
+  /** Receives the providers listed in `inject`, in the same order. */
   useFactory(...injected: Injected): HoldfastAdminSettings | Promise<HoldfastAdminSettings>;
 }
 
@@ -91,7 +99,7 @@ const ASYNC_RULES: Record<keyof HoldfastAdminAsyncOptions, OptionRule> = {
   useFactory: FUNCTION,
 };
 
-/** A misspelt `redactPaths` would show what was to be hidden. @throws InvalidArgumentError */
+/** Rejects unknown options, because a misspelled `redactPaths` would expose data. @throws InvalidArgumentError */
 export function checkedAdminOptions(options: HoldfastAdminOptions): HoldfastAdminOptions {
   checkOptions('HoldfastAdminModule', options, RULES);
   if (options.users === undefined) return options;
@@ -116,7 +124,7 @@ export function undoWindowMs({ undoWindowMs: given = UNDO_WINDOW_MS_DEFAULT }: H
 
 const MOUNT_PATH = /^(\/[\w.~-]+)*$/;
 
-/** The path with one leading and no trailing slash; empty for the root. @throws InvalidArgumentError */
+/** Normalizes to one leading slash and no trailing slash. The root becomes ''. @throws InvalidArgumentError */
 export function mountPath(path: string): string {
   const mount = `/${path}`.replace(/^\/+/, '/').replace(/\/+$/, '');
   if (typeof path !== 'string' || !MOUNT_PATH.test(mount) || /\/\.{1,2}(\/|$)/.test(mount)) {

@@ -111,18 +111,21 @@ const PROVIDERS = [
 ];
 
 /**
- * The dashboard and the API behind it. Needs the store of `HoldfastModule`. Closed to everyone until `users` or
- * `authorize` is given: see docs/reference/rest-api.md.
+ * Serves the dashboard and its REST API. Requires `HoldfastModule`. Every request is rejected until `users` or
+ * `authorize` is set. See docs/reference/rest-api.md.
  */
 @Module({})
 export class HoldfastAdminModule {
-  /** @throws InvalidArgumentError naming the option. */
+  /** Mounts the dashboard at `options.path`. @throws InvalidArgumentError if an option is unknown or invalid */
   static forRoot(options: HoldfastAdminOptions): DynamicModule {
     const path = mountPath(options.path);
     return mount(path, [], { provide: ADMIN_OPTIONS, useValue: checkedAdminOptions(options) });
   }
 
-  /** The same with options from a factory, all but `path`. @throws InvalidArgumentError naming the option. */
+  /**
+   * Like `forRoot`, but a factory provides all options except `path`.
+   * @throws InvalidArgumentError if an option is unknown or invalid
+   */
   static forRootAsync<Injected extends unknown[]>(options: HoldfastAdminAsyncOptions<Injected>): DynamicModule {
     const path = mountPath(options.path);
     checkAdminAsyncOptions(options);
@@ -137,7 +140,7 @@ export class HoldfastAdminModule {
   }
 }
 
-/** Nest keeps the path of a module on its class, and that of a controller too: so each mount has classes of its own. */
+/** Nest stores the path of a module or controller on its class, so each mount declares its own classes. */
 function mount(
   path: string,
   imports: NonNullable<DynamicModule['imports']>,
@@ -157,7 +160,7 @@ function mount(
       this.#reply = reply;
     }
 
-    /** The last that Nest calls before it maps routes. */
+    /** The last hook that Nest calls before it maps routes. */
     configure(): void {
       const { httpAdapter } = this.#adapterHost;
       const framework = httpAdapter.getType();
@@ -167,7 +170,7 @@ function mount(
       this.#bodyRefusals.watchRoutes();
     }
 
-    /** The first that Nest calls once it has mapped them. */
+    /** The first hook that Nest calls after it has mapped routes. */
     onModuleInit(): void {
       this.#bodyRefusals?.handleErrors();
     }
@@ -179,7 +182,7 @@ function mount(
       {
         module: HoldfastAdminMount,
         imports,
-        // Express asks routes in this order: what catches all comes last.
+        // Express matches routes in this order, so the catch-all controllers come last.
         controllers: [...API_CONTROLLERS, UnknownRoutes, StaticApp],
         providers: [options, ...PROVIDERS],
       },

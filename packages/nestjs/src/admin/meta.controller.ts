@@ -8,7 +8,7 @@ import type { AdminRequest } from './http/admin-request.js';
 import { ApiController } from './http/api-controller.decorator.js';
 import { PACKAGE_VERSION } from './package-version.js';
 
-/** Who is looking, and at what. Never asks the store. */
+/** Returns the current user and the available features. Works while the store is unavailable. */
 @ApiController('meta')
 export class MetaController {
   readonly #store: JobStore;

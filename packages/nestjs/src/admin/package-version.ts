@@ -1,4 +1,4 @@
 import manifest from '@holdfast/nestjs/package.json' with { type: 'json' };
 
-/** Of @holdfast/nestjs, as installed. */
+/** The installed version of @holdfast/nestjs. */
 export const PACKAGE_VERSION: string = manifest.version;

@@ -4,11 +4,11 @@ import { type StoreLocation } from './store-location.js';
 const BY_APPLICATION = new WeakMap<object, BootStores>();
 
 /**
- * The stores of an application that boots. A boot that fails leaves none of them open: their threads would keep the process alive and
- * their directories locked.
+ * Tracks the stores that an application opens during its boot, and closes them all if the boot fails. Otherwise their
+ * threads would keep the process alive and their directories locked.
  *
- * Nest tells nobody that it failed by itself (a provider that it does not know, a hook that throws). Then the stores stay open until the
- * process ends, or until another application of it needs a place of theirs: see `releaseIfNotStarted`.
+ * Nest does not report boot failures outside Holdfast, such as an unknown provider or a hook that throws. The stores
+ * then stay open until the process exits or another application in it needs their directory: see `releaseIfNotStarted`.
  */
 export class BootStores {
   readonly #open = new Map<JobStore, StoreLocation | undefined>();
@@ -16,7 +16,7 @@ export class BootStores {
   #isOver = false;
   #isUp = false;
 
-  /** @param application which is the same object for all modules of it */
+  /** @param application any object that all modules of the application share */
   static of(application: object): BootStores {
     const known = BY_APPLICATION.get(application);
     if (known !== undefined) return known;
@@ -25,7 +25,7 @@ export class BootStores {
     return stores;
   }
 
-  /** @throws what `opening` throws, or what has made the boot fail in the meantime: then what opens is closed again */
+  /** @throws the error of `opening`, or the error that failed the boot in the meantime, after closing the store */
   async add(opening: Promise<JobStore>, place?: StoreLocation): Promise<JobStore> {
     let store: JobStore;
     try {
@@ -40,25 +40,25 @@ export class BootStores {
     throw this.#failure.error;
   }
 
-  /** From now on a mistake is that of one module, loaded later, and the others go on. @throws what made the boot fail */
+  /** From now on, an error only fails the lazily loaded module that caused it. @throws the boot error, if any */
   over(): void {
     this.#check();
     this.#isOver = true;
   }
 
-  /** The application is up: its stores are its own until it closes them. @throws what made the boot fail */
+  /** From now on, no other application can take the stores over. @throws the boot error, if any */
   up(): void {
     this.#check();
     this.#isUp = true;
   }
 
-  /** The application has closed the store. */
+  /** Stops tracking a store that the application has closed. */
   closed(store: JobStore): void {
     this.#open.get(store)?.leave();
     this.#open.delete(store);
   }
 
-  /** Closes all stores, unless the boot is over. @throws the error */
+  /** Closes all stores, unless the boot has finished. @throws `error` */
   async fail(error: unknown): Promise<never> {
     if (!this.#isOver) {
       this.#failure ??= { error };
@@ -68,8 +68,10 @@ export class BootStores {
   }
 
   /**
-   * Another application of this process needs a place that this one has. If this one never came up, it is taken for one whose boot failed:
-   * its stores are closed, and should it boot all the same, it fails with the error. Answers whether that happened.
+   * Called when another application in this process needs one of these stores' directories. If this application has not
+   * started, its boot is assumed to have failed: its stores are closed, and if the boot does continue, it fails with
+   * `error`.
+   * @returns whether the stores were closed
    */
   async releaseIfNotStarted(error: Error): Promise<boolean> {
     if (this.#isUp || this.#failure !== undefined) return false;
@@ -82,7 +84,7 @@ export class BootStores {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  /** The mistake is what has to be told, not that closing failed too. */
+  /** Ignores errors from closing, which would mask the boot error. */
   async #closeAll(): Promise<void> {
     const open = [...this.#open];
     this.#open.clear();

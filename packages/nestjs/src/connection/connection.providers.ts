@@ -19,7 +19,7 @@ import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
 import { StoreLocation } from './store-location.js';
 
-/** What `forRoot` brings: the store, which is opened first and closed last, and the queues in it. */
+/** The providers of one `forRoot` call: the store, which opens first and closes last, and its `Connection`. */
 export function connectionProviders(name: string | undefined): Provider[] {
   return [
     {
@@ -71,13 +71,13 @@ export function optionsProviders(options: HoldfastAsyncOptions): Provider[] {
   return providersOf(place, optionsToken(options.connection), options, 'createHoldfastOptions');
 }
 
-/** @throws SeveralRootsError before anything is opened. */
+/** @throws SeveralRootsError if the connection is configured more than once */
 function checkOnly(name: string | undefined, discovery: DiscoveryService): void {
   const roots = discovery.getProviders().filter(({ token }) => token === connectionToken(name)).length;
   if (roots > 1) throw new SeveralRootsError(roots, name);
 }
 
-/** What is known before any factory has answered: with a mistake in it nothing is opened or written. */
+/** Validates all options that do not come from a factory, so that an invalid one fails before any store is opened. */
 function checkBeforeOpening(discovery: DiscoveryService): void {
   for (const { name, settings } of allRegistrations(discovery))
     if (settings !== undefined) checkSettings(name, settings);

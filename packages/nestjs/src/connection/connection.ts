@@ -8,7 +8,7 @@ import { type RuntimeOverrides } from '../runtime-overrides.js';
 import { type BootStores } from './boot-stores.js';
 import { GRACE_MS } from './open-store.js';
 
-/** Stands between the queues of the application and the store: may change the jobs, and sees what became of them. */
+/** Wraps the store's `enqueue` for the application's queues. It may change the jobs, and it sees the results. */
 export type EnqueueInterceptor = (
   jobs: readonly NewJob[],
   enqueue: (jobs: readonly NewJob[]) => Promise<Enqueued[]>,
@@ -16,23 +16,22 @@ export type EnqueueInterceptor = (
 
 type Around = NonNullable<HoldfastOptions['around']>;
 
-/** The kinds of stores on whose jobs no other process works. */
+/** Kinds of store whose jobs no other process can run. */
 const UNSHARED_KINDS = ['log', 'memory'];
 
-/** Named as the connection. */
+/** A logger whose context includes the connection name. */
 export function connectionLogger(name: string | undefined): Logger {
   return new Logger(name === undefined || name === DEFAULT_CONNECTION ? 'Holdfast' : `Holdfast ${name}`);
 }
 
-/** One store of the application, with the queues that are kept in it. */
+/** One store of the application and its queues. */
 export class Connection {
   readonly name: string;
   readonly store: JobStore;
   readonly options: HoldfastOptions;
   readonly queues: QueueRegistry;
-  /** Absent in the real world. */
+  /** Set only under `HoldfastTestingModule`. */
   readonly overrides: RuntimeOverrides | undefined;
-  /** For the application's log. */
   readonly logger: Logger;
   readonly #bootStores: BootStores;
   readonly #interceptors: EnqueueInterceptor[] = [];
@@ -63,12 +62,12 @@ export class Connection {
     return !UNSHARED_KINDS.includes(this.store.capabilities.kind);
   }
 
-  /** For every job that a queue of the application stores from now on. The last one stands next to the store. */
+  /** Intercepts all later enqueues by the application's queues. The interceptor added last is closest to the store. */
   interceptEnqueue(interceptor: EnqueueInterceptor): void {
     this.#interceptors.push(interceptor);
   }
 
-  /** What surrounds each job and its hooks; `undefined` where nothing does. */
+  /** The composition of all wrappers around a job and its hooks, or `undefined` if there are none. */
   get around(): Around | undefined {
     const { around } = this.options;
     const all = around === undefined ? this.#arounds : [...this.#arounds, around];
@@ -76,37 +75,39 @@ export class Connection {
     return outermost === undefined ? undefined : others.reduce(inside, outermost);
   }
 
-  /** Outside of what the options put around each job, and inside of what was put there before. */
+  /** Adds a wrapper inside those added earlier, but outside the `around` option. */
   addAround(around: Around): void {
     this.#arounds.push(around);
   }
 
-  /** From now on a mistake is that of one module, loaded later, and the others go on. @throws StoreTakenOverError */
+  /** From now on, an error only fails the lazily loaded module that caused it. @throws StoreTakenOverError */
   booted(): void {
     this.#bootStores.over();
     this.#booted = true;
   }
 
-  /** No other application of this process may take the store over. @throws StoreTakenOverError */
+  /** From now on, no other application in this process can take the store over. @throws StoreTakenOverError */
   up(): void {
     this.#bootStores.up();
   }
 
-  /** The workers have ended, which took `spentMs`. Those of other processes have the rest of the grace for jobs that are waited for here. */
+  /**
+   * Rejects pending `waitFor` calls after the workers have closed, which took `spentMs`. On a shared store they may
+   * wait for the rest of `graceMs`, because another process can still finish their jobs.
+   */
   endWaits(spentMs: number): void {
     const { graceMs = GRACE_MS } = this.options;
     if (!this.isShared || spentMs >= graceMs) this.queues.waits.end();
     else this.#waitsTimer ??= setTimeout(() => this.queues.waits.end(), graceMs - spentMs).unref();
   }
 
-  /** Closes the store, for good. */
   async close(): Promise<void> {
     clearTimeout(this.#waitsTimer);
     await this.store.close();
     this.#bootStores.closed(this.store);
   }
 
-  /** A job was handed back unfinished, because the application ends. */
+  /** Counts a job that was released unfinished at shutdown. */
   noteHandedBack(): void {
     this.#handedBack++;
   }
@@ -115,9 +116,9 @@ export class Connection {
     return this.#handedBack;
   }
 
-  /** A mistake was found. While the application boots, that closes the stores of all its connections. @throws the error */
+  /** Reports a configuration error. During the boot, this closes the stores of all connections. @throws `error` */
   async refuse(error: unknown): Promise<never> {
-    // Also one whose module is loaded when the application has long been up. That closing fails too need not be told.
+    // Also covers a connection that is loaded lazily after the boot. An error from closing would mask `error`.
     if (!this.#booted) await this.store.close().catch(() => undefined);
     return this.#bootStores.fail(error);
   }
@@ -138,7 +139,7 @@ function inside(outer: Around, inner: Around): Around {
   return (job, context, work) => outer(job, context, () => inner(job, context, work));
 }
 
-/** The store, but for its `enqueue`. */
+/** A view of the store with `enqueue` replaced. */
 function withEnqueue(store: JobStore, enqueue: JobStore['enqueue']): JobStore {
   return new Proxy(store, {
     get(target, key) {

@@ -2,17 +2,17 @@ import { type JobStore, type StoreHealth } from '@holdfast/contract';
 import { type LogStore } from '@holdfast/core';
 import { type Logger } from '@nestjs/common';
 
-/** Says when a log store stops taking jobs, and when it takes them again. Of a database that fails, its workers tell. */
+/** Logs when a log store stops accepting jobs and when it recovers. Database failures are logged by the workers. */
 export function logHealth(store: JobStore & Partial<Pick<LogStore, 'onHealthChange'>>, logger: Logger): void {
   if (store.onHealthChange === undefined) return;
   let told: string | undefined;
   const tell = ({ status, detail }: StoreHealth) => {
-    // The free bytes and the time until the next try change all along, and are no news.
+    // Ignores numbers, because the free space and the retry delay change constantly.
     const news = detail?.replace(/\d+/g, '');
     if (status === 'opening' || status === 'closed' || news === told) return;
     told = news;
-    if (status === 'open') logger.log('The store takes jobs again.');
-    else logger.error(`The store ${status === 'full' ? 'is full, and takes no new jobs' : 'has failed'}. ${detail}`);
+    if (status === 'open') logger.log('The store is accepting jobs again.');
+    else logger.error(`The store ${status === 'full' ? 'is full and is rejecting new jobs' : 'has failed'}. ${detail}`);
   };
   store.onHealthChange(tell);
   tell(store.health());

@@ -18,17 +18,17 @@ const OPTIONS: Record<keyof HoldfastOptions, OptionRule> = {
 };
 
 const OPEN_TIMEOUT_MS = 300_000;
-/** As a worker has it. */
+/** The same default as in a core worker. */
 export const GRACE_MS = 10_000;
-/** What an end takes beyond `graceMs`: the workers' last two and a half seconds, the hooks of the application, the last commit. */
+/** Shutdown time beyond `graceMs`: the workers' final 2.5 s, the application's hooks and the last commit. */
 const END_MS = 5_000;
-/** A day: the longest grace of a worker, and less than timers can count to. */
+/** One day: the maximum grace period of a worker, and within the range of `setTimeout`. */
 const MS_MAX = 24 * 3_600_000;
 
 /**
- * Opens the store that the options name, or says within `openTimeoutMs` why it is not open. Nothing stays open then: a
- * store that opens later all the same is closed again. Where another process or application holds it, it waits up to `lockWaitMs` for the end of that one.
- * @throws InvalidArgumentError, StoreOpenError, and what the store throws.
+ * Opens the configured store. If another process or application has it locked, waits up to `lockWaitMs`. Fails after
+ * `openTimeoutMs`, and closes the store if it opens later.
+ * @throws InvalidArgumentError, StoreOpenError, or the store's own error
  */
 export async function openStore(
   options: Partial<HoldfastOptions> | undefined,
@@ -40,7 +40,7 @@ export async function openStore(
     throw new InvalidArgumentError(
       'store of HoldfastModule',
       source,
-      "what opens a store, such as logStore({ directory: 'data/queue' })",
+      "a store source, such as logStore({ directory: 'data/queue' })",
     );
   }
   const { openTimeoutMs = OPEN_TIMEOUT_MS, graceMs = GRACE_MS } = options ?? {};
@@ -54,14 +54,14 @@ export async function openStore(
 
 function checkedMs(option: string, given: number, min: number): number {
   if (Number.isInteger(given) && given >= min && given <= MS_MAX) return given;
-  throw new InvalidArgumentError(option, given, `a whole number from ${min} to ${MS_MAX}`);
+  throw new InvalidArgumentError(option, given, `an integer from ${min} to ${MS_MAX}`);
 }
 
-/** Not what a plain object, or `open` without a `return`, gives. */
+/** Catches an `open` that returns a plain object or nothing. */
 function checkedStore(opened: JobStore): JobStore {
   if (typeof opened?.enqueue === 'function' && typeof opened.close === 'function') return opened;
   throw new InvalidArgumentError(
-    'what the store of HoldfastModule opens',
+    'The result of store.open() in HoldfastModule',
     opened,
     'an open JobStore',
     'Does open() return it?',
@@ -71,19 +71,19 @@ function checkedStore(opened: JobStore): JobStore {
 async function openWithin(source: StoreSource, timeoutMs: number): Promise<JobStore> {
   const opening = source.open({ timeoutMs });
   let timer: NodeJS.Timeout | undefined;
-  const tooLong = new Promise<'too long'>((resolve) => {
-    timer = setTimeout(resolve, timeoutMs, 'too long');
+  const tooLong = new Promise<'timeout'>((resolve) => {
+    timer = setTimeout(resolve, timeoutMs, 'timeout');
   });
   try {
     const opened = await Promise.race([opening, tooLong]);
-    if (opened !== 'too long') return checkedStore(opened);
+    if (opened !== 'timeout') return checkedStore(opened);
   } finally {
     clearTimeout(timer);
   }
   void opening.then((store) => store.close()).catch(() => undefined);
   throw new StoreOpenError(
     source.location ?? 'The store of HoldfastModule',
-    `it did not answer within ${timeoutMs} ms. Look whether it can be reached from this machine and is not busy with ` +
-      'a recovery; a store that needs longer to open wants a larger openTimeoutMs in HoldfastModule.forRoot.',
+    `it did not respond within ${timeoutMs} ms. Check that it is reachable from this machine and is not recovering. ` +
+      'If it needs more time to open, increase openTimeoutMs in HoldfastModule.forRoot.',
   );
 }

@@ -5,14 +5,14 @@ import { StoreTakenOverError } from '../holdfast.errors.js';
 import { type StoreLocation } from './store-location.js';
 
 const POLL_INTERVAL_MS = 100;
-/** Well within the 5 s that test runners give a hook. */
+/** Well within the 5 s hook timeout of test runners. */
 const PROCESS_WARNING_AFTER_MS = 1000;
 
 /**
- * Opens a store that another process, or another application of this one, may still hold, and waits for `lockWaitMs` until it is free. Those who
- * restart an application (a watcher, a deployment, hot reload) often start the new one while handlers of the old one finish their work; without the
- * wait it would end and nobody start it again. An application of this process that never came up gives way at once.
- * @throws StoreLockedError when it is held longer, or by this very application, which would wait for itself; and whatever `open` throws.
+ * Opens a store, waiting up to `lockWaitMs` while another process or application has it locked. File watchers,
+ * deployments and hot reload often start the new application while the old one is still finishing its jobs, and would
+ * not restart it if it failed. An application in this process that never started is closed without waiting.
+ * @throws StoreLockedError if the wait times out or this application holds the lock itself; any error of `open`
  */
 export async function openWhenFree(
   open: () => Promise<JobStore>,
@@ -23,7 +23,7 @@ export async function openWhenFree(
   const giveUpAtMs = performance.now() + lockWaitMs;
   const report = waitReporter(logger);
   for (;;) {
-    // Who holds it now may have let go of it before it is asked for below.
+    // Read before opening, because the holder may release the location before the error is handled.
     const before = place.holder;
     place.take(false);
     try {
@@ -37,7 +37,7 @@ export async function openWhenFree(
       if (isOurs && holder === undefined) throw error;
       if (await holder?.releaseIfNotStarted(new StoreTakenOverError(error.directory))) {
         logger.warn(
-          `${error.directory} was still open in an application of this process that never came up. It was closed.`,
+          `Closed ${error.directory}, which was left open by an application in this process that never started.`,
         );
         continue;
       }
@@ -59,7 +59,7 @@ function waitReporter(logger: Logger): (message: string) => void {
       logger.warn(message);
       warnAtMs = performance.now() + PROCESS_WARNING_AFTER_MS;
     } else if (performance.now() >= warnAtMs) {
-      const detail = 'In tests, import HoldfastTestingModule or give the store a directory of its own.';
+      const detail = 'In tests, import HoldfastTestingModule or give each store its own directory.';
       process.emitWarning(message, { type: 'HoldfastWarning', code: 'STORE_LOCKED', detail });
       warnAtMs = Number.POSITIVE_INFINITY;
     }
@@ -68,6 +68,6 @@ function waitReporter(logger: Logger): (message: string) => void {
 
 function describeWait({ directory, holderPid }: StoreLockedError, isOurs: boolean, lockWaitMs: number): string {
   const other = holderPid === undefined ? 'another process' : `process ${holderPid}`;
-  const holder = isOurs ? 'another application of this process' : other;
-  return `${directory} is in use by ${holder}. Waiting up to ${lockWaitMs} ms for it to end.`;
+  const holder = isOurs ? 'another application in this process' : other;
+  return `${directory} is in use by ${holder}. Waiting up to ${lockWaitMs} ms for it to be released.`;
 }

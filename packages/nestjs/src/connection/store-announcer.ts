@@ -3,7 +3,7 @@ import { type OnApplicationBootstrap } from '@nestjs/common';
 import { type Connection } from './connection.js';
 import { logHealth } from './health-log.js';
 
-/** Says in the application's log, at boot, where the jobs are and what the last end of the application left; then how the store is. */
+/** Logs the store's location and recovery result at boot, and its health changes afterwards. */
 export class StoreAnnouncer implements OnApplicationBootstrap {
   readonly #connection: Connection;
 
@@ -27,25 +27,26 @@ export class StoreAnnouncer implements OnApplicationBootstrap {
   }
 }
 
-/** In one line: the place, and what was found there. */
+/** Describes the store's location and recovery result in one line. */
 export function describeOpening({ location, recovery }: StorageReport): string {
   const { kind, recordsReplayed, tookMs } = recovery;
-  if (kind === 'new') return `Jobs are kept in ${location}, which is new.`;
-  // A database is not read to be opened.
-  if (recordsReplayed === 0 && kind === 'clean') return `Jobs are kept in ${location}.`;
+  if (kind === 'new') return `Created a new job store in ${location}.`;
+  // A database replays nothing when it is opened.
+  if (recordsReplayed === 0 && kind === 'clean') return `Opened the job store in ${location}.`;
   const read = `${recordsReplayed} records read in ${Math.round(tookMs)} ms`;
-  if (kind === 'read') return `Jobs in ${location} are shown as they are: ${read}.`;
-  if (kind === 'clean') return `Jobs are kept in ${location}: ${read}.`;
-  return [`Jobs are kept in ${location}, whose last owner was cut off: ${read}.`, ...describeRecovery(recovery)].join(
-    ' ',
-  );
+  if (kind === 'read') return `Opened the job store in ${location} read-only: ${read}.`;
+  if (kind === 'clean') return `Opened the job store in ${location}: ${read}.`;
+  return [
+    `Recovered the job store in ${location} after an unclean shutdown: ${read}.`,
+    ...describeRecovery(recovery),
+  ].join(' ');
 }
 
 function describeRecovery({ leasesEnded, tornTail, ambiguousTail }: StorageReport['recovery']): string[] {
   const { retried, dead } = leasesEnded;
   const sentences: string[] = [];
-  if (retried + dead > 0) sentences.push(`Of the jobs it was at, ${retried} will be tried again and ${dead} are dead.`);
+  if (retried + dead > 0) sentences.push(`Interrupted jobs: ${retried} to be retried, ${dead} dead.`);
   if (tornTail) sentences.push(`${tornTail.bytes} bytes of an unfinished commit were moved to ${tornTail.keptAs}.`);
-  if (ambiguousTail) sentences.push('Nobody was told that it was stored, unless the disk damaged it afterwards.');
+  if (ambiguousTail) sentences.push('That commit was never acknowledged, unless the disk corrupted it later.');
   return sentences;
 }

@@ -2,8 +2,8 @@ import { type OnApplicationShutdown } from '@nestjs/common';
 import { type Connection } from './connection.js';
 
 /**
- * Closes the store in the last of Nest's shutdown hooks, and says so. Nest ends global modules after all others, so everything
- * else may still enqueue until its own last hook has run.
+ * Closes the store in the last shutdown hook. Nest shuts down global modules last, so other modules can enqueue in all
+ * of their hooks.
  */
 export class StoreCloser implements OnApplicationShutdown {
   readonly #connection: Connection;
@@ -19,6 +19,6 @@ export class StoreCloser implements OnApplicationShutdown {
   async onApplicationShutdown(): Promise<void> {
     await this.#connection.close();
     const { logger, handedBack } = this.#connection;
-    logger.log(`The store is closed. Jobs that were handed back unfinished: ${handedBack}.`);
+    logger.log(`Closed the job store. Unfinished jobs returned to their queues: ${handedBack}.`);
   }
 }

@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BootStores } from './boot-stores.js';
 
-/** By path: which application of this process has what is there open, or opens it. */
+/** By path: the application in this process that has the store open or is opening it. */
 const HOLDERS = new Map<string, BootStores>();
 
-/** Where a store of an application is, as far as its source tells. */
+/** Tracks which application in this process holds a store's location, if the store source names one. */
 export class StoreLocation {
   readonly #path: string | undefined;
   readonly #mine: BootStores;
@@ -15,13 +15,13 @@ export class StoreLocation {
     this.#mine = mine;
   }
 
-  /** Another application of this process that has it. */
+  /** Another application in this process that holds this location. */
   get holder(): BootStores | undefined {
     const holder = this.#path === undefined ? undefined : HOLDERS.get(this.#path);
     return holder === this.#mine ? undefined : holder;
   }
 
-  /** Before it is opened, so that others know who opens it, and after, when nobody else can have it. */
+  /** Call it before opening, which takes the location only if it is free, and again after, which always takes it. */
   take(isOpen: boolean): void {
     if (this.#path !== undefined && (isOpen || !HOLDERS.has(this.#path))) HOLDERS.set(this.#path, this.#mine);
   }
@@ -31,7 +31,7 @@ export class StoreLocation {
   }
 }
 
-/** Resolved now: a later `process.chdir` does not move what is open. */
+/** Resolved immediately, so that a later `process.chdir` has no effect. */
 function pathOf(location: string): string {
   return URL.canParse(location) && location.startsWith('file:') ? fileURLToPath(location) : resolve(location);
 }

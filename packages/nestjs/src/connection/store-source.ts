@@ -1,14 +1,14 @@
 import type { JobStore } from '@holdfast/contract';
 
 export interface OpenOptions {
-  /** After that long nobody waits for the store any more. Milliseconds. */
+  /** How long the application waits for the store to open, in milliseconds. */
   readonly timeoutMs: number;
 }
 
-/** How the application gets its store: opened once while the application boots, closed last when it ends. */
+/** Provides the application's store, which is opened once at boot and closed at the end of shutdown. */
 export interface StoreSource {
-  /** The directory or the host, for the message when opening takes too long. */
+  /** The directory or host. Shown in the error if opening times out. */
   readonly location?: string;
-  /** A rejection ends the boot; its message should name the place and the next step. */
+  /** Opens the store. A rejection fails the boot, so its message should say what failed and how to fix it. */
   open(options: OpenOptions): Promise<JobStore>;
 }

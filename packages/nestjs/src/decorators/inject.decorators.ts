@@ -1,20 +1,20 @@
 import { Inject } from '@nestjs/common';
 import { getQueueToken, getStoreToken, HOLDFAST_JOB } from '../holdfast.tokens.js';
 
-/** Injects the `Queue` of that name; its module imports `HoldfastModule.registerQueue({ name, connection })`. */
+/** Injects the named `Queue`. The module must import `HoldfastModule.registerQueue({ name, connection })`. */
 export function InjectQueue(name: string, connection?: string): PropertyDecorator & ParameterDecorator {
   return Inject(getQueueToken(name, connection));
 }
 
-/** Injects the `JobStore` of the application, or that of a named connection. */
+/** Injects the `JobStore` of the default connection, or of a named one. */
 export function InjectStore(connection?: string): PropertyDecorator & ParameterDecorator {
   return Inject(getStoreToken(connection));
 }
 
 /**
- * Injects the `Job` that the class is made for: into a processor, or into anything that a processor injects. Each job then
- * has instances of its own of all these classes, shared by its handler and its hooks. In a hook of a job whose handler
- * never ran it has no payload.
+ * Injects the current `Job` into a processor or one of its dependencies. This makes the class request-scoped: each
+ * attempt gets its own instance, shared by the handler and the event hooks. In a hook for a job whose handler never
+ * ran, the job has no payload.
  */
 export function InjectJob(): PropertyDecorator & ParameterDecorator {
   return Inject(HOLDFAST_JOB);

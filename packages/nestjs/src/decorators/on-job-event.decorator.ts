@@ -2,10 +2,12 @@ import { addMethodMetadata } from '../processor/decorated-methods.js';
 import { JOB_EVENT_METADATA, type JobEvents } from '../processor/processor-metadata.js';
 
 /**
- * The method of a processor is called for each such event of its queue's worker in this application: `completed`,
- * `progress`, `failed` (there will be another attempt), `dead`, `cancelled`, `released`, `runaway`, `runawayEnded`, `leaseLost`, `blocked`,
- * `stale`, `error`, and for each job name that waits although nobody handles it here: `unhandled`. May be given more than once. What it throws becomes a
- * process warning and changes nothing.
+ * Calls a processor method on an event of its queue's worker in this process. Can be applied more than once. An error
+ * thrown by the method becomes a process warning and does not affect the job.
+ *
+ * The events are `completed`, `progress`, `failed` (the job will be retried), `dead`, `cancelled`, `released`,
+ * `runaway`, `runawayEnded`, `leaseLost`, `blocked`, `stale`, `error` and `unhandled` (a waiting job has no handler
+ * here).
  */
 export function OnJobEvent<Name extends keyof JobEvents>(name: Name) {
   return <Method extends (event: JobEvents[Name]) => unknown>(

@@ -5,8 +5,8 @@ import { jobArguments } from '../processor/job-arguments.js';
 type Pipe = PipeTransform | Type<PipeTransform>;
 
 /**
- * The payload of the job, or one property of it, through pipes if any are given. Pipes see it as a body, so that
- * `ValidationPipe` checks a payload whose parameter has a class for its type.
+ * Injects the job's payload, or one of its properties, into a handler parameter. Pipes see it as a request body, so
+ * `ValidationPipe` validates it if the parameter's type is a class.
  */
 export function Payload(...pipes: Pipe[]): ParameterDecorator;
 export function Payload(property: string, ...pipes: Pipe[]): ParameterDecorator;
@@ -15,9 +15,9 @@ export function Payload(first?: string | Pipe, ...pipes: Pipe[]): ParameterDecor
   return first === undefined ? Body(...pipes) : Body(first, ...pipes);
 }
 
-/** The job: what a handler without such decorators gets first. */
+/** Injects the `Job` into a handler parameter. A handler without parameter decorators gets it as its first argument. */
 export const CurrentJob = createParamDecorator((_, host): Job | undefined => jobArguments(host)?.job);
 
-/** What the handler may use while it works: what a handler without such decorators gets second. */
+/** Injects the `JobContext`. A handler without parameter decorators gets it as its second argument. */
 export const JobContext = createParamDecorator((_, host): Context | undefined => jobArguments(host)?.context);
 export type JobContext = Context;

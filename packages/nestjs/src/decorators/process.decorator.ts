@@ -2,12 +2,13 @@ import { addMethodMetadata } from '../processor/decorated-methods.js';
 import { ANY_JOB, PROCESS_METADATA } from '../processor/processor-metadata.js';
 
 /**
- * The method handles jobs of that name, or, without a name, all that no other method handles. It is called with job and
- * context, unless its parameters say by decorators what they are: `@Payload()`, `@CurrentJob()`, `@JobContext()`. May be
- * given more than once. Jobs of names that no method handles wait for an application that knows them.
+ * Marks a method as the handler for jobs with this name. Without a name, it handles all jobs that no other method does.
+ * Can be applied more than once. Jobs that have no handler stay in the queue.
+ *
+ * The method receives `(job, context)`, unless it uses `@Payload()`, `@CurrentJob()` or `@JobContext()`.
  */
 export function Process(name?: string) {
-  // A descriptor also has a setter, so it fits no type but the method's own: hence the parameter.
+  // Generic because `TypedPropertyDescriptor` is invariant in the method's type.
   return <Method extends (...args: never[]) => unknown>(
     target: object,
     key: string | symbol,

@@ -12,12 +12,12 @@ import {
 } from '../processor/processor-metadata.js';
 
 /**
- * The class handles jobs of the queue, with methods that say which: `@Process('send')`, or all of them by extending
- * `WorkerHost`. Add it to the providers of a module. Several classes may share a queue; they become one worker, which
- * takes its options from whichever class gives them.
+ * Marks a class as a processor of a queue. Declare its handlers with `@Process('name')` or by extending `WorkerHost`,
+ * and add the class to a module's `providers`. Processors of the same queue share one worker, and their options are
+ * merged.
  *
- * Options that configuration decides come from a factory, the queue among them if need be:
- * `@Processor({ inject: [Config], useFactory: (config: Config) => ({ queue: config.queue, concurrency: config.jobs }) })`.
+ * To read the options, and optionally the queue name, from configuration, pass a factory: `@Processor({ inject:
+ * [Config], useFactory: (config: Config) => ({ queue: config.queue }) })`.
  */
 export function Processor(queue: string, options?: ProcessorArguments<ProcessorOptions & OnConnection>): ClassDecorator;
 export function Processor(settings: ProcessorArguments<ProcessorSettings>): ClassDecorator;
@@ -26,7 +26,7 @@ export function Processor(
   second: ProcessorArguments<ProcessorOptions & OnConnection> = {},
 ): ClassDecorator {
   const given: ProcessorArguments<Partial<ProcessorSettings>> = typeof first === 'string' ? second : first;
-  checkKeys('what @Processor is given', given);
+  checkKeys('the options of @Processor', given);
   const { scope, durable, ...settings } = given;
   const metadata: ProcessorMetadata = { queue: typeof first === 'string' ? first : undefined, settings };
   return (target) => {
@@ -35,12 +35,12 @@ export function Processor(
       ...(durable === undefined ? {} : { durable }),
     });
     SetMetadata(PROCESSOR_METADATA, metadata)(target);
-    // Before Nest scans the class for guards and other enhancers.
+    // Must happen before Nest scans the class for guards and other enhancers.
     restoreMethodMetadata(target);
   };
 }
 
-/** What an `@Injectable` of the class's own said stands, unless the processor says otherwise. */
+/** Keeps the class's own `@Injectable` options, unless `@Processor` sets `scope` or `durable`. */
 function makeInjectable(target: Parameters<ClassDecorator>[0], options: InjectableOptions): void {
   const isInjectable = INJECTABLE_KEYS.some((key) => Reflect.hasOwnMetadata(key, target));
   if (!isInjectable || Object.keys(options).length > 0) Injectable(options)(target);

@@ -6,26 +6,26 @@ import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 
 export interface HealthLimits {
-  /** A ready job that has waited longer, in a queue that is not paused, is a problem. Milliseconds; default: no limit. */
+  /** Reports `down` if a ready job in an unpaused queue has waited longer, in milliseconds. Default: no limit. */
   readonly oldestReadyMsMax?: number;
 }
 
 export interface HealthReport {
   readonly status: 'up' | 'down';
-  /** In plain words; empty when all is well. */
+  /** Human-readable descriptions. Empty when the status is `up`. */
   readonly problems: readonly string[];
-  /** By connection. */
+  /** Keyed by connection name. */
   readonly stores: Readonly<Record<string, StoreHealth>>;
-  /** By queue, and by `connection/queue` for connections with a name: is it claimed from here? */
+  /** The workers in this process, keyed by queue name, or by `connection/queue` on a named connection. */
   readonly workers: Readonly<Record<string, 'idle' | 'working' | 'failing' | 'closed'>>;
 }
 
-/** What Terminus expects of an indicator. */
+/** The result shape of a Terminus health indicator. */
 export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthReport>>;
 
 /**
- * Whether jobs are stored and worked off here: the stores are open, the workers that were started can claim, and no job
- * waits for too long. Asks each store for its queues; never rejects.
+ * Checks that all stores are open, that started workers can claim jobs, and optionally that no job has waited too long.
+ * The checks never reject.
  */
 @Injectable()
 export class HoldfastHealth {
@@ -35,7 +35,9 @@ export class HoldfastHealth {
     this.#fleet = fleet;
   }
 
-  /** For Terminus: `health.check([() => holdfast.isHealthy('queues')])`. It answers 503 while the status is `down`. */
+  /**
+   * For Terminus: `health.check([() => holdfast.isHealthy('queues')])` responds with 503 while the status is `down`.
+   */
   async isHealthy<Key extends string>(key: Key, limits: HealthLimits = {}): Promise<HealthIndicator<Key>> {
     return { [key]: await this.check(limits) } as HealthIndicator<Key>;
   }
@@ -68,12 +70,12 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
     const queues = (await store.queues()).filter(({ name }) => !isInternalQueue(name));
     return queues.flatMap((queue) => tooOld(queue, nowMs, oldestReadyMsMax));
   } catch (error) {
-    return [`the store "${name}" does not tell its queues: ${String(error)}`];
+    return [`could not list the queues of the store "${name}": ${String(error)}`];
   }
 }
 
 function tooOld({ name, oldestReadyAtMs, paused }: QueueSummary, nowMs: number, maxMs: number): string[] {
   if (oldestReadyAtMs === undefined || paused !== undefined || nowMs - oldestReadyAtMs <= maxMs) return [];
   const waitedMs = Math.round(nowMs - oldestReadyAtMs);
-  return [`a job of the queue "${name}" has waited for ${waitedMs} ms, longer than ${maxMs} ms`];
+  return [`a job in the queue "${name}" has waited ${waitedMs} ms, which exceeds the limit of ${maxMs} ms`];
 }

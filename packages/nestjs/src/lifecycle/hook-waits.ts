@@ -49,7 +49,7 @@ export class HookWaits {
     this.#early.clear();
   }
 
-  /** Starts nothing more. What is still running ends when its `QueueWorker` is started or closed. */
+  /** Stops starting temporary workers. Running ones stop when their `QueueWorker` is started or closed. */
   end(): void {
     this.#workerOf = () => undefined;
     for (const timer of this.#stallTimers.values()) clearTimeout(timer);
@@ -61,7 +61,7 @@ export class HookWaits {
     return this.#connection?.isShared === true || this.#workerOf(queue) !== undefined;
   }
 
-  /** A hook has called `waitFor`. Settles as `waiting` does. */
+  /** Runs the job that a hook is waiting for with `waitFor`. Settles as `waiting` does. */
   async during(waiting: Promise<unknown>, queue: string, id: JobId, signal?: AbortSignal): Promise<unknown> {
     let isWaiting = true;
     let release: Release | undefined;
@@ -78,12 +78,12 @@ export class HookWaits {
       isWaiting = false;
       this.#early.delete(serve);
       const released = release?.();
-      // The hook may go on to close what the handler needs, so other jobs of that name finish first.
+      // The hook may next close a resource that the handler uses, so other jobs of that name must finish first.
       if (!signal?.aborted) await released;
     }
   }
 
-  /** A hook has read a job or, without an id, the counts of a queue. */
+  /** Records that a hook read a job or, without an id, the counts of a queue. */
   async noteRead(job: Awaited, id: JobId | undefined, isPending: boolean): Promise<void> {
     if (this.#connection === undefined) return;
     const key = JSON.stringify([job.queue, id]);
@@ -97,7 +97,7 @@ export class HookWaits {
     }
   }
 
-  /** A hook has enqueued a job. It may wait for it in a way that cannot be seen, such as on an event. */
+  /** Records that a hook enqueued a job. It may wait for it in a way that cannot be detected, such as on an event. */
   noteEnqueued({ queue, name }: NewJob): void {
     const key = JSON.stringify([queue, name]);
     if (this.#stallTimers.has(key) || !this.#workerOf(queue)?.handles(name)) return;

@@ -20,7 +20,7 @@ export function runHooksOutermost(module: NestModule): void {
   Reflect.set(module, 'distance', -1);
 }
 
-/** Tells code called by shutdown hooks from code that runs at the same time, such as an HTTP request. */
+/** Distinguishes code called by shutdown hooks from concurrent code, such as an HTTP request. */
 export class ShutdownHookContext {
   readonly #storage = new AsyncLocalStorage<boolean>();
 

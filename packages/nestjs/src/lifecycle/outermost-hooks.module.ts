@@ -36,6 +36,6 @@ class OutermostHooks implements OnModuleInit, OnApplicationBootstrap, OnModuleDe
   }
 }
 
-/** A module of its own, because Nest orders hooks by module: these run last at startup and first at shutdown. */
+/** A separate module, because Nest orders hooks by module: these run last at startup and first at shutdown. */
 @Module({ providers: [OutermostHooks] })
 export class OutermostHooksModule {}

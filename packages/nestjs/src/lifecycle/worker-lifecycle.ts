@@ -18,7 +18,7 @@ const LAST_HOOKS_MS = 2000;
 /** The arguments of `HoldfastWorkers.start`. */
 type StartRequest = readonly [queue: string | undefined, connection: string | undefined];
 
-/** Background work of Holdfast itself. It starts and stops together with the workers, even where there are none. */
+/** Holdfast's own background work. It starts and stops with the workers, even if the application has none. */
 interface BackgroundService {
   start(): Promise<void>;
   stop(): Promise<void>;
@@ -166,6 +166,10 @@ export class WorkerLifecycle {
     if (queue === undefined || plans.some((plan) => isPlanOf(plan, queue, connection))) return;
     const where = connection === undefined || connection === DEFAULT_CONNECTION ? '' : ` of "${connection}"`;
     const known = plans.map((plan) => `"${plan.queue}"`).join(', ') || 'none';
-    throw new InvalidArgumentError(`queue to start${where}`, queue, `one that has processors here: ${known}`);
+    throw new InvalidArgumentError(
+      `The queue to start${where}`,
+      queue,
+      `one that has a processor in this application: ${known}`,
+    );
   }
 }

@@ -2,12 +2,12 @@ import { CancelJob, JobAbortedError, RetryAfter, Snooze, UnrecoverableError } fr
 import { type ArgumentsHost } from '@nestjs/common';
 import { lastValueOf } from './last-value.js';
 
-/** Errors that tell the worker what is to become of the job. */
+/** Errors that tell the worker how to settle the job. */
 const CONTROL_ERRORS = [Snooze, RetryAfter, CancelJob, UnrecoverableError, JobAbortedError];
 
-/** The filters around one method, as Nest holds them. */
+/** Nest's internal handler for the exception filters of one method. */
 interface Filters {
-  /** What the filter for the error returns. Where there is none: `null` in Nest 11, `undefined` in Nest 12. */
+  /** Returns the matching filter's result. Without a match: `null` in Nest 11, `undefined` in Nest 12. */
   invokeCustomFilters(error: unknown, host: ArgumentsHost): unknown;
 }
 
@@ -16,8 +16,9 @@ export interface FiltersCreator {
 }
 
 /**
- * Nest takes any promise or Observable that a filter returns for an answer, which would complete a job that failed. And it logs
- * what no filter answers as an error, a `Snooze` too, though the worker says how each attempt ended.
+ * Awaits the result of exception filters. Nest treats any promise or Observable from a filter as a result, which would
+ * complete a failed job. It also logs every unhandled error, even a `Snooze`, although the worker already logs each
+ * outcome.
  */
 export function awaitedFilters(creator: FiltersCreator): FiltersCreator {
   return {
@@ -30,13 +31,13 @@ export function awaitedFilters(creator: FiltersCreator): FiltersCreator {
   };
 }
 
-/** @throws the error where no filter has an answer; what the filter throws. */
+/** @throws the original error if no filter returns a value, or the error that the filter throws */
 async function runFilters(error: unknown, host: ArgumentsHost, filters: Filters): Promise<unknown> {
   let answer: unknown;
   try {
     answer = await lastValueOf(await filters.invokeCustomFilters(error, host));
   } catch (thrown) {
-    // A filter that is written for requests stumbles over a job. That must not undo what the handler decided, or hide why it failed.
+    // A filter written for HTTP may crash on a job. That must not override a control error or hide the original one.
     if (isControlError(error) && !isControlError(thrown)) throw error;
     if (thrown instanceof TypeError && thrown !== error) thrown.cause ??= error;
     throw thrown;

@@ -13,7 +13,7 @@ import { HOLDFAST_CONTEXT } from './job-arguments.js';
 import { lastValueOf } from './last-value.js';
 import { type Method, type Methods } from './processor-class.js';
 
-/** The modules of the application without its global guards, interceptors, pipes and filters, which are made for requests. */
+/** A view of the application's modules without its global guards, interceptors, pipes and filters. */
 class OwnEnhancers extends NestContainer {
   readonly #modules: ModulesContainer;
 
@@ -31,24 +31,25 @@ export function creatorOfOwnEnhancers(modules: ModulesContainer): ExternalContex
   return ExternalContextCreator.fromContainer(new OwnEnhancers(modules));
 }
 
-/** What a creator keeps to itself, in Nest 11 and 12. */
+/** Private fields of `ExternalContextCreator` in Nest 11 and 12. */
 interface CreatorParts {
   readonly filtersContextCreator: FiltersCreator;
   readonly handlerMetadataStorage: { readonly constructor: new () => object };
 }
 
 /**
- * Looks for the enhancers of a class in the module that provides it. The first releases of Nest 11 look in the first module
- * that has the class for a token, and where none has, they run no guard at all. What comes out is the last value of an Observable.
+ * Returns a creator that resolves enhancers in the module that provides the processor. Early Nest 11 releases use the
+ * first module that has the class as a token, and skip all guards if there is none. An Observable result resolves to
+ * its last value.
  */
 export function creatorInModule(creator: ExternalContextCreator, moduleKey: string): ExternalContextCreator {
   const own: ExternalContextCreator = Object.create(creator);
   own.getContextModuleKey = () => moduleKey;
   own.transformToResult = lastValueOf;
-  const parts = creator as unknown as CreatorParts; // private to the compiler alone
+  const parts = creator as unknown as CreatorParts; // the fields are private only at compile time
   return Object.assign(own, {
     filtersContextCreator: awaitedFilters(parts.filtersContextCreator),
-    // Nest 11 keeps the parameters of a method by the name of its class, which another class may have, too.
+    // Nest 11 caches parameter metadata by class name, which is not unique.
     handlerMetadataStorage: new parts.handlerMetadataStorage.constructor(),
   });
 }
@@ -57,9 +58,9 @@ const payloads = {
   exchangeKeyForValue(type: number, property: unknown, [job]: [Job]): unknown {
     if (type !== BODY) {
       throw new InvalidArgumentError(
-        'a parameter of a job handler',
-        'decorated as a part of a request',
-        'decorated with @Payload, @CurrentJob, @JobContext or by createParamDecorator',
+        'A parameter of a job handler',
+        'decorated as part of an HTTP request',
+        'decorated with @Payload, @CurrentJob, @JobContext or a custom parameter decorator',
       );
     }
     return typeof property === 'string' ? propertyOf(job.payload, property) : job.payload;
@@ -72,7 +73,7 @@ function propertyOf(payload: unknown, property: string): unknown {
     : undefined;
 }
 
-/** The method with everything of Nest's around it. `host` is the id of its provider. */
+/** Wraps a method in its guards, interceptors, pipes and filters. `host` is the id of its provider. */
 export function enhancedCall(
   creator: ExternalContextCreator,
   instance: Methods,

@@ -1,7 +1,7 @@
 import { type Job, type JobContext } from '@holdfast/core';
 import { type ArgumentsHost } from '@nestjs/common';
 
-/** What `getType()` answers in guards, interceptors, pipes and filters around a handler. */
+/** What `ArgumentsHost.getType()` returns in guards, interceptors, pipes and filters on a job handler. */
 export const HOLDFAST_CONTEXT = 'holdfast';
 
 export interface JobArguments {
@@ -9,7 +9,7 @@ export interface JobArguments {
   readonly context: JobContext;
 }
 
-/** Job and context, for enhancers that stand around handlers; `undefined` where it is no job that they stand around. */
+/** Returns the job and its context in a guard, interceptor or filter, or `undefined` outside a job. */
 export function jobArguments(host: ArgumentsHost): JobArguments | undefined {
   if (host.getType<string>() !== HOLDFAST_CONTEXT) return undefined;
   const [job, context] = host.getArgs<[Job, JobContext]>();

@@ -3,14 +3,14 @@ import { type JobHeaders } from '@holdfast/contract';
 import { type Job, type JobContext, type JobFacts } from '@holdfast/core';
 import { type ContextId, ContextIdFactory, type ModuleRef } from '@nestjs/core';
 
-/** What `@Inject(REQUEST)` gives in a class that is made for a job, and what a `ContextIdStrategy` is asked about. */
+/** The value of `@Inject(REQUEST)` during a job, and the request that a `ContextIdStrategy` receives. */
 export class JobRequest {
   readonly type = 'holdfast';
-  /** In a hook of a job whose handler never ran: all but its payload. Absent in a hook of an event without a job. */
+  /** Has no payload in a hook for a job whose handler never ran. Absent for events without a job. */
   readonly job?: Job | JobFacts;
-  /** Absent in a hook of a job whose handler never ran. */
+  /** Absent in a hook for a job whose handler never ran. */
   readonly context?: JobContext;
-  /** Those of the job; always there, for strategies that look into the headers of requests. */
+  /** The job's headers. Always present, so that strategies that read request headers also work for jobs. */
   readonly headers: JobHeaders;
 
   constructor(job: Job | JobFacts | undefined, context: JobContext | undefined) {
@@ -20,7 +20,7 @@ export class JobRequest {
   }
 }
 
-/** One attempt at a job, as far as the application's own classes are concerned: its handler and its hooks share it. */
+/** The injection scope and async context of one attempt, shared by its handler and its hooks. */
 export class JobScope {
   readonly #job: Job | JobFacts | undefined;
   readonly #context: JobContext | undefined;
@@ -33,7 +33,7 @@ export class JobScope {
     this.#context = context;
   }
 
-  /** Of the classes that Nest makes for this attempt. Made when the first of them is asked for. */
+  /** The context id for this attempt's request-scoped providers. Created on first use. */
   contextId(isDurable: boolean, moduleRef: ModuleRef): ContextId {
     if (isDurable) {
       this.#durable ??= this.#makeContextId(true, moduleRef);
@@ -43,7 +43,7 @@ export class JobScope {
     return this.#plain;
   }
 
-  /** Hooks will run in the asynchronous context of this call. */
+  /** Captures the current async context, in which `run` later calls the hooks. */
   enter(): void {
     this.#entered = new AsyncResource('HoldfastJob');
   }
@@ -52,7 +52,7 @@ export class JobScope {
     return this.#entered === undefined ? hook() : this.#entered.runInAsyncScope(hook);
   }
 
-  /** As Nest does for its own requests: what is shared between jobs sees the payload of its strategy alone. */
+  /** As in Nest's HTTP requests, durable providers see only the strategy's payload, because jobs share them. */
   #makeContextId(isDurable: boolean, moduleRef: ModuleRef): ContextId {
     const request = new JobRequest(this.#job, this.#context);
     const contextId: ContextId = ContextIdFactory.getByRequest(request);

@@ -11,12 +11,12 @@ import { type Method, type Methods, type ProcessorClass } from './processor-clas
 import { type ProcessorMethod } from './processor-metadata.js';
 import { RunningHooks } from './running-hooks.js';
 
-/** Calls a method for one attempt. */
+/** Calls a handler method for one attempt. */
 type ScopedHandler = (job: Job, context: JobContext, scope: JobScope) => unknown;
 
 type ScopedHook = (event: unknown, scope: JobScope) => unknown;
 
-/** Makes calls of the methods of processors: as plain as the method allows. */
+/** Turns processor methods into handlers and hooks, with only as much wrapping as each method needs. */
 @Injectable()
 export class ProcessorCalls {
   readonly runningHooks = new RunningHooks();

@@ -2,15 +2,15 @@ import { type Type } from '@nestjs/common';
 import { type DiscoveryService, ModuleRef } from '@nestjs/core';
 import { type JobScope } from './job-scope.js';
 
-/** How Nest holds a provider. */
+/** Nest's `InstanceWrapper`. */
 export type Provider = ReturnType<DiscoveryService['getProviders']>[number];
 
 export type Method = (...args: readonly unknown[]) => unknown;
 
-/** An instance of a processor, seen as what has the method that is asked for. */
+/** A processor instance, typed so that its methods can be looked up by name. */
 export type Methods = Record<string, Method>;
 
-/** The class of a processor, as the application provides it. */
+/** A processor class and the provider that supplies its instances. */
 export class ProcessorClass {
   readonly type: Type<Methods>;
   readonly moduleRef: ModuleRef;
@@ -19,7 +19,7 @@ export class ProcessorClass {
   constructor(provider: Provider, type: Type<Methods>) {
     this.type = type;
     this.#provider = provider;
-    // Resolves as the module does that provides the processor.
+    // Resolves dependencies in the module that provides the processor.
     this.moduleRef = provider.host!.getProviderByKey<ModuleRef>(ModuleRef).instance;
   }
 
@@ -27,27 +27,27 @@ export class ProcessorClass {
     return this.type.name;
   }
 
-  /** How Nest tells providers of one class apart. */
+  /** Distinguishes several providers of the same class. */
   get id(): string {
     return this.#provider.id;
   }
 
-  /** How Nest tells the modules apart: the one that provides the class. */
+  /** Nest's key for the module that provides the class. */
   get moduleKey(): string {
     return this.#provider.host!.token;
   }
 
-  /** The one for all jobs; `undefined` where each job has its own, or shares it by a strategy. */
+  /** The singleton instance, or `undefined` if the processor is request-scoped, durable or transient. */
   get instance(): Methods | undefined {
     return this.#provider.isDependencyTreeStatic() && !this.#provider.isTransient ? this.#provider.instance : undefined;
   }
 
-  /** Of all that is made for an attempt. */
+  /** The context id under which this attempt's instances are resolved. */
   contextId(scope: JobScope): ReturnType<JobScope['contextId']> {
     return scope.contextId(this.#provider.isDependencyTreeDurable(), this.moduleRef);
   }
 
-  /** Made at the first call, with what it injects; the same for every later call with that scope. */
+  /** Creates the instance on first use. Later calls with the same scope return the same instance. */
   async instanceFor(scope: JobScope): Promise<Methods> {
     return (
       this.instance ?? this.moduleRef.resolve(this.#provider.token as Type, this.contextId(scope), { strict: true })

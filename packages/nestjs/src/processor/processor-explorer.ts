@@ -25,7 +25,7 @@ import { WorkerHost } from './worker-host.js';
 export class ProcessorExplorer {
   readonly #reflector: Reflector;
   readonly #scanner: MetadataScanner;
-  /** Classes that were looked at and are no processors. */
+  /** Classes that have been checked and are not processors. */
   readonly #plain = new Set<unknown>();
 
   constructor(reflector: Reflector, scanner: MetadataScanner) {
@@ -34,9 +34,10 @@ export class ProcessorExplorer {
   }
 
   /**
-   * Each class that is not known yet, once, also when several modules provide it.
-   * @throws NoHandlerError for a processor that can never run, NoProcessorError for handlers that nobody would find; InvalidArgumentError for a
-   * processor among the controllers; what the factory of its settings throws.
+   * Returns each new processor class once, even if several modules provide it.
+   * @throws NoHandlerError if a processor has no usable handler
+   * @throws NoProcessorError if a class has handlers but no `@Processor`
+   * @throws InvalidArgumentError if a processor is listed as a controller; any error of a settings factory
    */
   async find(modules: readonly NestModule[], isKnown: (type: Type) => boolean): Promise<FoundProcessor[]> {
     const providers = modules.flatMap((module) => [...module.providers.values()]);
@@ -44,7 +45,7 @@ export class ProcessorExplorer {
     this.#checkControllers(controllers, providers);
     const found = new Map<unknown, Promise<FoundProcessor>>();
     for (const provider of providers) {
-      // What another name stands for is found by itself, in the module whose guards and other enhancers are its own.
+      // Skips aliases. Their target is found in its own module, where its enhancers resolve.
       if (provider.isAlias) continue;
       const type = classOf(provider);
       if (type === undefined || found.has(type) || isKnown(type)) continue;
@@ -55,7 +56,7 @@ export class ProcessorExplorer {
     return Promise.all(found.values());
   }
 
-  /** No job would reach a class that is a controller and nothing else. */
+  /** A class that is listed only as a controller would never receive a job. */
   #checkControllers(controllers: readonly Provider[], providers: readonly Provider[]): void {
     const provided = new Set(providers.map(classOf));
     for (const type of controllers.map(classOf)) {
@@ -65,7 +66,7 @@ export class ProcessorExplorer {
     }
   }
 
-  /** @throws NoProcessorError when a class that is no processor handles jobs all the same. */
+  /** @throws NoProcessorError if a class without `@Processor` has handlers or hooks */
   #checkNone(type: Type<Methods>): void {
     const prototype: Methods | undefined = type.prototype;
     if (this.#plain.has(type) || typeof prototype !== 'object') return;
@@ -73,7 +74,7 @@ export class ProcessorExplorer {
     const method = this.#scanner
       .getAllMethodNames(prototype)
       .find((name) => [PROCESS_METADATA, JOB_EVENT_METADATA].some((key) => Reflect.hasMetadata(key, prototype[name]!)));
-    if (method !== undefined) throw new NoProcessorError(type.name, `its method ${method} is decorated for one`);
+    if (method !== undefined) throw new NoProcessorError(type.name, `its method ${method} has @Process or @OnJobEvent`);
     if (prototype instanceof WorkerHost) throw new NoProcessorError(type.name, 'it extends WorkerHost');
     this.#plain.add(type);
   }
@@ -83,7 +84,7 @@ export class ProcessorExplorer {
     const settings = await settingsOf(metadata, place, processor.moduleRef);
     const { queue, connection = DEFAULT_CONNECTION, ...options } = settings;
     checkReachable(processor, queue);
-    // Again: a class decorator above @Processor, or another module, may have wrapped methods since.
+    // Repeated here, because a decorator above @Processor or another module may have wrapped methods since.
     restoreMethodMetadata(processor.type);
     const methods = this.#scanner.getAllMethodNames(processor.type.prototype);
     const handlers = methods.flatMap((name) => this.#handlersOf(processor, name));
@@ -92,7 +93,7 @@ export class ProcessorExplorer {
     const isIsolated = options.isolation !== undefined;
     if (isIsolated || handlers.length + listeners.length > 0)
       return { processor, queue, connection, options, place, handlers, listeners };
-    const problem = "none of its methods handles a job. Put @Process('name') on one, or extend WorkerHost.";
+    const problem = "it has no handler. Add @Process('name') to a method, or extend WorkerHost.";
     throw new NoHandlerError(place, queue, problem);
   }
 
@@ -120,24 +121,24 @@ function checkReachable({ type, name }: ProcessorClass, queue: string): void {
   throw new NoHandlerError(name, queue, problem);
 }
 
-/** Pipes work on decorated parameters, and the handlers of a file have none. */
+/** Pipes apply to decorated parameters, which handlers in a separate file do not have. */
 function checkNoPipes({ type, name }: ProcessorClass, queue: string): void {
   if (!hasPipes(type)) return;
   const problem =
-    'its pipes would never run: its handlers are in a file. Check payloads with the schemas of the queue.';
+    "its pipes would never run, because its handlers are in a separate file. Validate payloads with the queue's schemas.";
   throw new NoHandlerError(name, queue, problem);
 }
 
 function amongControllers(processor: string): InvalidArgumentError {
   return new InvalidArgumentError(
-    `the place of the processor ${processor}`,
+    `The module property that lists the processor ${processor}`,
     'controllers',
-    'providers: no job reaches a controller',
+    'providers, because controllers do not receive jobs',
     'List it under providers in its module.',
   );
 }
 
-/** The class of what a provider provides, however it does; undefined for values without one. */
+/** The class of a provider's value, for any kind of provider. `undefined` if the value has no class. */
 function classOf({ instance, metatype }: Provider): Type<Methods> | undefined {
   const type: unknown = instance?.constructor ?? metatype;
   return typeof type === 'function' ? (type as Type<Methods>) : undefined;

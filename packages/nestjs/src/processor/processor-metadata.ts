@@ -3,23 +3,23 @@ import { type FactoryProvider, type InjectableOptions } from '@nestjs/common';
 import { type OnConnection } from '../holdfast-options.js';
 import { type Method, type ProcessorClass } from './processor-class.js';
 
-/** Texts, so that two copies of this package in one application understand each other's decorators. */
+/** Strings rather than symbols, so that two copies of this package recognize each other's decorators. */
 export const PROCESSOR_METADATA = 'holdfast:processor';
 export const PROCESS_METADATA = 'holdfast:process';
 export const JOB_EVENT_METADATA = 'holdfast:job-event';
 
-/** Stands for every job name that no method asks for. */
+/** The job name of a catch-all handler. */
 export const ANY_JOB: unique symbol = Symbol.for('holdfast:any-job');
 
-/** How the worker of a queue runs here: see `WorkerOptions`. */
+/** Options for the queue's worker in this process. See `WorkerOptions` for the inherited ones. */
 export interface ProcessorOptions
   extends Pick<WorkerOptions, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'>,
     IsolationOptions {
-  /** `false`: the worker claims nothing until `HoldfastWorkers.start` is called. Default: true. */
+  /** Set to `false` to keep the worker idle until `HoldfastWorkers.start` is called. Default: true. */
   readonly autoStart?: boolean;
 }
 
-/** The options of which the processors of a queue may give one value each. Complete because the compiler says so. */
+/** The options on which all processors of a queue must agree. The type keeps the list exhaustive. */
 const OPTION_NAMES: Record<keyof ProcessorOptions, true> = {
   concurrency: true,
   leaseMs: true,
@@ -33,27 +33,30 @@ const OPTION_NAMES: Record<keyof ProcessorOptions, true> = {
 
 export const PROCESSOR_OPTION_NAMES = Object.keys(OPTION_NAMES) as readonly (keyof ProcessorOptions)[];
 
-/** What processors can be told of: all that their worker tells, and what the application finds out beside it. */
+/** The events available to `@OnJobEvent`: all worker events, plus `unhandled`. */
 export interface JobEvents extends WorkerEvents {
-  /** A job waits that no processor of its queue handles here, by its name. Told once a name. */
+  /** A job is waiting whose name no processor in this process handles. Emitted once per name. */
   unhandled: UnhandledName;
 }
 
-/** A job name that waits in a queue that is worked on here, but that nobody handles here. */
+/** The argument of the `unhandled` event. */
 export interface UnhandledName {
   readonly queue: string;
   readonly name: string;
-  /** The names that are handled here. */
+  /** The job names that this process does handle. */
   readonly handled: readonly string[];
 }
 
-/** Which queue a processor works on, and how. */
+/** A processor's queue and worker options. */
 export interface ProcessorSettings extends ProcessorOptions, OnConnection {
-  /** As it is registered: `registerQueue({ name })`. */
+  /** The `name` given to `registerQueue`. */
   readonly queue: string;
 }
 
-/** Settings that configuration decides. What is injected is ready when it is constructed. */
+/**
+ * Provides processor settings from configuration. Injected providers are constructed, but their lifecycle hooks may not
+ * have run yet.
+ */
 export interface ProcessorFactory<Settings> {
   readonly useFactory: FactoryProvider<Settings>['useFactory'];
   readonly inject?: FactoryProvider['inject'];
@@ -63,16 +66,16 @@ export interface ProcessorFactory<Settings> {
 export type ProcessorArguments<Settings> = (Settings | ProcessorFactory<Settings>) & InjectableOptions;
 
 export interface ProcessorMetadata {
-  /** Undefined where the factory says it. */
+  /** `undefined` if the settings or their factory name the queue. */
   readonly queue: string | undefined;
   readonly settings: Partial<ProcessorSettings> | ProcessorFactory<Partial<ProcessorSettings>>;
 }
 
-/** A method of a processor, found in the application. */
+/** A discovered method of a processor. */
 export interface ProcessorMethod {
   readonly processor: ProcessorClass;
   readonly name: string;
-  /** Called as if it were that method, which the class does not have: the handlers of its file. */
+  /** Called instead of a class method, for handlers that are in a separate file. */
   readonly standIn?: Method;
 }
 
@@ -89,7 +92,7 @@ export function placeOf({ processor, name }: ProcessorMethod): string {
   return `${processor.name}.${name}`;
 }
 
-/** A processor class, found in the application. */
+/** A discovered processor class with its resolved settings. */
 export interface FoundProcessor {
   readonly processor: ProcessorClass;
   readonly queue: string;

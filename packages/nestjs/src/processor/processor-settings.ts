@@ -11,7 +11,7 @@ import {
   type ProcessorSettings,
 } from './processor-metadata.js';
 
-/** `checkedRun` and those who make the worker look at the values of the others. */
+/** The remaining values are validated by `checkedRun` and when the worker is created. */
 const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   queue: CHECKED_ELSEWHERE,
   connection: TEXT,
@@ -21,11 +21,11 @@ const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   backoffs: CHECKED_ELSEWHERE,
   isolation: CHECKED_ELSEWHERE,
   file: CHECKED_ELSEWHERE,
-  names: { allowed: 'a list of job names', fits: (value) => Array.isArray(value) && value.every(TEXT.fits) },
+  names: { allowed: 'an array of job names', fits: (value) => Array.isArray(value) && value.every(TEXT.fits) },
   autoStart: FLAG,
 };
 
-/** What a class says itself, before anything is made. @throws InvalidArgumentError, ProcessorOptionError */
+/** Validates the static `@Processor` options of a class. @throws InvalidArgumentError, ProcessorOptionError */
 export function checkProcessorClass(type: { readonly name: string }): void {
   const metadata: ProcessorMetadata | undefined = Reflect.getMetadata(PROCESSOR_METADATA, type);
   if (metadata === undefined) return;
@@ -47,8 +47,8 @@ function checkSettings(queue: string | undefined, settings: Partial<ProcessorSet
 }
 
 /**
- * What the decorator of a processor says, or its factory with what it injects, as the module of the processor sees it.
- * @throws InvalidArgumentError when nobody names the queue, or an option is wrong; what the factory throws.
+ * Resolves a processor's settings from its decorator or its factory, which injects from the processor's module.
+ * @throws InvalidArgumentError if the queue is missing or an option is invalid; any error of the factory
  */
 export async function settingsOf(
   { queue: named, settings }: ProcessorMetadata,
@@ -72,8 +72,8 @@ async function callFactory(
 }
 
 /**
- * Through a class that is constructed as if it stood in the module, so that imports and their exports count as they do
- * for the processor itself.
+ * Resolves tokens by constructing a temporary class in the module, so that they have the same visibility as the
+ * processor's own dependencies.
  */
 async function injected(tokens: NonNullable<FactoryProvider['inject']>, moduleRef: ModuleRef): Promise<unknown[]> {
   class FactoryArguments {

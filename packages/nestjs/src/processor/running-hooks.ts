@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** The hooks that are still at work. Nothing waits for them but the end of the application, which would cut off those of its last jobs. */
+/** Tracks asynchronous event hooks, so that shutdown can wait for the hooks of the last jobs. */
 export class RunningHooks {
   readonly #running = new Set<Promise<unknown>>();
 
-  /** Hands on what a hook returned: whoever called it tells of its failure. */
+  /** Tracks a hook's return value and returns it unchanged. The caller reports a rejection. */
   watch(returned: unknown): unknown {
     if (!(returned instanceof Promise)) return returned;
     const forget = () => this.#running.delete(returned);
@@ -13,7 +13,7 @@ export class RunningHooks {
     return returned;
   }
 
-  /** Resolves when those of this moment have ended, or the time is over. Leaves no timer. */
+  /** Resolves when the hooks that are running now have settled, or after `waitMsMax`. Leaves no timer behind. */
   async ended(waitMsMax: number): Promise<void> {
     const waiting = new AbortController();
     await Promise.race([Promise.allSettled(this.#running), pause(waitMsMax, undefined, { signal: waiting.signal })]);

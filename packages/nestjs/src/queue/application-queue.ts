@@ -6,8 +6,8 @@ import { type JobWaits, SHUTTING_DOWN } from './job-waits.js';
 type WaitOptions = NonNullable<Parameters<Queue['waitFor']>[1]>;
 
 /**
- * The queue that is injected. It does not wait for jobs beyond the end of its application, and it reports lifecycle
- * hooks that wait for a job to `HookWaits`.
+ * The injected `Queue`. Its `waitFor` rejects at shutdown, and it reports lifecycle hooks that wait for a job to
+ * `HookWaits`.
  */
 export class ApplicationQueue extends Queue {
   readonly #waits: JobWaits;
@@ -45,10 +45,10 @@ export class ApplicationQueue extends Queue {
     } catch (error) {
       if (error !== SHUTTING_DOWN) throw error;
     }
-    // It may have been among the last that the workers finished.
+    // The job may have finished just before the workers closed.
     if (!isUnfinished((await this.store.job(id))?.state)) return super.waitFor(id, options);
     throw new StoreClosedError(
-      `The application is shutting down, and job ${id} has not ended. The job is kept: wait for it again after the next start.`,
+      `The application is shutting down, and job ${id} has not finished. The job is still stored. Wait for it again after the restart.`,
     );
   }
 }

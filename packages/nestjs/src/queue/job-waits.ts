@@ -1,6 +1,9 @@
 import { HookWaits } from '../lifecycle/hook-waits.js';
 
-/** The calls of `waitFor` on the queues of one store. Nest waits for a request that waits for a job, so they have to end before the store does. */
+/**
+ * Tracks the pending `waitFor` calls on one store. Nest waits for open HTTP requests at shutdown, so a request that is
+ * waiting for a job must be rejected before the store can close.
+ */
 export class JobWaits {
   /** Present during the boot and while shutdown hooks run. */
   ofHooks: HookWaits | undefined = new HookWaits();
@@ -17,10 +20,10 @@ export class JobWaits {
     this.ofHooks = undefined;
   }
 
-  /** The signal that `wait` gets is aborted with that of the caller, and with `SHUTTING_DOWN` at the end. */
+  /** Calls `wait` with a signal that aborts when the caller's signal does, or with `SHUTTING_DOWN` at shutdown. */
   async during(signal: AbortSignal | undefined, wait: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
     signal?.throwIfAborted();
-    // Not AbortSignal.any: in Node 20 a signal that lives as long as the application keeps something of each that was made of it.
+    // Avoids AbortSignal.any, which in Node 20 leaks memory on a long-lived source signal.
     const own = new AbortController();
     const abort = () => own.abort(signal?.reason);
     if (this.#isOver) own.abort(SHUTTING_DOWN);
@@ -34,11 +37,11 @@ export class JobWaits {
     }
   }
 
-  /** Those that are open, and all that come later. */
+  /** Aborts all pending and future waits. */
   end(): void {
     this.#isOver = true;
     for (const wait of this.#open) wait.abort(SHUTTING_DOWN);
   }
 }
 
-export const SHUTTING_DOWN = Symbol('the application waits for no job any more');
+export const SHUTTING_DOWN = Symbol('shutting down');

@@ -1,11 +1,14 @@
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type NamedQueue, type QueueSettings } from '../holdfast-options.js';
 
-/** One call of `registerQueue` or `registerQueueAsync`: found among the providers before any queue is made. */
+/**
+ * One call of `registerQueue` or `registerQueueAsync`. It is a value provider, so it can be discovered before any queue
+ * is created.
+ */
 export class QueueRegistration {
   readonly name: string;
   readonly connection: string;
-  /** Absent while other providers have still to make them. */
+  /** `undefined` if the settings come from a factory. */
   readonly settings: QueueSettings | undefined;
 
   constructor({ name, connection }: NamedQueue, settings: QueueSettings | undefined) {

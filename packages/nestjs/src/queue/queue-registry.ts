@@ -5,7 +5,7 @@ import { JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
 import { type DescribeRegistration, RegisteredQueue } from './registered-queue.js';
 
-/** The queues of one store: one `Queue` a name, however many modules register it. */
+/** The queues of one store. Each name has one `Queue`, however many modules register it. */
 export class QueueRegistry {
   readonly waits = new JobWaits();
   readonly #store: JobStore;
@@ -21,32 +21,32 @@ export class QueueRegistry {
     return [...this.#queues.keys()];
   }
 
-  /** Each that can be found, before any queue is made. @throws QueueConflictError */
+  /** Announces a registration that was discovered at boot, before any queue is created. @throws QueueConflictError */
   expect(registration: QueueRegistration): void {
     this.#registered(registration.name).expect(registration);
   }
 
-  /** What a registration says of its queue, once that is known. @throws QueueConflictError */
+  /** Merges the settings of a registration once they are resolved. @throws QueueConflictError */
   async hear(registration: QueueRegistration, settings: QueueSettings): Promise<void> {
     this.#registered(registration.name).hear(registration, settings);
   }
 
   /**
-   * Also for a module that was loaded after the boot, whose registration was not there to be found.
-   * @throws QueueConflictError when two registrations of a queue differ in what they say about its jobs.
+   * Returns the queue of a registration, which may come from a lazily loaded module and so be unannounced.
+   * @throws QueueConflictError if two registrations have different settings
    */
   async queue(registration: QueueRegistration, settings: QueueSettings): Promise<Queue> {
     return this.#registered(registration.name).join(registration, settings);
   }
 
-  /** What all registrations of the queue together say; `undefined` when there is none. Known once the modules are made. */
+  /** The merged settings of a queue, or `undefined` if it is not registered. Complete once all providers exist. */
   settings(name: string): QueueSettings | undefined {
     return this.#queues.get(name)?.settings;
   }
 
   /**
-   * What the store calls the queue.
-   * @throws InvalidArgumentError when another name means the same queue: it would have two workers.
+   * The name of the queue in the store.
+   * @throws InvalidArgumentError if another registered name maps to the same queue, which would then have two workers
    */
   queueName(name: string): string {
     const queueName = this.settings(name)?.queueName ?? name;
@@ -57,11 +57,11 @@ export class QueueRegistry {
     throw new InvalidArgumentError(
       `queueName of the queue "${name}"`,
       queueName,
-      `another one than that of the queue "${other}"`,
+      `different from that of the queue "${other}"`,
     );
   }
 
-  /** Every registered queue, by the name that it has in the store. */
+  /** Every registered queue, keyed by its name in the store. */
   byStoreName(): ReadonlyMap<string, Pick<RegisteredQueue, 'settings' | 'queue'>> {
     return new Map([...this.#queues].map(([name, registered]) => [registered.settings.queueName ?? name, registered]));
   }

@@ -10,7 +10,7 @@ import { CHECKED_ELSEWHERE, checkOptions, FLAG, type OptionRule, TEXT } from '..
 
 const NAMED: Record<keyof NamedQueue, OptionRule> = { name: CHECKED_ELSEWHERE, connection: TEXT, isGlobal: FLAG };
 
-/** `checkQueue` looks at the values. */
+/** `checkQueue` validates the values. */
 const SETTINGS: Record<keyof QueueSettings, OptionRule> = {
   queueName: CHECKED_ELSEWHERE,
   defaults: CHECKED_ELSEWHERE,
@@ -23,12 +23,12 @@ export function checkRegistered(options: RegisterQueueOptions): void {
   checkOptions('registerQueue', options, { ...NAMED, ...SETTINGS });
 }
 
-/** @throws InvalidArgumentError, also for settings that stand beside what makes them */
+/** @throws InvalidArgumentError, also if queue settings are passed next to the factory instead of returned by it */
 export function checkRegisteredAsync(options: RegisterQueueAsyncOptions): void {
   checkOptions('registerQueueAsync', options, { ...NAMED, ...ASYNC_OPTION_RULES });
 }
 
-/** What is said of a queue, wherever it comes from. @throws InvalidArgumentError, InvalidDefaultsError */
+/** Validates queue settings, whether static or from a factory. @throws InvalidArgumentError, InvalidDefaultsError */
 export function checkSettings(name: string, settings: QueueSettings): void {
   checkOptions(`the settings of the queue "${name}"`, settings, SETTINGS);
   const { queueName = name, ...said } = settings;

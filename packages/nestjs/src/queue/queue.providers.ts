@@ -15,7 +15,7 @@ import { checkRegistered, checkRegisteredAsync } from './queue-settings.js';
 export interface QueueProviders {
   readonly token: string;
   readonly isGlobal: boolean;
-  /** A provider of its own, so that it can be found before any queue is made. Messages name who imports its module. */
+  /** A separate provider, so that it can be discovered before any queue is created. */
   readonly registration: Provider;
   readonly providers: readonly Provider[];
 }
@@ -46,7 +46,7 @@ function registered(
     providers: [
       ...settingsProviders,
       {
-        // Beside the queue, which a test may override: its worker has to know them all the same.
+        // Separate from the queue provider, because the worker needs the settings even if a test overrides the queue.
         provide: `HoldfastQueueSettingsApplied(${token})`,
         useFactory: (connection: Connection, made: QueueSettings): Promise<void> =>
           connection.queues.hear(registration, made).catch((error: unknown) => connection.refuse(error)),

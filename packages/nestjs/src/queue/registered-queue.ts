@@ -8,13 +8,13 @@ import { type JobWaits } from './job-waits.js';
 import { type QueueRegistration } from './queue-registration.js';
 import { checkSettings } from './queue-settings.js';
 
-/** Names the modules behind a registration, for messages. */
+/** Names the modules that import a registration, for error messages. */
 export type DescribeRegistration = (registration: QueueRegistration) => string;
 
-/** A factory that waits for the queue that waits for it would hang the boot without a word. */
+/** Without this timeout, a settings factory that depends on its own queue would hang the boot silently. */
 const FACTORIES_MS = 30_000;
 
-/** One queue, and what the modules that register it say of it. Made when the last of them has spoken. */
+/** Merges the settings of all registrations of one queue, and creates the queue once they have all resolved. */
 export class RegisteredQueue {
   readonly #name: string;
   readonly #store: JobStore;
@@ -37,13 +37,13 @@ export class RegisteredQueue {
     return Object.fromEntries([...this.#said].map(([setting, { value }]) => [setting, value]));
   }
 
-  /** Before any queue is made. @throws QueueConflictError */
+  /** Announces a registration before any queue is created. @throws QueueConflictError */
   expect(registration: QueueRegistration): void {
     if (registration.settings === undefined) this.#silent.add(registration);
     else this.#hear(registration, registration.settings);
   }
 
-  /** Once is enough. @throws QueueConflictError, and what is wrong with the settings */
+  /** Merges a registration's settings. Idempotent. @throws QueueConflictError, or an error for invalid settings */
   hear(registration: QueueRegistration, settings: QueueSettings): void {
     checkSettings(this.#name, settings);
     if (!this.#heard.has(registration)) this.#hear(registration, settings);
@@ -51,7 +51,7 @@ export class RegisteredQueue {
     if (this.#silent.size === 0) for (const go of this.#waiting.splice(0)) go();
   }
 
-  /** @throws QueueConflictError; InvalidArgumentError when a factory of the queue's settings does not answer. */
+  /** @throws QueueConflictError, or InvalidArgumentError if a settings factory does not resolve in time */
   async join(registration: QueueRegistration, settings: QueueSettings): Promise<Queue> {
     this.hear(registration, settings);
     if (this.#silent.size > 0) await this.#allSpoke();
@@ -71,7 +71,7 @@ export class RegisteredQueue {
       const value = settings[setting];
       if (value === undefined) continue;
       const before = this.#said.get(setting);
-      // A queue that is made already cannot take up what a module that is loaded later adds.
+      // A lazily loaded module cannot add settings to a queue that already exists.
       const mustAgree = before !== undefined || this.#queue !== undefined;
       if (!mustAgree) this.#said.set(setting, { value, by });
       else if (!isDeepStrictEqual(before?.value, value)) throw this.#conflict(setting, before?.by, by);
@@ -97,8 +97,8 @@ export class RegisteredQueue {
     const places = [...this.#silent].map(this.#placeOf).join(' and ');
     return new InvalidArgumentError(
       `registerQueueAsync({ name: '${this.#name}' }) in ${places}`,
-      `without settings after ${FACTORIES_MS} ms`,
-      'answered by a factory that does not itself wait for this queue, directly or through what it injects',
+      `still pending after ${FACTORIES_MS} ms`,
+      'resolved by a factory that does not depend on this queue, directly or through the providers that it injects',
     );
   }
 }

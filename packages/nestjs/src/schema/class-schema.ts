@@ -1,18 +1,19 @@
 import { type Type } from '@nestjs/common';
 import { type StandardSchemaV1 } from '@standard-schema/spec';
 
-/** As class-validator understands them. */
+/** Options that are passed to class-validator. */
 export interface ClassSchemaOptions {
-  /** Properties without a decorator are dropped. */
+  /** Strips properties that have no validation decorator. Default: false. */
   readonly whitelist?: boolean;
-  /** With `whitelist`: they are refused instead. */
+  /** With `whitelist`: rejects such properties instead of stripping them. Default: false. */
   readonly forbidNonWhitelisted?: boolean;
   readonly groups?: string[];
 }
 
 /**
- * A schema for a queue from a class with decorators of class-validator and class-transformer, as `ValidationPipe` takes them:
- * handlers get an instance of the class. Both libraries have to be installed; they are loaded with the first payload.
+ * Creates a payload schema from a class with class-validator and class-transformer decorators, like those used with
+ * `ValidationPipe`. Handlers receive an instance of the class. Both libraries must be installed, and are loaded on
+ * first use.
  */
 export function classSchema<Made extends object>(
   type: Type<Made>,
@@ -29,7 +30,7 @@ async function validated<Made extends object>(
   value: unknown,
 ): Promise<StandardSchemaV1.Result<Made>> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return { issues: [{ message: `must be an object of ${type.name}` }] };
+    return { issues: [{ message: `must be an object matching ${type.name}` }] };
   }
   const [{ plainToInstance }, { validate }] = await Promise.all([
     import('class-transformer'),
@@ -40,7 +41,7 @@ async function validated<Made extends object>(
   return errors.length === 0 ? { value: instance } : { issues: errors.flatMap((error) => issuesOf(error, [])) };
 }
 
-/** What class-validator says of one property and of those inside it. */
+/** The part of class-validator's `ValidationError` that is used here. */
 interface PropertyError {
   readonly property?: string;
   readonly constraints?: Readonly<Record<string, string>>;

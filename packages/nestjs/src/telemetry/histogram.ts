@@ -1,6 +1,6 @@
 import { type Labels, type Sample } from './metric.js';
 
-/** Counts of durations up to each bound, for one set of labels. */
+/** A Prometheus histogram for one set of labels. */
 export class Histogram {
   readonly #bounds: readonly number[];
   readonly #counts: number[];

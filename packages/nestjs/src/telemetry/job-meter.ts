@@ -4,7 +4,7 @@ import { type QueueWorker } from '../worker/queue-worker.js';
 import { Histogram } from './histogram.js';
 import { type Labels, type Sample } from './metric.js';
 
-/** Seconds. Jobs take from milliseconds to an hour. */
+/** Bucket bounds in seconds, for jobs that take from milliseconds to an hour. */
 const RUN_BOUNDS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 900, 3600];
 const START_BOUNDS = [...RUN_BOUNDS, 21_600, 86_400];
 /** Distinct job names per queue. Further names are counted as `other`. */

@@ -31,7 +31,7 @@ export interface Measurement {
   readonly loopDelay: Percentiles;
 }
 
-/** Counts from construction on, and takes measurements. */
+/** Starts counting when it is constructed, and takes a measurement for each scrape. */
 export class Instruments {
   readonly #fleet: WorkerRegistry;
   readonly #meter = new JobMeter();

@@ -1,13 +1,13 @@
 export type Labels = Readonly<Record<string, string>>;
 
-/** One number of a metric. `suffix` is `_bucket`, `_sum` or `_count` in a histogram. */
+/** One value of a metric. In a histogram, `suffix` is `_bucket`, `_sum` or `_count`. */
 export interface Sample {
   readonly labels: Labels;
   readonly value: number;
   readonly suffix?: string;
 }
 
-/** What is known of a metric before it is measured. */
+/** The static description of a metric. */
 export interface MetricKind {
   readonly name: string;
   readonly help: string;
@@ -15,7 +15,7 @@ export interface MetricKind {
   readonly labels: readonly string[];
 }
 
-/** In the text format of Prometheus, version 0.0.4. */
+/** Formats a metric in the Prometheus text format, version 0.0.4. */
 export function metricText({ name, help, type }: MetricKind, samples: readonly Sample[]): string {
   const lines = samples.map(
     ({ labels, value, suffix = '' }) => `${name}${suffix}${labelText(labels)} ${numberText(value)}`,

@@ -35,7 +35,7 @@ export const METRICS: readonly Metric[] = [
   },
   {
     name: 'holdfast_queue_oldest_ready_seconds',
-    help: 'How long the longest-waiting ready job has waited; 0 when none is ready.',
+    help: 'Age of the oldest ready job, measured from when it became ready; 0 if no job is ready.',
     type: 'gauge',
     labels: QUEUE,
     aggregation: 'max',
@@ -70,7 +70,7 @@ export const METRICS: readonly Metric[] = [
   },
   {
     name: 'holdfast_job_start_seconds',
-    help: 'Time from enqueue to the start of the first attempt, including delays and snoozes. A redriven job has a first attempt again.',
+    help: 'Time from enqueue to the start of the first attempt, including delays and snoozes. A redriven job is counted again.',
     type: 'histogram',
     labels: [...QUEUE, 'job_name'],
     aggregation: 'sum',
@@ -198,7 +198,7 @@ export const METRICS: readonly Metric[] = [
   },
 ];
 
-/** Prometheus reserves the `quantile` label for summaries. */
+/** Deprecated because Prometheus reserves the `quantile` label for summaries. */
 const DEPRECATED_METRICS: readonly Metric[] = [
   {
     name: 'holdfast_store_sync_seconds',

@@ -3,7 +3,7 @@ import { histogramBucketRange } from '@holdfast/contract/rules';
 import { Histogram } from './histogram.js';
 import { type Labels, type Sample } from './metric.js';
 
-/** Seconds. */
+/** Bucket bounds in seconds. */
 const BOUNDS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const US_PER_SECOND = 1e6;
 

@@ -35,7 +35,7 @@ async function loadApi(): Promise<typeof OpenTelemetry> {
     const error = new InvalidArgumentError(
       'tracing of HoldfastModule',
       true,
-      'left out, or used with @opentelemetry/api: npm install @opentelemetry/api',
+      'false unless @opentelemetry/api is installed: npm install @opentelemetry/api',
     );
     error.cause = cause;
     throw error;
@@ -123,7 +123,7 @@ function recordFailure(api: typeof OpenTelemetry, span: OpenTelemetry.Span, erro
   span.setStatus({ code: api.SpanStatusCode.ERROR, message: stack === undefined ? message : `${name}: ${message}` });
 }
 
-/** `undefined` if the attempt did not fail: the job was snoozed, cancelled, or handed back at shutdown. */
+/** `undefined` if the attempt did not fail: the job was snoozed, cancelled, or released at shutdown. */
 function attemptErrorType(thrown: unknown, { reason: abort }: AbortSignal): string | undefined {
   if (thrown instanceof Snooze || thrown instanceof CancelJob) return undefined;
   if (!(abort instanceof JobAbortedError) || !isCausedByAbort(thrown, abort)) return errorType(thrown);

@@ -2,14 +2,14 @@ export const HOLDFAST_TESTING_OPTIONS = 'HOLDFAST_TESTING_OPTIONS';
 
 export interface HoldfastTestingOptions {
   /**
-   * `true`: an `enqueue` outside of handlers resolves after its job, and what that enqueued, was worked on. Time still moves by `advance` alone, so
-   * jobs with a delay and retries wait for it. Default: false, jobs are worked on by `drain` and `advance`.
+   * Makes `enqueue`, outside handlers, resolve only after the job and any jobs that it enqueues have run. Delayed jobs
+   * and retries still need `advance`. Default: false, so jobs run only during `drain` and `advance`.
    */
   readonly inline?: boolean;
-  /** With `inline`: how many attempts may begin within an `enqueue`, as for `drain`. Default 1,000. */
+  /** With `inline`: the maximum number of attempts during one `enqueue`, as for `drain`. Default: 1,000. */
   readonly attemptsMax?: number;
-  /** With `inline`: real milliseconds that an `enqueue` waits for handlers, as for `drain`. Default 4,000. */
+  /** With `inline`: how long an `enqueue` waits for handlers, in real milliseconds, as for `drain`. Default: 4,000. */
   readonly timeoutMs?: number;
-  /** What the clock shows at first. Default: now. */
+  /** The initial time of the virtual clock. Default: the current time. */
   readonly now?: Date | number;
 }

@@ -6,9 +6,9 @@ import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfas
 import { TestOverrides } from './test-overrides.js';
 
 /**
- * Imported beside the application's modules, it puts stores in memory and a clock that stands still in the place of those that
- * `HoldfastModule.forRoot` names, for all connections. Everything else is the application's own. `HoldfastTesting` is injected, or
- * got from the testing module, to let the workers work.
+ * Import it next to the application's modules in a test. It replaces the store of every connection with an in-memory
+ * store on a virtual clock, and leaves everything else unchanged. Use `HoldfastTesting` to run jobs and to inspect
+ * them.
  */
 @Global()
 @Module({

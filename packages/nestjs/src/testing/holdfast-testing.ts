@@ -9,7 +9,7 @@ import { TestOverrides } from './test-overrides.js';
 const ACTOR = { actor: 'HoldfastTesting.reset' };
 const PAGE_JOBS = 200;
 
-/** Works on jobs when a test says so, and answers what was enqueued and done. */
+/** Runs jobs on demand in a test, and reports which jobs were enqueued and how their attempts ended. */
 @Injectable()
 export class HoldfastTesting implements OnApplicationBootstrap {
   readonly #overrides: TestOverrides;
@@ -22,47 +22,58 @@ export class HoldfastTesting implements OnApplicationBootstrap {
     this.#modules = modules;
   }
 
-  /** What the clock of stores and workers shows, in epoch milliseconds. `advance` moves it, nothing else does. */
+  /** The virtual time of stores and workers, in epoch milliseconds. Only `advance` moves it. */
   get now(): number {
     return this.#overrides.clock.now();
   }
 
-  /** Every attempt that has ended, in order, and how. */
+  /** All finished attempts, in order. */
   get runs(): readonly JobRun[] {
     return this.#runs.all;
   }
 
   /**
-   * Lets the workers work until no handler or hook is at work and no job is ready for one, and answers what was done. No time passes: jobs that wait for
-   * a delay or a retry stay, and so do those of paused queues, of workers that are not started, and with names that nobody handles.
-   * @throws StillWorkingError if they do not end in time; EndlessWorkError if there is always another job.
+   * Runs jobs until none is ready and no handler or hook is running. Virtual time does not pass, so delayed jobs and
+   * retries do not run. Neither do jobs of paused queues, of workers that are not started, or without a handler.
+   * @returns a summary of the attempts
+   * @throws StillWorkingError if a handler or hook does not finish in time
+   * @throws EndlessWorkError if new jobs keep becoming ready
    */
   async drain(options?: DrainOptions): Promise<WorkDone> {
     return this.#work(() => this.#overrides.workers.drain(options));
   }
 
-  /** Lets time pass for stores and workers, and works on what comes due on the way. Answers what was done. */
+  /**
+   * Advances virtual time by `ms` milliseconds, runs the jobs that become due, and returns a summary of the attempts.
+   */
   async advance(ms: number, options?: AdvanceOptions): Promise<WorkDone> {
-    if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new InvalidArgumentError('ms', ms, 'a time from 0 on');
+    if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY))
+      throw new InvalidArgumentError('ms', ms, 'a finite number that is not negative');
     return this.#work(() => this.#overrides.workers.advance(ms, options));
   }
 
-  /** The jobs that the queues of the application stored, in order: all, or those that match. */
+  /** The jobs that the application's queues have enqueued, in order, optionally filtered. */
   enqueued(expected?: ExpectedJob): EnqueuedJob[] {
     return this.#overrides.enqueued.all(expected);
   }
 
-  /** Answers the jobs that match: at least one, or as many as `times` says. @throws AssertionError with all that was enqueued. */
+  /**
+   * Asserts that at least one matching job was enqueued, or exactly `times`, and returns the matches.
+   * @throws AssertionError that lists all enqueued jobs
+   */
   expectEnqueued(expected: ExpectedJob, { times }: { readonly times?: number } = {}): EnqueuedJob[] {
     return this.#overrides.enqueued.expect(expected, times);
   }
 
-  /** @throws AssertionError with all that was enqueued. */
+  /** Asserts that no matching job was enqueued. @throws AssertionError that lists all enqueued jobs */
   expectNotEnqueued(expected: ExpectedJob = {}): void {
     this.#overrides.enqueued.expect(expected, 0);
   }
 
-  /** For tests that share an application: no job is left, no queue paused, no request id or dedupe key known, and nothing was enqueued or done. Time stays where it is. */
+  /**
+   * For tests that share an application. Deletes all jobs, resumes paused queues, and clears request ids, dedupe keys
+   * and the recorded jobs and attempts. The clock is not reset.
+   */
   async reset(): Promise<void> {
     for (const store of this.#overrides.stores) {
       await empty(store);
@@ -82,7 +93,7 @@ export class HoldfastTesting implements OnApplicationBootstrap {
   async #work(work: () => Promise<void>): Promise<WorkDone> {
     if (!this.#up) {
       throw new Error(
-        'The application is not up, so nobody works on jobs: call `await app.init()` (or `module.init()`) first.',
+        'The application is not initialized, so no jobs can run. Call `await app.init()` or `await module.init()` first.',
       );
     }
     const before = this.#runs.all.length;

@@ -2,29 +2,29 @@ import { type JobId } from '@holdfast/contract';
 import { type JobFacts } from '@holdfast/core';
 import { type QueueWorker } from '../worker/queue-worker.js';
 
-/** How an attempt ended. `failed`: there will be another; `released`: it was not counted. */
+/** How an attempt ended. `failed` means that the job will be retried, and `released` that the attempt did not count. */
 export type RunOutcome = 'completed' | 'failed' | 'dead' | 'cancelled' | 'released';
 
-/** One attempt that has ended. */
+/** A finished attempt. */
 export interface JobRun {
   readonly id: JobId;
-  /** As it is registered. */
+  /** The `name` given to `registerQueue`. */
   readonly queue: string;
   readonly name: string;
   readonly attempt: number;
   readonly outcome: RunOutcome;
-  /** What the handler threw, of `failed` and `dead` ones. */
+  /** The error that the handler threw, if the outcome is `failed` or `dead`. */
   readonly error?: unknown;
 }
 
-/** What was done: how many attempts ended which way, and all of them in order. */
+/** The number of attempts with each outcome, and the attempts in order. */
 export interface WorkDone extends Readonly<Record<RunOutcome, number>> {
   readonly runs: readonly JobRun[];
 }
 
 const OUTCOMES: readonly RunOutcome[] = ['completed', 'failed', 'dead', 'cancelled', 'released'];
 
-/** Remembers the attempts of workers. */
+/** Records the finished attempts of workers. */
 export class JobRuns {
   readonly #all: JobRun[] = [];
 

@@ -15,10 +15,10 @@ import { type Connection } from '../connection/connection.js';
 import { type RuntimeOverrides } from '../runtime-overrides.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 
-/** The same chance in each run: retries come at the same moments. */
+/** A fixed seed makes retry jitter the same in every run. */
 const SEED = 1;
 
-/** Stores in memory, a clock that tests move, and workers that are held back. */
+/** Provides in-memory stores, a virtual clock, and workers that run jobs only on demand. */
 @Injectable()
 export class TestOverrides implements RuntimeOverrides {
   readonly clock: VirtualClock;
@@ -26,10 +26,10 @@ export class TestOverrides implements RuntimeOverrides {
   readonly enqueued = new EnqueuedJobs();
   readonly stores: MemoryStore[] = [];
   readonly inlineDrain: DrainOptions;
-  /** What follows an enqueue where jobs are to be done at once. */
+  /** Runs the ready jobs after an enqueue in inline mode. */
   afterEnqueue: (() => Promise<unknown>) | undefined;
   readonly #inHandler = new AsyncLocalStorage<true>();
-  /** A store in memory answers a repeated request with the very objects of the first time. */
+  /** Detects repeated requests, for which the memory store returns the same result objects. */
   readonly #noted = new WeakSet<Enqueued>();
   readonly #inline: boolean;
 
@@ -76,11 +76,11 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   async #drainIfInline(): Promise<void> {
-    // A handler or hook that waited for the end of its own work would wait for ever.
+    // Draining from inside a handler or hook would wait for that same handler or hook, and deadlock.
     if (this.#inline && this.#inHandler.getStore() === undefined) await this.afterEnqueue?.();
   }
 
-  /** What was there already was not enqueued. */
+  /** Records an enqueued job, unless it was a duplicate or a repeated request. */
   #note({ payload, ...job }: NewJob, answer: Enqueued, { queues }: Connection): void {
     const { id, outcome } = answer;
     if (outcome === 'duplicate' || this.#noted.has(answer)) return;

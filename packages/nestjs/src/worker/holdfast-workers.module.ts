@@ -12,7 +12,7 @@ import { HoldfastWorkers } from './holdfast-workers.js';
 import { WorkerFactory } from './worker-factory.js';
 import { WorkerRegistry } from './worker-registry.js';
 
-/** One in the application, however many stores it has. */
+/** Instantiated once per application, regardless of the number of stores. */
 @Global()
 @Module({
   imports: [DiscoveryModule, OutermostHooksModule],

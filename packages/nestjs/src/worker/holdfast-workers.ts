@@ -31,7 +31,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
     this.#lifecycle.start(queue, connection);
   }
 
-  /** The workers here: which jobs they handle, whether they claim, and how busy they are. */
+  /** Reports each worker in this process: its job names, its state and its running handlers. */
   list(): QueueWorkerReport[] {
     return this.#fleet.workers.map((worker) => worker.report());
   }

@@ -3,9 +3,7 @@ import { type JobFacts, toJobError, type Worker, type WorkerEvents } from '@hold
 import { Logger } from '@nestjs/common';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
-/**
- * Writes what an operator should know of a worker into the application's log, each line with queue, job and attempt.
- */
+/** Logs a worker's failures and warnings. Each line about a job names the queue, the job and the attempt. */
 export function logWorker(worker: Worker, logger: Logger): void {
   worker.on('failed', (event) => logger.warn(retryLine(event)));
   worker.on('dead', ({ job, error, durationMs }) => {
@@ -18,50 +16,55 @@ export function logWorker(worker: Worker, logger: Logger): void {
     logger.log(
       by === 'handler'
         ? `${nameOf(job)} was cancelled by its handler.`
-        : `${nameOf(job)} was cancelled while its handler runs. Its signal is aborted.`,
+        : `${nameOf(job)} was cancelled while running. Its signal was aborted.`,
     );
   });
   worker.on('runaway', ({ job, timeoutMs }) => {
     logger.warn(
-      `${nameOf(job)} was given up after ${timeoutMs} ms, but its handler still runs and ignores its signal.`,
+      `${nameOf(job)} timed out after ${timeoutMs} ms, but its handler ignores the abort signal and is still running.`,
     );
   });
   worker.on('runawayEnded', ({ job, durationMs }) => {
-    logger.log(`${nameOf(job)} had been given up; its handler ended after ${Math.round(durationMs)} ms.`);
+    logger.log(`${nameOf(job)} had timed out, and its handler finally ended after ${Math.round(durationMs)} ms.`);
   });
   worker.on('released', ({ job, delayMs }) => {
-    if (delayMs !== undefined) logger.debug(`${nameOf(job)} waits for another ${delayMs} ms, uncounted.`);
-    else logger.log(`${nameOf(job)} did not end in time and was handed back, uncounted, because the application ends.`);
+    if (delayMs !== undefined)
+      logger.debug(`${nameOf(job)} was snoozed for ${delayMs} ms. The attempt does not count.`);
+    else logger.log(`${nameOf(job)} was returned to the queue unfinished at shutdown. The attempt does not count.`);
   });
   worker.on('leaseLost', ({ job }) => {
-    logger.warn(`${nameOf(job)} lost its lease while its handler runs: the job may run twice. Its signal is aborted.`);
+    logger.warn(`${nameOf(job)} lost its lease while running and may run twice. Its signal was aborted.`);
   });
   worker.on('blocked', ({ blockedMs, job }) => {
-    const during = job === undefined ? '' : ` ${nameOf(job)} is at work.`;
+    const during = job === undefined ? '' : ` ${nameOf(job)} is running.`;
     logger.warn(`The event loop was blocked for at least ${Math.round(blockedMs)} ms.${during}`);
   });
   worker.on('stale', ({ job, outcome }) => {
-    logger.warn(`${nameOf(job)} ended (${outcome}) too late: its lease was over. The job runs again, or has already.`);
+    logger.warn(
+      `${nameOf(job)} ended (${outcome}) after its lease had expired. The outcome was discarded, and the job may run again.`,
+    );
   });
   worker.on('error', (event) => logger.error(...errorEntry(worker.name, event)));
 }
 
-/** What is said of an error that fails no attempt. */
+/** The log entry for a worker error that does not fail an attempt. */
 export function errorEntry(
   worker: string,
   { error, during, job }: WorkerEvents['error'],
 ): [line: string, stack?: string | undefined] {
   const who = job === undefined ? `Worker ${worker}` : nameOf(job);
-  if (during !== 'result') return [`${who} met an error during ${during}: ${summaryOf(error)}`, stackOf(error)];
-  const line = `${who} has done its work, but its result is not kept: ${summaryOf(error)}`;
-  // A full disk brings one for each job, and the stacks of our own errors show nothing of the application.
+  if (during !== 'result') return [`${who} encountered an error during ${during}: ${summaryOf(error)}`, stackOf(error)];
+  const line = `${who} completed, but its result was not stored: ${summaryOf(error)}`;
+  // Omits the stack of Holdfast's errors: it has no application frames, and a full disk causes one per job.
   return error instanceof HoldfastError ? [line] : [line, stackOf(error)];
 }
 
-/** Once a name: whoever reads it looks for a misspelled name, or for the application that knows it. */
+/** Logged once per name. The cause is usually a misspelled name, or that another application handles it. */
 export function logUnhandled({ queue, name, handled }: UnhandledName, logger: Logger): void {
   const known = handled.map((other) => `"${other}"`).join(', ');
-  logger.warn(`Jobs named "${name}" wait in the queue "${queue}": no handler online here. Handled here: ${known}.`);
+  logger.warn(
+    `Jobs named "${name}" are waiting in the queue "${queue}", but this application has no handler for them. It handles: ${known}.`,
+  );
 }
 
 function nameOf({ id, queue, name, attempt, maxAttempts }: JobFacts): string {
@@ -76,13 +79,13 @@ function summaryOf(error: unknown): string {
   return summary === '' ? name : `${name}: ${summary}`;
 }
 
-/** What is said of an attempt that failed and will be followed by another. */
+/** The log line for a failed attempt that will be retried. */
 export function retryLine({ job, error, durationMs }: WorkerEvents['failed']): string {
   const what = `${summaryOf(error)}${placeOf(error)}`;
-  return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be tried again: ${what}`;
+  return `${nameOf(job)} failed after ${Math.round(durationMs)} ms and will be retried: ${what}`;
 }
 
-/** The innermost call outside of Node, so that a mistake in a handler is found without a whole stack at each attempt. */
+/** The top stack frame outside Node. It locates the bug without logging a full stack for every attempt. */
 function placeOf(error: unknown): string {
   const call = stackOf(error)
     ?.split('\n')

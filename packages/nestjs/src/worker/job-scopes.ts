@@ -2,8 +2,8 @@ import { type Job, type JobContext, type JobFacts, type Worker, type WorkerEvent
 import { JobScope } from '../processor/job-scope.js';
 
 /**
- * Which events are the last of an attempt. `leaseLost` and `cancelled` are, but the handler may still be at work. Complete because the
- * compiler says so: an attempt whose last event is not known here would never be forgotten.
+ * Whether an event is the last one of its attempt. After `leaseLost` and `cancelled`, the handler may still be running.
+ * The table is exhaustive, because a missing final event would leak the attempt's scope.
  */
 export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean> = {
   completed: () => true,
@@ -22,13 +22,12 @@ export const ENDS_ATTEMPT: Record<keyof WorkerEvents, (event: never) => boolean>
 
 export const WORKER_EVENTS = Object.keys(ENDS_ATTEMPT) as (keyof WorkerEvents)[];
 
-/** The scopes of attempts under way in one worker, for hooks that share them. */
+/** The scopes of one worker's running attempts, kept so that hooks can share them. */
 export class JobScopes {
   readonly #open = new Map<string, JobScope>();
-  /** Attempts that are over while their handlers are not: there is one more event to come. */
+  /** Attempts that timed out while their handlers keep running. Their scopes are needed for `runawayEnded`. */
   readonly #runaways = new Set<string>();
 
-  /** How many attempts are under way. */
   get size(): number {
     return this.#open.size;
   }
@@ -39,12 +38,12 @@ export class JobScopes {
     return scope;
   }
 
-  /** A job whose payload nobody could read has no handler, but hooks. */
+  /** Creates a scope if there is none: a job with an unreadable payload skips its handler but still triggers hooks. */
   of(job: JobFacts): JobScope {
     return this.#open.get(job.token) ?? new JobScope(factsOf(job));
   }
 
-  /** Forgets an attempt with its last event. To be called after all other listeners were added. */
+  /** Drops each scope after its attempt's last event. Call it after all other listeners have been added. */
   forgetEnded(worker: Worker): void {
     for (const name of WORKER_EVENTS) {
       worker.on(name, (event) => {
@@ -61,7 +60,7 @@ export class JobScopes {
   }
 }
 
-/** The event may carry the payload as the store keeps it, which nobody may take for the value. */
+/** Removes the payload, which on an event may still be encoded. */
 function factsOf(job: JobFacts & { readonly payload?: unknown }): JobFacts {
   const { payload: _, ...facts } = job;
   return facts;

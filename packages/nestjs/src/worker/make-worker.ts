@@ -11,7 +11,7 @@ import { logWorker } from './job-log.js';
 import { JobScopes } from './job-scopes.js';
 import { type QueueWorkerPlan } from './worker-plans.js';
 
-/** The worker of the plan, with the hooks of its processors. Not started. @throws ProcessorOptionError naming the processors and the option. */
+/** Creates the worker for a plan and attaches its processors' hooks. Does not start it. @throws ProcessorOptionError */
 export function makeWorker(plan: QueueWorkerPlan, calls: ProcessorCalls): Worker {
   const { queue, queueName, connection, listeners, options } = plan;
   const { autoStart: _, ...workerOptions } = options;
@@ -46,7 +46,7 @@ function timeAndStore({ store, overrides }: Connection): Pick<WorkerOptions, 'st
   return { store: overrides.storeForWorkers(store), clock: overrides.clock };
 }
 
-/** Hooks of singletons need nothing of the attempt that they are told of. */
+/** Scopes are needed only if a hook is request-scoped or must run inside `around`. */
 function needsScopes(listeners: readonly ListenerMethod[], { around }: Connection): boolean {
   return listeners.some(({ processor }) => around !== undefined || processor.instance === undefined);
 }
@@ -66,7 +66,7 @@ function handlersOf(plan: QueueWorkerPlan, calls: ProcessorCalls, scopes: JobSco
   };
 }
 
-/** What surrounds the handlers: undefined where nothing does. */
+/** Returns the function that runs a handler in its scope and inside `around`, or `undefined` if neither is needed. */
 function scopeMaker({ around }: Connection, scopes: JobScopes | undefined): JobScopeMaker | undefined {
   if (around === undefined && scopes === undefined) return undefined;
   return (job, context, work) => {

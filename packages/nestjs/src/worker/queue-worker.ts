@@ -11,7 +11,7 @@ import { UnhandledNames } from './unhandled-names.js';
 import { type Release, WorkerInstances } from './worker-instances.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
 
-/** A handler that ignores that its time is over. */
+/** A handler that is still running after its attempt timed out. */
 export interface RunawayHandler {
   readonly id: JobId;
   readonly name: string;
@@ -20,31 +20,34 @@ export interface RunawayHandler {
   readonly runningMs: number;
 }
 
-/** What a worker of this application does. */
+/** The status of one worker in this process. */
 export interface QueueWorkerReport {
-  /** As it is registered. */
+  /** The `name` given to `registerQueue`. */
   readonly queue: string;
-  /** What the store calls it. */
+  /** The name of the queue in the store. */
   readonly queueName: string;
   readonly connection: string;
-  /** What the store shows beside the jobs that run here. */
+  /** The worker name that the store records on its attempts. */
   readonly worker: string;
-  /** The job names that are handled here, or `all`. Jobs of other names are left waiting. */
+  /** The job names that this worker handles, or `all`. Jobs with other names stay in the queue. */
   readonly names: readonly string[] | 'all';
-  /** Other names that were seen waiting since the start: "no handler online" here. */
+  /** Job names without a handler that were seen waiting since the worker started. */
   readonly unhandled: readonly string[];
-  /** `idle`: made, but not started. */
+  /** `idle` means created but not started. */
   readonly state: 'idle' | 'working' | 'closed';
-  /** Handlers at work now. */
+  /** The number of running handlers. */
   readonly running: number;
-  /** Handlers that still run though their attempts were given up after `timeoutMs`. They hold no slot. */
+  /** Handlers that are still running after `timeoutMs`. They do not count toward `concurrency`. */
   readonly runaways: readonly RunawayHandler[];
 }
 
-/** A worker asks a failing store again after at most 5 s, and a store that reopens lets it wait for up to 10 s. */
+/**
+ * How long a failed claim counts as a problem. A worker retries within 5 s, and a reopening store can hold the retry
+ * for up to 10 s.
+ */
 const CLAIM_FAILED_MS = 20_000;
 
-/** The worker of one queue, made of what all its processors here say together. */
+/** The worker of one queue, which combines all of that queue's processors. */
 export class QueueWorker {
   readonly #calls: ProcessorCalls;
   readonly #instances: WorkerInstances;
@@ -52,7 +55,7 @@ export class QueueWorker {
   #claimFailedAtMs: number | undefined;
   #state: QueueWorkerReport['state'] = 'idle';
 
-  /** @throws ProcessorOptionError naming the processors and the option. */
+  /** @throws ProcessorOptionError */
   constructor(plan: QueueWorkerPlan, calls: ProcessorCalls) {
     this.#calls = calls;
     this.#instances = new WorkerInstances(plan, calls);
@@ -78,7 +81,7 @@ export class QueueWorker {
     return this.plan.queueName;
   }
 
-  /** For people: the queue, with its connection where that has a name. */
+  /** The queue name, prefixed with the connection name unless that is the default. */
   get label(): string {
     const { name } = this.connection;
     return name === DEFAULT_CONNECTION ? this.queueName : `${name}/${this.queueName}`;
@@ -88,12 +91,12 @@ export class QueueWorker {
     return this.plan.connection;
   }
 
-  /** Says in plain words why jobs are not claimed though they should be. */
+  /** Describes why a started worker cannot claim jobs, for health checks. */
   get problem(): string | undefined {
     if (this.#state !== 'working' || this.#claimFailedAtMs === undefined) return undefined;
     const agoMs = performance.now() - this.#claimFailedAtMs;
     if (agoMs > CLAIM_FAILED_MS) return undefined;
-    return `the worker of the queue "${this.queueName}" cannot claim: its last try failed ${Math.round(agoMs / 1000)} s ago`;
+    return `the worker of the queue "${this.queueName}" cannot claim jobs: its last claim failed ${Math.round(agoMs / 1000)} s ago`;
   }
 
   on<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): void {
@@ -112,7 +115,7 @@ export class QueueWorker {
     this.#state = 'working';
   }
 
-  /** Takes a plan with more processors. Running handlers get their grace period; `start` resumes claiming. */
+  /** Switches to a plan with more processors. Running handlers get their grace period; `start` resumes claiming. */
   replace(plan: QueueWorkerPlan): void {
     this.#instances.replace(plan);
     this.#unhandled?.stop();
@@ -158,13 +161,13 @@ export class QueueWorker {
   }
 }
 
-/** The names that a plan has methods or a file for, or `all`. */
+/** The job names that a plan handles with methods or a file, or `all`. */
 function namesOf({ handlers, options: { isolation, names = [] } }: QueueWorkerPlan): readonly string[] | 'all' {
   if (handlers.has(ANY_JOB) || (isolation !== undefined && names.length === 0)) return 'all';
   return [...[...handlers.keys()].filter((job) => job !== ANY_JOB), ...names];
 }
 
-/** Nothing where every name is handled. */
+/** Returns `undefined` if the plan handles all job names. */
 function watchFor(plan: QueueWorkerPlan, calls: ProcessorCalls): UnhandledNames | undefined {
   const { queueName: queue, connection, listeners } = plan;
   const handled = namesOf(plan);
@@ -177,7 +180,7 @@ function watchFor(plan: QueueWorkerPlan, calls: ProcessorCalls): UnhandledNames 
   });
 }
 
-/** What a hook throws becomes a process warning, as with the events of a worker. */
+/** An error from the hook becomes a process warning, as for other worker events. */
 async function callHook(hook: () => unknown): Promise<void> {
   try {
     await hook();

@@ -1,15 +1,15 @@
 import { type JobStore } from '@holdfast/contract';
 import { type UnhandledName } from '../processor/processor-metadata.js';
 
-/** For jobs that others enqueued. */
+/** Polling finds the jobs that other processes enqueued. */
 const POLL_INTERVAL_MS = 60_000;
 const POLL_JOBS_MAX = 200;
-/** Names are few; where they are not, somebody makes them up, and hears of the first ones. */
+/** Bounds memory and log output if job names are generated dynamically. */
 const NAMES_MAX = 100;
 
 /**
- * Finds the names that wait in a queue that is worked on here, though nobody handles them here: at once those that this
- * application enqueues, and when it starts and every minute those among the latest ready jobs.
+ * Detects waiting jobs that this process has no handler for. It checks each job that this application enqueues, and the
+ * newest ready jobs at startup and once a minute.
  */
 export class UnhandledNames {
   readonly #queue: string;
@@ -45,20 +45,20 @@ export class UnhandledNames {
     clearInterval(this.#timer);
   }
 
-  /** A job of this name was stored. */
+  /** Reports a job name, unless it has a handler or was already reported. */
   note(name: string): void {
     if (this.#handled.has(name) || this.#seen.has(name) || this.#seen.size >= NAMES_MAX) return;
     this.#seen.add(name);
     this.#tell({ queue: this.#queue, name, handled: [...this.#handled] });
   }
 
-  /** Never rejects: a store that fails is told of by its worker. */
+  /** Never rejects, because the worker already reports store failures. */
   async look(): Promise<void> {
     try {
       const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
       for (const { name } of rows) this.note(name);
     } catch {
-      // The next look may find it open again.
+      // The next poll tries again.
     }
   }
 }

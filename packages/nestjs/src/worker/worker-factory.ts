@@ -8,7 +8,7 @@ import { QueueWorker } from './queue-worker.js';
 import { isPlanOf, planWorkers, type QueueWorkerPlan } from './worker-plans.js';
 import { WorkerRegistry } from './worker-registry.js';
 
-/** Fills the `Fleet` with the connections and processors of modules: at boot, and after each lazy load. */
+/** Adds the connections and workers of modules to the `WorkerRegistry`, at boot and after each lazy load. */
 @Injectable()
 export class WorkerFactory {
   readonly #explorer: ProcessorExplorer;

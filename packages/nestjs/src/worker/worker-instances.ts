@@ -35,7 +35,7 @@ export class WorkerInstances {
     return this.#main.name;
   }
 
-  /** All that may have running handlers, and the main one, which may have runaways after it has closed. */
+  /** All workers that may have running handlers. Includes the main one even when closed, as it may have runaways. */
   get all(): Worker[] {
     return [...new Set([this.#main, ...this.#open])];
   }
@@ -56,7 +56,7 @@ export class WorkerInstances {
     else void Promise.all(others).then(start);
   }
 
-  /** The new main worker is not started. @throws ProcessorOptionError, and then nothing has changed. */
+  /** Does not start the new main worker. @throws ProcessorOptionError, in which case nothing has changed */
   replace(plan: QueueWorkerPlan): void {
     const previous = this.#main;
     this.#main = this.#create(plan);

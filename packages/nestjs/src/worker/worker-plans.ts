@@ -18,17 +18,17 @@ import {
   placeOf,
 } from '../processor/processor-metadata.js';
 
-/** The one worker of a queue in this application: what all its processors say together. */
+/** The merged handlers, hooks and options of all processors of one queue. */
 export interface QueueWorkerPlan {
-  /** As it is registered. */
+  /** The `name` given to `registerQueue`. */
   readonly queue: string;
-  /** What the store calls it. */
+  /** The name of the queue in the store. */
   readonly queueName: string;
   readonly connection: Connection;
   /** Class names, for messages. */
   readonly places: readonly string[];
   readonly handlers: ReadonlyMap<HandlerMethod['job'], HandlerMethod>;
-  /** The class that names a file of handlers, if one does. */
+  /** The processor that sets the `file` option, if any. */
   readonly fileOwner: ProcessorClass | undefined;
   readonly listeners: readonly ListenerMethod[];
   readonly options: ProcessorOptions;
@@ -52,7 +52,7 @@ export function planWorkers(
   );
 }
 
-/** Without a queue: whether the plan is of that connection, if one is given. */
+/** Whether the plan is for this queue and connection. Without a queue, only the connection is compared, if given. */
 export function isPlanOf(plan: QueueWorkerPlan, queue: string | undefined, connection: string | undefined): boolean {
   if (queue === undefined) return connection === undefined || plan.connection.name === connection;
   return plan.queue === queue && plan.connection.name === (connection ?? DEFAULT_CONNECTION);
@@ -94,7 +94,7 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
   }
   for (const { options, place } of processors) checkFileNames(queue, options, place, handlers);
   if (handlers.size === 0 && processors.every(({ options }) => options.isolation === undefined)) {
-    throw new NoHandlerError(processors[0]!.place, queue, 'no method of the application handles its jobs.');
+    throw new NoHandlerError(processors[0]!.place, queue, 'no processor of that queue has a handler.');
   }
   return {
     queue,
@@ -108,7 +108,7 @@ function planWorker(queue: string, connection: Connection, processors: readonly 
   };
 }
 
-/** @throws DuplicateHandlerError where two name a file: the guards of only one of them could stand around it. */
+/** @throws DuplicateHandlerError if two processors set `file`, because only one's enhancers could apply to it */
 function fileOwnerOf(queue: string, processors: readonly FoundProcessor[]): ProcessorClass | undefined {
   const [first, second] = processors.filter(({ options }) => options.file !== undefined);
   if (first === undefined || second === undefined) return first?.processor;
@@ -116,7 +116,7 @@ function fileOwnerOf(queue: string, processors: readonly FoundProcessor[]): Proc
   throw new DuplicateHandlerError(queue, first.options.names?.[0], places);
 }
 
-/** @throws DuplicateHandlerError where a method wants jobs that a file handles, too. */
+/** @throws DuplicateHandlerError if a method and a file handle the same job name */
 function checkFileNames(
   queue: string,
   { names = [] }: ProcessorOptions,
@@ -138,6 +138,6 @@ function oneValueOf(option: keyof ProcessorOptions, processors: readonly FoundPr
   throw new InvalidArgumentError(
     `${option} of the queue "${first.queue}"`,
     `${first.options[option]} in ${first.place} but ${other.options[option]} in ${other.place}`,
-    'one value: its processors share one worker',
+    'the same in all of its processors, because they share one worker',
   );
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { type QueueWorker } from './queue-worker.js';
 
-/** What this application runs: its stores, and the workers of their queues. Known once modules are initialized. */
+/** The application's connections and workers. Filled during module initialization. */
 @Injectable()
 export class WorkerRegistry {
   connections: readonly Connection[] = [];
@@ -18,7 +18,7 @@ export class WorkerRegistry {
     for (const meet of this.#meetWorkers) meet(worker);
   }
 
-  /** Calls `meet` for each worker, now or once they are made: constructors of the application ask before that. */
+  /** Calls `observer` for each present and future worker, because constructors may subscribe before any exists. */
   forEachWorker(meet: (worker: QueueWorker) => void): void {
     this.#meetWorkers.push(meet);
     for (const worker of this.#workers) meet(worker);

@@ -7,7 +7,7 @@ export function actingPerson({ actor, role }: AdminIdentity, reason = ''): Actin
   return { actor, role, ...(why === '' ? {} : { reason: why }) };
 }
 
-/** As the store notes it. */
+/** The part of an `ActingPerson` that the store records on a job. */
 export function actionOrigin({ actor, reason }: ActingPerson): ActionOrigin {
   return reason === undefined ? { actor } : { actor, reason };
 }

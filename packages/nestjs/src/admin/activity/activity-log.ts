@@ -11,24 +11,24 @@ import { fullPage } from './full-page.js';
 export const ACTIVITY_QUEUE = 'holdfast.activity';
 export const ACTIVITY_RETENTION = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
 
-/** An entry waits until shortly before it is too old; nobody claims jobs of this queue. */
+/** An entry is a delayed job that becomes ready this long before it expires. No worker claims it. */
 const SPARE_MS = 60_000;
 const TRIM_EVERY = 100;
 const PAGE_ROWS = 200;
 const ENTRIES = { queue: ACTIVITY_QUEUE, state: 'scheduled' } as const;
 
-/** An entry that is under way: the same key writes it anew. */
+/** An entry whose action is in progress. Writing it again with the same key replaces it. */
 export interface PendingEntry {
   readonly key: string;
   readonly entry: StoredEntry;
 }
 
-/** As the store keeps it. */
+/** The payload of an entry's job. */
 export type StoredEntry = Omit<ActivityEntry, 'id'>;
 
 type Ended = Pick<ActivityEntry, 'status' | 'outcome' | 'cloned' | 'error' | 'uncertain'>;
 
-/** Who acts, and why. */
+/** Who performs an action, and why. */
 export interface ActingPerson {
   readonly actor: string;
   readonly role: AdminRole;
@@ -36,8 +36,8 @@ export interface ActingPerson {
 }
 
 /**
- * What operators did, kept in the store itself as jobs of a queue that nobody works on: so it is as durable as the jobs, over every
- * store. An entry is there before its act begins.
+ * The audit trail of operator actions. Entries are stored as jobs of an internal queue that has no worker, so they are
+ * as durable as jobs on every store. An entry is written before its action starts.
  */
 @Injectable()
 export class ActivityLog {
@@ -57,7 +57,7 @@ export class ActivityLog {
     this.#clock = clock;
   }
 
-  /** Notes an act, does it, and notes how it ended. Its error is the error of the act. */
+  /** Writes an entry, runs the action and records its outcome. Rethrows the action's error. */
   async record<Answer>(
     by: ActingPerson,
     act: string,
@@ -72,7 +72,7 @@ export class ActivityLog {
     });
   }
 
-  /** Does an act that has begun, and notes how it ended. */
+  /** Runs the action of a pending entry and records its outcome. */
   async execute<Answer>(
     begun: PendingEntry,
     run: () => Promise<Answer>,
@@ -82,12 +82,12 @@ export class ActivityLog {
       await this.#end(begun, failedWith(error));
       throw error;
     });
-    // Where this fails the act was done: its entry stays `begun`, which says that nobody knows.
+    // If this write fails, the action has happened but its entry stays `begun`, which means "outcome unknown".
     await this.#end(begun, { status: 'done', ...notedOf(answer) });
     return answer;
   }
 
-  /** An entry with this key that is there already stays as it is. */
+  /** Writes a pending entry, unless one with this key exists. */
   async begin(
     by: ActingPerson,
     act: string,
@@ -97,7 +97,7 @@ export class ActivityLog {
     return (await this.beginOnce(by, act, target, key)).begun;
   }
 
-  /** @returns also the entry with this key that is there already: it stays as it is */
+  /** Like `begin`, but also returns the existing entry with this key as `before`. That entry is not changed. */
   async beginOnce(
     by: ActingPerson,
     act: string,
@@ -107,7 +107,7 @@ export class ActivityLog {
     const entry = { atMs: this.#clock.now(), ...by, act, target, status: 'begun' as const };
     const begun = { key, entry };
     const written = await this.#write(begun, 'keep');
-    // The first one, too: a process may not live for so many acts.
+    // Also trims on the first write, because a process may never reach `TRIM_EVERY` actions.
     if (this.#written++ % TRIM_EVERY === 0) await this.#trim();
     const before = written?.outcome === 'duplicate' ? await this.#store.job(written.id) : undefined;
     return before === undefined ? { begun } : { begun, before: contents(before) };
@@ -119,12 +119,12 @@ export class ActivityLog {
   }
 
   async #end({ key, entry }: PendingEntry, ended: Ended): Promise<void> {
-    // Also after an error: a part may have been done.
+    // Also after an error, because part of the action may have been applied.
     this.#looks.forget();
     await this.#write({ key, entry: { ...entry, ...ended } }, 'replace');
   }
 
-  /** Newest first. @throws CursorInvalidError */
+  /** Lists entries, newest first. @throws CursorInvalidError */
   async list(limit: number, cursor: string | undefined): Promise<{ entries: ActivityEntry[]; next?: string }> {
     const page = await fullPage(this.#store, ENTRIES, limit, cursor);
     const jobs = await Promise.all(page.rows.map(({ id }) => this.#store.job(id)));
@@ -133,8 +133,8 @@ export class ActivityLog {
   }
 
   /**
-   * A store that takes no jobs, because its disk is full, must still let operators make room: the act goes on, and its record in the log
-   * has actor and reason all the same.
+   * A full disk must not stop operators from freeing space, so the action proceeds without an entry. The store still
+   * records the actor and the reason with the action itself.
    */
   async #write({ key, entry }: PendingEntry, onConflict: 'keep' | 'replace'): Promise<Enqueued | undefined> {
     const job = {
@@ -150,18 +150,20 @@ export class ActivityLog {
       return written;
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.code !== 'STORE_FULL') throw error;
-      this.#logger.warn(`The store is full; activity has no entry for ${entry.act} by ${JSON.stringify(entry.actor)}.`);
+      this.#logger.warn(
+        `The store is full, so the ${entry.act} action by ${JSON.stringify(entry.actor)} is missing from the activity log.`,
+      );
       return undefined;
     }
   }
 
-  /** Removes what is beyond the number that is kept. An act does not depend on it: where it fails, the next time does it all. */
+  /** Deletes entries beyond the retention limit. A failure is only logged, because the next trim catches up. */
   async #trim(): Promise<void> {
     try {
       const [queue] = await this.#store.queues([ACTIVITY_QUEUE]);
       if ((queue?.counts.scheduled ?? 0) > ACTIVITY_RETENTION.count) await this.#removeOld();
     } catch (error) {
-      this.#logger.warn(`Old entries of activity were not removed: ${String(error)}`);
+      this.#logger.warn(`Could not delete old activity log entries: ${String(error)}`);
     }
   }
 
@@ -178,7 +180,7 @@ export class ActivityLog {
   }
 }
 
-/** What is known of an act that threw: whether it was done is certain for errors of Holdfast that say so, and only then. */
+/** Describes a failed action. Only a `HoldfastError` with the outcome `rejected` proves that nothing changed. */
 function failedWith(error: unknown): Ended {
   const known = error instanceof HoldfastError ? error : undefined;
   const failed = { status: 'failed', error: known?.code ?? 'INTERNAL' } as const;

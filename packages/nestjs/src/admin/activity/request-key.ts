@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** A dedupe key for what a person asks for under a request id. What somebody else calls the same is another request: the first part is the actor. */
+/** Derives a dedupe key from a request id. It includes the actor, so that the ids of different users never collide. */
 export function requestKey(...parts: readonly [actor: string, requestId: string, ...more: string[]]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('base64url');
 }

@@ -6,12 +6,12 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { AdminAccess } from './admin-access.js';
 import { requireSameOrigin } from './same-origin.js';
 
-/** The role that a route needs; viewer where nothing is said. */
+/** Sets the minimum role for a route. Default: viewer. */
 export const NeedsRole = Reflector.createDecorator<AdminRole>();
 
 const READING_METHODS = new Set(['GET', 'HEAD']);
 
-/** Stands before every route of this module, after the guards of the application. */
+/** Protects every route of the admin module. Runs after the application's global guards. */
 @Injectable()
 export class AdminAccessGuard implements CanActivate {
   readonly #access: AdminAccess;

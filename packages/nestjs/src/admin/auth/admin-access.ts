@@ -28,30 +28,34 @@ export class AdminAccess implements OnModuleInit {
     const { path, authorize, users, allowLoopbackInDevelopment } = this.#options;
     if (typeof authorize === 'function' || users !== undefined) return;
     if (authorize !== undefined) {
-      const wanted = 'a function, or absent: the dashboard is closed then';
+      const wanted = 'a function, or omitted to keep the dashboard closed';
       throw new InvalidArgumentError('authorize of HoldfastAdminModule', authorize, wanted);
     }
     const opened = allowLoopbackInDevelopment === true && !inProduction();
     this.#logger.warn(
       opened
-        ? `The dashboard at ${path} is open to everyone on this machine, because authorize is not given.`
+        ? `The dashboard at ${path} is open to everyone on this machine, because neither users nor authorize is set.`
         : `The dashboard at ${path} is closed: ${closedBecause(this.#options)}`,
     );
   }
 
-  /** Remembers who sent the request. @throws Refusal, and whatever `authorize` throws. */
+  /** Checks the role of the sender and remembers their identity. @throws ApiError, or whatever `authorize` throws */
   async admit(request: AdminRequest, response: unknown, needed: AdminRole): Promise<void> {
     const identity = await this.#identify(request, response);
     if (ROLES.indexOf(identity.role) < ROLES.indexOf(needed)) {
-      throw new ApiError(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${identity.role}.`);
+      throw new ApiError(
+        403,
+        'ROLE_TOO_LOW',
+        `This request requires the ${needed} role, but you have the ${identity.role} role.`,
+      );
     }
     this.#admitted.set(request, identity);
   }
 
-  /** Who sent a request that was admitted. */
+  /** The identity of a request that has passed `admit`. */
   identityOf(request: AdminRequest): AdminIdentity {
     const identity = this.#admitted.get(request);
-    if (identity === undefined) throw new Error('A handler ran for a request that nobody admitted.');
+    if (identity === undefined) throw new Error('An admin route handler ran without AdminAccessGuard.');
     return identity;
   }
 
@@ -63,10 +67,10 @@ export class AdminAccess implements OnModuleInit {
     try {
       identity = await this.#options.authorize({ request, headers, ip });
     } catch (cause) {
-      // Its message is written for operators, and whoever asks here may be anybody.
+      // The message of a HoldfastError would be sent to the client, who is not authenticated yet.
       throw cause instanceof HoldfastError ? new Error('authorize failed.', { cause }) : cause;
     }
-    if (identity === null) throw new ApiError(403, 'ACCESS_DENIED', 'You may not use this dashboard.');
+    if (identity === null) throw new ApiError(403, 'ACCESS_DENIED', 'You are not authorized to use this dashboard.');
     return checked(identity);
   }
 
@@ -77,7 +81,7 @@ export class AdminAccess implements OnModuleInit {
   }
 }
 
-/** Only what was spelt out counts: a role that does not exist must not pass for the lowest one. */
+/** Validates what `authorize` returned. An unknown role must not be treated as the lowest one. */
 function checked(identity: AdminIdentity): AdminIdentity {
   const { role, actor } = Object(identity) as Partial<AdminIdentity>;
   const actorBytes = typeof actor === 'string' ? Buffer.byteLength(actor) : 0;
@@ -91,7 +95,7 @@ function checked(identity: AdminIdentity): AdminIdentity {
     return { role, actor };
   }
   throw new TypeError(
-    'authorize must answer null or { role, actor } with role viewer, operator or admin and an actor of 1 to 255 bytes.',
+    'authorize must return null or { role, actor }, where role is viewer, operator or admin and actor is a string of 1 to 255 bytes.',
   );
 }
 
@@ -100,8 +104,8 @@ function inProduction(): boolean {
 }
 
 function closedBecause(options: HoldfastAdminOptions): string {
-  if (options.allowLoopbackInDevelopment !== true) return 'HoldfastAdminModule was given no authorize function.';
+  if (options.allowLoopbackInDevelopment !== true) return 'HoldfastAdminModule has no users and no authorize function.';
   return inProduction()
-    ? 'HoldfastAdminModule was given no authorize function, and allowLoopbackInDevelopment does not count with NODE_ENV=production.'
-    : 'HoldfastAdminModule was given no authorize function, and this request does not come straight from the same machine.';
+    ? 'HoldfastAdminModule has no users and no authorize function, and allowLoopbackInDevelopment is ignored with NODE_ENV=production.'
+    : 'HoldfastAdminModule has no users and no authorize function, and this request did not come directly from the same machine.';
 }

@@ -6,7 +6,7 @@ const PER_CLIENT = { burst: 10, perSecond: 1 / 30 } as const;
 const PER_PEER = { burst: 100, perSecond: 1 } as const;
 const KEYS_MAX = 10_000;
 
-/** Who tries to log in. */
+/** Identifies the source of a login attempt. */
 export interface LoginAttempt {
   readonly request: Pick<AdminRequest, 'ip' | 'socket' | 'headers'>;
   /** The user's name, if this browser has logged in as that user before. */

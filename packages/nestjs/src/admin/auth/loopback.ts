@@ -12,8 +12,8 @@ const FORWARDING_HEADERS = [
 ];
 
 /**
- * Whether a person at this very machine sent the request. The peer alone proves nothing: a proxy on this machine has a loopback
- * address for all the world, and a foreign name may resolve to 127.0.0.1 in a browser here.
+ * Whether the request came directly from this machine. A loopback peer address is not enough: a local proxy forwards
+ * remote requests from it, and DNS rebinding can point any host name at 127.0.0.1.
  */
 export function isLocalRequest(request: AdminRequest): boolean {
   if (!LOOPBACK_PEER.test(request.socket.remoteAddress ?? '')) return false;

@@ -3,8 +3,9 @@ import type { AdminRequest } from '../http/admin-request.js';
 import { rejectCrossOrigin } from './same-origin.js';
 
 /**
- * Keeps pages of other origins from reading the API where the application's CORS setting would let them. Not for the dashboard's files: they hold
- * no secret, and browsers name an origin for scripts, which behind a proxy need not match `Host`.
+ * Blocks cross-origin reads of the API, even if the application's CORS settings allow them. It does not guard the
+ * dashboard's files: they contain no secrets, and browsers send an `Origin` for scripts that may not match `Host`
+ * behind a proxy.
  */
 export class SameOriginGuard implements CanActivate {
   canActivate(context: ExecutionContext): boolean {

@@ -5,19 +5,19 @@ import { isUpload } from '../job-files/uploaded-file.js';
 const JSON_TYPE = /^application\/json\s*(;|$)/i;
 
 /**
- * Admits a request that changes something only if a page of this very origin sent it. The header of our own already forces
- * a preflight; the rest holds also where the application's CORS setting is generous.
- * @throws Refusal
+ * CSRF protection for requests that change something. The custom header forces a preflight, and the origin check still
+ * applies if the application's CORS settings are permissive.
+ * @throws ApiError
  */
 export function requireSameOrigin(headers: IncomingHttpHeaders): void {
   if (!JSON_TYPE.test(headers['content-type'] ?? '') && !isUpload(headers['content-type'])) {
     throw new ApiError(415, 'NOT_JSON', 'The request must have Content-Type: application/json.');
   }
-  if (headers['x-holdfast-request'] !== '1') throw crossSite('it lacks the header X-Holdfast-Request: 1');
+  if (headers['x-holdfast-request'] !== '1') throw crossSite('the header X-Holdfast-Request: 1 is missing');
   requireSameOriginSource(headers);
 }
 
-/** A browser names the origin of each page that asks to read from another one; scripts and links name none. @throws Refusal */
+/** Browsers send `Origin` on every cross-origin read. Scripts and links send none, and pass. @throws ApiError */
 export function rejectCrossOrigin(headers: IncomingHttpHeaders): void {
   if (headers.origin !== undefined) requireSameOriginSource(headers);
 }
@@ -25,16 +25,18 @@ export function rejectCrossOrigin(headers: IncomingHttpHeaders): void {
 function requireSameOriginSource(headers: IncomingHttpHeaders): void {
   const site = headers['sec-fetch-site'];
   if (site === undefined && headers.origin === undefined) {
-    throw crossSite('it does not say where it comes from. A script must send Sec-Fetch-Site: same-origin');
+    throw crossSite('it has no Origin or Sec-Fetch-Site header. Scripts must send Sec-Fetch-Site: same-origin');
   }
   if (site === undefined && !originMatchesHost(headers)) {
-    throw crossSite('its Origin is not its Host. Over plain http a proxy in front must pass Host on unchanged');
+    throw crossSite(
+      'its Origin does not match its Host. Over plain HTTP, a proxy must forward the Host header unchanged',
+    );
   }
-  if (site !== undefined && site !== 'same-origin') throw crossSite('it does not come from a page of this origin');
+  if (site !== undefined && site !== 'same-origin') throw crossSite('it came from another origin');
 }
 
 function crossSite(reason: string): ApiError {
-  return new ApiError(403, 'CROSS_SITE_REQUEST', `The request was refused, because ${reason}. Nothing was changed.`);
+  return new ApiError(403, 'CROSS_SITE_REQUEST', `The request was rejected because ${reason}. Nothing was changed.`);
 }
 
 function originMatchesHost(headers: IncomingHttpHeaders): boolean {
@@ -43,6 +45,6 @@ function originMatchesHost(headers: IncomingHttpHeaders): boolean {
   if (origin === undefined || typeof host !== 'string' || !/^https?:\/\/[^/]+$/.test(origin)) return false;
   const scheme = origin.slice(0, origin.indexOf(':'));
   if (!URL.canParse(origin) || !URL.canParse(`${scheme}://${host}`)) return false;
-  // Through URL, so that the default port of the scheme may be written or left out.
+  // Parsing as URLs ignores an explicit default port.
   return new URL(origin).host === new URL(`${scheme}://${host}`).host;
 }

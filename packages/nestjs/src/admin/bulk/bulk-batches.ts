@@ -22,7 +22,9 @@ export async function nextBatch(store: JobStore, note: OperationRecord, limit: n
   return { ...batch, ids: batch.ids.filter((id) => !recovered.has(id)) };
 }
 
-/** Prepares a stored note for a new runner: counts what an interrupted batch changed, and upgrades an older format. */
+/**
+ * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
+ */
 export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
   const { inFlight = [], ...note } = stored.format === undefined ? await upgraded(store, stored) : stored;
   const changed: JobId[] = [];
@@ -42,7 +44,7 @@ function wasChangedBy(note: OperationRecord, job: JobDetail | undefined): boolea
 }
 
 /**
- * A note without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
+ * A record without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
  * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
  */
 async function upgraded(store: JobStore, note: OperationRecord): Promise<OperationRecord> {

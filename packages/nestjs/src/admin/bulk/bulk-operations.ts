@@ -23,50 +23,53 @@ import { filterOf } from './bulk-plan.js';
 const RECORDS_QUEUE = 'holdfast.operations';
 const REQUESTED_STATES_QUEUE = 'holdfast.operation-wishes';
 export const RUNS_QUEUE = 'holdfast.operation-runs';
-/** Of what is known of an operation, since it last changed. */
+/** How long an operation is retained after its last change. */
 const KEPT_MS = 30 * 86_400_000;
 const SPARE_MS = 60_000;
 const LISTED_MAX = 100;
-/** The name of a note until its operation is over: by it the store finds these few among all. */
+/** The job name of a record until its operation ends, so that unfinished operations can be found by name. */
 const UNFINISHED = 'unfinished';
 
-/** Notes of the first release have no `format`. */
+/** Records written by the first release have no `format`. */
 export const RECORD_FORMAT = 2;
 
 export type Wish = 'run' | 'pause' | 'abort';
 
-/** What the store keeps of an operation. Only its runner writes it; what people want of it stands in a note of its own. */
+/**
+ * The stored progress of an operation. Only its runner updates it; the requested state is a separate job. The field
+ * names are part of the stored format: `wishKey` and `wishId` identify the job that holds the requested state.
+ */
 export interface OperationRecord extends Omit<BulkOperation, 'id'> {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
-  /** Ids that named no job when it was begun: a job that has one of them since is left alone. */
+  /** Ids that matched no job when the operation was created. Jobs that later get these ids are not touched. */
   readonly missing?: readonly JobId[];
   readonly wishKey: string;
   readonly wishId: JobId;
   /** Where the next batch begins: an index into the ids, or into the states together with a cursor of `browse`. */
   readonly at: { readonly step: number; readonly cursor?: string };
   readonly activity: PendingEntry;
-  /** The lease of who works on it; one with a later lease has taken over. */
+  /** The lease token of the current runner. A runner that finds another token here has been replaced. */
   readonly runner?: string;
   /** The batch being applied. It is saved first, so that the next runner can count what a killed one changed. */
   readonly inFlight?: readonly JobId[];
   /** Jobs of interrupted batches that are already counted in `done`. */
   readonly recovered?: readonly JobId[];
-  /** The error groups to process in place of the filter's `errorFingerprint`, in an upgraded note. */
+  /** In an upgraded record: the error groups to process instead of the filter's `errorFingerprint`. */
   readonly fingerprints?: readonly string[];
-  /** Only in notes without a `format`. */
+  /** Only in records without a `format`. */
   readonly resumed?: boolean;
 }
 
-/** How an operation is begun, beside what it does. */
+/** Options for starting an operation. */
 export interface Start {
   readonly ratePerSecond: number;
-  /** Until then nothing is touched. */
+  /** The delay before the first job is changed. */
   readonly waitMs: number;
-  /** Another one with the same id, of the same person, is this one. */
+  /** Idempotency key: the same actor with the same id gets the same operation. */
   readonly requestId: string;
-  /** Ids of the plan that name no job. */
+  /** Ids in the plan that match no job. */
   readonly missing: readonly JobId[];
 }
 
@@ -77,8 +80,9 @@ export interface StoredOperation {
 }
 
 /**
- * Bulk operations as the store keeps them: as jobs of queues of Holdfast's own, so that they survive a restart over every store. A note
- * (what is done), a wish (what people want), and while there is work a run, which one process at a time has leased.
+ * Stores bulk operations as jobs of internal queues, so that they survive a restart on every store. Each operation has
+ * a record (its progress), a requested state (run, pause or abort) and, while work remains, a run job that one process
+ * at a time leases.
  */
 @Injectable()
 export class BulkOperations {
@@ -101,9 +105,9 @@ export class BulkOperations {
   }
 
   /**
-   * All that is kept of it has a key of its request, and what is there already stays: so a request that is repeated, at the same time or after
-   * its server ended midway, makes of it what is missing.
-   * @throws Refusal where the request began another operation
+   * Every write is deduplicated by the request's key. A repeated request, whether concurrent or after a crash,
+   * therefore only creates the parts that are missing.
+   * @throws ApiError if the request id was already used for a different operation
    */
   async create(
     plan: Plan,
@@ -143,7 +147,7 @@ export class BulkOperations {
     return errorLabel === undefined ? {} : { errorLabel };
   }
 
-  /** What the request began before. Its run is missing where the server ended between the two. */
+  /** Handles a repeated request. The run job is missing if the server stopped right after it stored the record. */
   async #again(id: JobId, asked: OperationRecord): Promise<BulkOperation> {
     const known = await this.find(id);
     if (known === undefined) throw noSuchOperation();
@@ -153,7 +157,7 @@ export class BulkOperations {
     return shown(known);
   }
 
-  /** The last ones, and all older ones that are not over. Newest first. */
+  /** Lists recent operations and all older unfinished ones, newest first. */
   async list(): Promise<BulkOperation[]> {
     const unfinished = await this.#unfinished();
     const page = await this.#store.browse({ queue: RECORDS_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
@@ -183,8 +187,8 @@ export class BulkOperations {
   }
 
   /**
-   * One after the other: a resume that has looked before an abort came would write over it.
-   * @throws Refusal where it is unknown or over
+   * Sets the requested state. Calls are serialized, or a resume could overwrite a concurrent abort.
+   * @throws ApiError if the operation is unknown or has ended
    */
   wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
     const wished = this.#lastWish.then(() => this.#wish(id, wish, by));
@@ -196,9 +200,14 @@ export class BulkOperations {
     const before = await this.find(id);
     if (before === undefined) throw noSuchOperation();
     const { status } = shown(before);
-    if (isOver({ status })) throw new ApiError(409, 'OPERATION_OVER', `The operation is ${status} already.`);
+    if (isOver({ status }))
+      throw new ApiError(409, 'OPERATION_OVER', `The operation has already ended with the status "${status}".`);
     if (before.wish === 'abort' && wish !== 'abort') {
-      throw new ApiError(409, 'OPERATION_OVER', 'The operation is aborted already; it ends with its current step.');
+      throw new ApiError(
+        409,
+        'OPERATION_OVER',
+        'The operation is already being aborted. It stops after its current batch.',
+      );
     }
     const act = `bulk ${wish === 'run' ? 'resume' : wish}`;
     const passOn = () => this.#passOn(before, wish);
@@ -208,7 +217,8 @@ export class BulkOperations {
   async #passOn(before: StoredOperation, wish: Wish): Promise<BulkOperation> {
     const { id } = before;
     await this.#keep(REQUESTED_STATES_QUEUE, before.note.wishKey, { wish }, 'replace');
-    // Whoever runs it looks at the wish after it has written its last word; so one of the two sees the other.
+    // The runner saves its status and then reads the requested state. This method does the reverse, so at least one of
+    // them sees the other's write.
     const after = (await this.find(id)) ?? before;
     if (after.note.status !== 'running') await this.#run(id, Math.max(0, after.note.startsAtMs - this.#clock.now()));
     return shown(after);
@@ -217,11 +227,11 @@ export class BulkOperations {
   async save(id: JobId, note: OperationRecord): Promise<OperationRecord> {
     const saved = { ...note, updatedAtMs: this.#clock.now() };
     const kept = await this.#keep(RECORDS_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
-    if (kept.id !== id) throw new Error(`The note of operation ${id} has become ${kept.id}.`);
+    if (kept.id !== id) throw new Error(`Saving operation ${id} created a new record with the id ${kept.id}.`);
     return saved;
   }
 
-  /** Notes its end, also among the acts of its person. */
+  /** Stores the final status, in the operation's record and in the activity log. */
   async end(id: JobId, note: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
     const counted = Object.values(note.skipped).reduce((sum, count) => sum + count, note.done);
     const changed = status === 'done' ? Math.max(0, note.planned - counted) : 0;
@@ -236,7 +246,7 @@ export class BulkOperations {
     );
   }
 
-  /** Whether there is work for a runner. */
+  /** Whether any operation is waiting for a runner or being run. */
   async hasRuns(): Promise<boolean> {
     const [queue] = await this.#store.queues([RUNS_QUEUE]);
     if (queue === undefined) return false;
@@ -244,7 +254,10 @@ export class BulkOperations {
     return counts.ready + counts.scheduled + counts.leased > 0;
   }
 
-  /** Once more, if it is running: the one that runs may have seen the wish before this one. */
+  /**
+   * Enqueues the run job. If it is already running it runs once more, because it may have read the previous requested
+   * state.
+   */
   async #run(id: JobId, delayMs: number): Promise<void> {
     const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
@@ -267,7 +280,7 @@ export class BulkOperations {
       expiresInMs: KEPT_MS,
       dedupe: { key, onConflict },
     });
-    if (kept === undefined) throw new Error('The store took a job and did not say which one it is.');
+    if (kept === undefined) throw new Error('The store accepted a job but returned no id.');
     return kept;
   }
 }
@@ -291,12 +304,12 @@ function isSameStart(one: OperationRecord, other: OperationRecord): boolean {
 
 function requestMismatch(): ApiError {
   const detail =
-    'This request has begun an operation already, with another plan, rate or reason: GET bulk/operations lists it. ' +
-    'Give a new operation a request id of its own. Nothing was changed.';
+    'This requestId already started an operation with a different plan, rate or reason. GET bulk/operations lists it. ' +
+    'Use a new requestId for a new operation. Nothing was changed.';
   return new ApiError(409, 'REQUEST_MISMATCH', detail, 'requestId');
 }
 
-/** As people see it: what they want of one that nobody runs is so at once. */
+/** The operation as the API returns it. If no runner is active, a requested pause or abort shows immediately. */
 export function shown({ id, note, wish }: StoredOperation): BulkOperation {
   const {
     format: _format,
@@ -324,10 +337,10 @@ export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {
 }
 
 export function noSuchOperation(): ApiError {
-  return new ApiError(404, 'OPERATION_NOT_FOUND', 'There is no such operation, or not any more.');
+  return new ApiError(404, 'OPERATION_NOT_FOUND', 'The operation does not exist or has expired.');
 }
 
-/** The role that an act needs. */
+/** The minimum role for a bulk action. */
 export function roleFor(kind: BulkOperation['act']['kind']): AdminRole {
   return kind === 'remove' ? 'admin' : 'operator';
 }

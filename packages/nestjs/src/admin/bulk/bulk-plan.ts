@@ -18,7 +18,7 @@ const PLAN_VALID_MS = 15 * 60_000;
 const PLAN_SCAN_MAX = 1_000_000;
 const DRAINED: readonly JobState[] = ['ready', 'scheduled'];
 
-/** A plan with what it was made for. */
+/** A plan and the counts that it is based on. */
 export interface PlanResult {
   readonly plan: Plan;
   readonly selection: SelectionPlan;
@@ -26,10 +26,10 @@ export interface PlanResult {
   readonly ineligible: SelectionPlan['states'];
 }
 
-/** Counts what a bulk act would meet. Changes nothing. */
+/** Counts the jobs that a bulk action would affect. Changes nothing. */
 export async function makePlan(store: JobStore, target: BulkTarget, nowMs: number): Promise<PlanResult> {
   if (store.plan === undefined) throw unsupported('plans');
-  if (target.act.kind === 'transfer' && store.transfer === undefined) throw unsupported('way to another queue');
+  if (target.act.kind === 'transfer' && store.transfer === undefined) throw unsupported('moving jobs between queues');
   const selection = await store.plan(planned(target), { scanMax: PLAN_SCAN_MAX });
   const states = eligibleStates(target);
   let eligible = 0;
@@ -42,7 +42,9 @@ export async function makePlan(store: JobStore, target: BulkTarget, nowMs: numbe
   return { plan: PLAN.parse(plan), selection, eligible, ineligible };
 }
 
-/** Ids that name no job now. They may later, also one of Holdfast's own: ids are counted up. */
+/**
+ * The selected ids that match no job now. Ids are sequential, so they may later match any job, even an internal one.
+ */
 export async function missingIds(store: JobStore, { selection }: BulkTarget): Promise<JobId[]> {
   if (!('ids' in selection)) return [];
   const plan = await store.plan?.({ ids: selection.ids });
@@ -53,14 +55,14 @@ export async function missingIds(store: JobStore, { selection }: BulkTarget): Pr
   return missing;
 }
 
-/** The event of LIFECYCLE that an act is. */
+/** The `LIFECYCLE` event that a bulk action triggers. */
 export function eventOf({
   act,
 }: BulkTarget): Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'> {
   return act.kind === 'drain' ? 'cancel' : act.kind;
 }
 
-/** States in which the act finds jobs that it can change. */
+/** The states in which the action can change a job. */
 export function eligibleStates(target: BulkTarget): readonly JobState[] {
   if (target.act.kind === 'drain') return DRAINED;
   const event = eventOf(target);
@@ -78,12 +80,13 @@ export function planId(plan: Plan): string {
   return Buffer.from(JSON.stringify(plan)).toString('base64url');
 }
 
-/** @throws Refusal */
+/** Decodes a plan id. @throws ApiError if it is invalid or has expired */
 export function planOf(id: string, nowMs: number): Plan {
   const result = PLAN.safeParse(jsonIn(id));
-  if (!result.success) throw new ApiError(400, 'PLAN_INVALID', 'planId is not one that a plan gave.', 'planId');
+  if (!result.success)
+    throw new ApiError(400, 'PLAN_INVALID', 'planId is not valid. Get one from POST bulk/plans.', 'planId');
   if (result.data.expiresAtMs < nowMs) {
-    throw new ApiError(410, 'PLAN_EXPIRED', 'The plan is too old. Make another one. Nothing was changed.');
+    throw new ApiError(410, 'PLAN_EXPIRED', 'The plan has expired. Create a new plan. Nothing was changed.');
   }
   return result.data;
 }

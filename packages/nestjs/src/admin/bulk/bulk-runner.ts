@@ -25,11 +25,11 @@ import { type Batch, nextBatch, resumedRecord } from './bulk-batches.js';
 import { BulkOperations, isOver, type OperationRecord, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf } from './bulk-plan.js';
 
-/** A batch holds what the rate allows in this time, which is also the longest delay of a pause or an abort. */
+/** A batch contains as many jobs as the rate allows in this time. It also bounds the delay of a pause or an abort. */
 const BATCH_MS = 200;
 const BATCH_JOBS_MAX = 1000;
 const CONCURRENCY = 4;
-/** How often an idle process checks for operations that another one left: the length of a lease. */
+/** How often an idle process checks for operations abandoned by another process. Equals the default lease. */
 const POLL_MS = 30_000;
 const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 
@@ -108,8 +108,8 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
       concurrency: CONCURRENCY,
       handlers: { run: (job, context) => this.#run(job.payload.id, context) },
     });
-    worker.on('error', ({ error }) => this.#logger.warn(`Bulk operations: ${String(error)}`));
-    return worker as unknown as Worker; // The runner alone knows its jobs; a worker has no place for their type outside.
+    worker.on('error', ({ error }) => this.#logger.warn(`Bulk operation worker error: ${String(error)}`));
+    return worker as unknown as Worker; // the job types are private to this method
   }
 
   async #run(id: JobId, context: JobContext): Promise<void> {
@@ -118,7 +118,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     try {
       await this.#runBatches(id, known.note, context);
     } catch (error) {
-      // The store may be back, or another server goes on: the run is tried again.
+      // Rethrowing retries the run job: the store may recover, or another server may take over.
       if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
       if (error.outcome === 'unknown' || error.code === 'STORE_CLOSED') throw error;
       const note = (await this.#operations.find(id))?.note ?? known.note;
@@ -138,7 +138,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
       if (known.wish === 'abort') return this.#operations.end(id, note, 'aborted');
       if (known.wish === 'pause') {
         await this.#operations.save(id, { ...note, status: 'paused' });
-        // Somebody may have wanted it to go on just then.
+        // A resume may have arrived while the status was being saved.
         if ((await this.#operations.find(id))?.wish === 'pause') return;
         note = await this.#operations.save(id, note);
         continue;
@@ -153,7 +153,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
-  /** This server ends: what is done is written down, and the run handed on. */
+  /** At shutdown: saves the progress and releases the run job for another process. */
   async #leave(id: JobId, note: OperationRecord): Promise<Snooze> {
     await this.#operations.save(id, note);
     return new Snooze(0);
@@ -169,7 +169,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     return { ...note, at: next, done: note.done + outcome.done, skipped };
   }
 
-  /** Whoever looks next sees it, also where it failed midway. */
+  /** Invalidates the queue snapshot afterwards, even if the action failed midway. */
   async #actSeen(note: OperationRecord, selection: Selection): Promise<ActionOutcome> {
     try {
       return await this.#act(note, selection);
@@ -188,7 +188,7 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
     return event === 'cancel' ? this.#store.cancel(selection, by) : this.#store.remove(selection, by);
   }
 
-  /** A plan for it was only made where the store can. */
+  /** A transfer can only be planned on a store that supports it. */
   async #transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
     return this.#store.transfer?.(selection, queue, by) ?? NOTHING;
   }

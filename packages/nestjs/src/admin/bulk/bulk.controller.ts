@@ -30,7 +30,7 @@ import { BulkRunner } from './bulk-runner.js';
 
 const RATE_DEFAULT = 50;
 
-/** Acts on many jobs: first a plan with the exact number, then an operation that the server works off. */
+/** Bulk actions take two steps: a plan counts the jobs, then an operation processes them in the background. */
 @ApiController('bulk')
 export class BulkController {
   readonly #store: JobStore;
@@ -86,11 +86,12 @@ export class BulkController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const removes = plan.target.act.kind === 'remove';
     this.#needRole(by.role, roleFor(plan.target.act.kind));
-    if (plan.planned === 0) throw new ApiError(422, 'INVALID_REQUEST', 'The plan holds no job. Nothing was changed.');
+    if (plan.planned === 0)
+      throw new ApiError(422, 'INVALID_REQUEST', 'The plan matches no jobs. Nothing was changed.');
     if (removes && by.reason === undefined) {
-      throw new ApiError(400, 'INVALID_REQUEST', 'reason must be given for a removal. Nothing was changed.', 'reason');
+      throw new ApiError(400, 'INVALID_REQUEST', 'reason is required to delete jobs. Nothing was changed.', 'reason');
     }
-    // In this order, so that a job that comes between the two is not overlooked by both.
+    // In this order, so that a job created between the two checks is caught by one of them.
     const missing = await missingIds(this.#store, plan.target);
     await this.#refuseForbidden(plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
@@ -141,7 +142,7 @@ export class BulkController {
     this.#reply.json<BulkOperationResponse>(response, { operation });
   }
 
-  /** Also for a plan that is sent back: anybody can write a plan id. */
+  /** Also applied to a submitted plan, because plan ids are not signed and can be forged. */
   async #refuseForbidden(target: BulkTarget): Promise<void> {
     this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
     await rejectInternalTarget(this.#store, target);
@@ -149,13 +150,13 @@ export class BulkController {
 
   #needRole(role: AdminRole, needed: AdminRole): void {
     if (needed !== 'admin' || role === 'admin') return;
-    throw new ApiError(403, 'ROLE_TOO_LOW', `This needs the role ${needed}; you have the role ${role}.`);
+    throw new ApiError(403, 'ROLE_TOO_LOW', `This request requires the ${needed} role, but you have the ${role} role.`);
   }
 }
 
-/** The store's own advice is to remove jobs, which may be just what was refused. */
+/** Replaces the store's advice to delete jobs, because deleting jobs may be the very request that failed. */
 function explainDiskFull(error: unknown): never {
   if (!(error instanceof StoreFullError)) throw error;
-  const problem = `The disk of ${error.location} has too little room even to keep this operation, so it has not begun.`;
-  throw new ApiError(507, 'STORE_FULL', `${problem} Enlarge the disk, or free some space on it, and try again.`);
+  const problem = `The operation was not started: the disk at ${error.location} is too full to record it.`;
+  throw new ApiError(507, 'STORE_FULL', `${problem} Free some space or enlarge the disk, then try again.`);
 }

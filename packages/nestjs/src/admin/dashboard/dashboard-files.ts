@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, extname, isAbsolute, join, relative, sep } from 'node:path';
 
-/** One file of the dashboard, as it is sent. */
+/** A dashboard file with its response headers. */
 export interface DashboardFile {
   readonly bytes: Buffer;
   readonly type: string;
@@ -25,17 +25,17 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Where the build puts files whose names carry a hash of their content. */
+/** The folder of build outputs whose names contain a content hash. */
 export const HASHED_FILES = 'assets/';
 const INDEX = 'index.html';
 
 /**
- * The built dashboard in memory, by name relative to its folder. A request can only ever name an entry of this map: no part of
- * a URL is joined to a path on the disk.
+ * The built dashboard, held in memory by relative file name. Requests only look up keys of this map, so no part of a
+ * URL is ever used as a disk path.
  */
 export class DashboardFiles {
   readonly #files: ReadonlyMap<string, DashboardFile>;
-  /** The page all routes of the dashboard start from; `undefined` if the dashboard is not built. */
+  /** The HTML page for all dashboard routes. `undefined` if the dashboard is not built. */
   readonly index: string | undefined;
 
   constructor(files: ReadonlyMap<string, Buffer>) {
@@ -49,7 +49,7 @@ export class DashboardFiles {
     return this.#files.get(name);
   }
 
-  /** Reads all regular files below a directory; a directory that does not exist gives an empty set. */
+  /** Reads all regular files under a directory. A missing directory gives an empty set. */
   static async read(directory: string): Promise<DashboardFiles> {
     const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch((error: unknown) => {
       if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
@@ -91,7 +91,7 @@ function describeFile(name: string, bytes: Buffer): DashboardFile {
     bytes,
     type: TYPES[extname(name)] ?? 'application/octet-stream',
     etag: `"${createHash('sha256').update(bytes).digest('base64url')}"`,
-    // Private, because whoever may not see the dashboard may not have its files from a shared cache either.
+    // Private, so that a shared cache cannot serve the files to unauthorized users.
     cacheControl: name.startsWith(HASHED_FILES) ? 'private, max-age=31536000, immutable' : 'private, no-cache',
   };
 }

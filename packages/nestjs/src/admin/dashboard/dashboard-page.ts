@@ -9,7 +9,7 @@ export interface DashboardConfig {
 
 const HEAD = /<head[^>]*>/i;
 
-/** The built page with its mount and its config at the very start of its head, before anything that has a relative address. */
+/** Inserts the base URL and the config at the start of `<head>`, before any element with a relative URL. */
 export function dashboardPage(index: string, baseHref: string, config: DashboardConfig): string {
   const head = HEAD.exec(index);
   const at = head === null ? 0 : head.index + head[0].length;

@@ -9,7 +9,7 @@ h1 { font-size: 1.25rem; }
 pre { padding: 1rem; overflow-x: auto; border: 1px solid; border-radius: 6px; font: 13px/1.5 ui-monospace, monospace; }
 footer { margin-top: 2rem; font-size: 0.75rem; opacity: 0.75; }`;
 
-/** Lets the page's own style pass its content security policy, and no other. */
+/** Allows this one inline style in the page's content security policy. */
 export const ERROR_PAGE_STYLE_HASH = `sha256-${createHash('sha256').update(STYLE).digest('base64')}`;
 
 const WITH_USERS = `HoldfastAdminModule.forRoot({
@@ -25,7 +25,7 @@ const WITH_AUTHORIZE = `HoldfastAdminModule.forRoot({
       : null,
 })`;
 
-/** A page without scripts that says why there is no dashboard, and what to do. */
+/** A static HTML page that explains why the dashboard is unavailable and how to fix that. */
 export function errorPage(problem: Problem): string {
   return `<!doctype html>
 <html lang="en">

@@ -4,15 +4,15 @@ const FORWARDED_PREFIX = /^(\/[\w.~-]+)+\/?$/;
 const FORWARDED_PREFIX_LENGTH_MAX = 256;
 const PATH_CHARACTERS = /[^\w\-.~%!$&'()*+,;=:@/]/g;
 
-/** A request's path, split where the dashboard is mounted. `tail` is not decoded and has no leading slash. */
+/** A request path, split at the dashboard's mount point. `tail` is not decoded and has no leading slash. */
 export interface MountedPath {
   readonly mount: string;
   readonly tail: string;
 }
 
 /**
- * The pattern of the route says how many segments lead to the mount, the request what they are: so a global prefix, a prefix
- * with parameters, and the case that was typed need no knowledge of their own.
+ * Takes the number of mount segments from the route pattern and their values from the request. This handles global
+ * prefixes, prefixes with parameters and differences in case.
  */
 export function mountedPath(request: AdminRequest): MountedPath {
   const pattern = routePattern(request)
@@ -30,14 +30,14 @@ export function mountedPath(request: AdminRequest): MountedPath {
   };
 }
 
-/** The mount as the browser sees it, with a slash at the end: the value of `<base href>`. Always a path on this origin. */
+/** The value of `<base href>`: the mount path as the browser sees it, with a trailing slash. Always same-origin. */
 export function baseHref(request: AdminRequest): string {
   const path = `${forwardedPrefix(request)}${mountedPath(request).mount}/`;
   // `//name` and `/\name` would lead to another origin.
   return path.replace(PATH_CHARACTERS, encodeURIComponent).replace(/^\/{2,}/, '/');
 }
 
-/** The prefix that a proxy took off, if it says so in a form that can only be a path. */
+/** The prefix that a proxy stripped, from `X-Forwarded-Prefix`. Ignored unless it is a plain path. */
 function forwardedPrefix(request: AdminRequest): string {
   const given = request.headers['x-forwarded-prefix'];
   if (typeof given !== 'string' || given.length > FORWARDED_PREFIX_LENGTH_MAX || !FORWARDED_PREFIX.test(given))

@@ -11,11 +11,11 @@ import { dashboardPage } from './dashboard-page.js';
 import { baseHref, mountedPath } from './mount-base.js';
 
 const NOT_BUILT =
-  'The files of @holdfast/dashboard were not there when the application started. Build that package and start again. The API works without it.';
+  'The files of @holdfast/dashboard were missing when the application started. Build that package and restart. The API works without it.';
 
 /**
- * The dashboard: its files by exact name, and its page for every other path, because its router reads the path in the
- * browser. `placeCatchAll` gives it its path.
+ * Serves the dashboard's files by exact name, and its HTML page for every other path, because routing happens in the
+ * browser. `placeCatchAll` sets the controller's path.
  */
 @Controller()
 @UseGuards(AdminAccessGuard)
@@ -36,7 +36,7 @@ export class StaticAppController {
     const { tail } = mountedPath(request);
     const file = this.#files.file(tail);
     if (file !== undefined) this.#reply.file(response, file, request.headers['if-none-match']);
-    // The page in place of a script that an older build had would be a riddle in the browser's console.
+    // Serving HTML in place of a script from an older build would cause a confusing error in the browser.
     else if (tail.startsWith(HASHED_FILES))
       throw new ApiError(404, 'FILE_NOT_FOUND', 'The dashboard has no such file.');
     else this.#showPage(request, response);

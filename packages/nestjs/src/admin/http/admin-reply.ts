@@ -9,8 +9,8 @@ import { overviewText } from '../queues/queue-snapshots.js';
 import { DASHBOARD_HEADERS, DATA_HEADERS, errorPageHeaders } from './security-headers.js';
 
 /**
- * Writes answers straight to the response of either framework. Handlers do not return their answers, because an interceptor
- * that wraps every result of the application in an envelope would break the dashboard.
+ * Writes responses directly, on Express or Fastify. Route handlers do not return values, because a global interceptor
+ * that wraps results in an envelope would break the dashboard.
  */
 @Injectable()
 export class AdminReply {
@@ -27,7 +27,7 @@ export class AdminReply {
     this.#send(response, status, { ...DATA_HEADERS, ...uncached('application/json; charset=utf-8') }, body);
   }
 
-  /** The queues are text already: the same for all who look at about the same time. */
+  /** @param queues already serialized, because concurrent requests share one snapshot */
   overview(response: unknown, health: StoreHealth, queues: string): void {
     const body = overviewText(this.#clock.now(), health, queues);
     this.#send(response, 200, { ...DATA_HEADERS, ...uncached('application/json; charset=utf-8') }, body);
@@ -40,19 +40,19 @@ export class AdminReply {
     this.#send(response, problem.status, headers, JSON.stringify(problem));
   }
 
-  /** JSON that is the same for everyone. */
+  /** Sends JSON that is already serialized, without `serverTimeMs`. */
   document(response: unknown, json: string): void {
     this.#send(response, 200, { ...DATA_HEADERS, ...uncached('application/json; charset=utf-8') }, json);
   }
 
-  /** Bytes that a browser saves and never shows. */
+  /** Sends an attachment, which a browser saves instead of rendering. */
   download(response: unknown, name: string, bytes: Buffer, isText: boolean): void {
     const type = isText ? 'text/plain; charset=utf-8' : 'application/octet-stream';
     const headers = { ...DATA_HEADERS, ...uncached(type), 'Content-Disposition': `attachment; filename="${name}"` };
     this.#send(response, 200, headers, new StreamableFile(bytes, { length: bytes.byteLength }));
   }
 
-  /** Takes the response over from the framework, for server-sent events. */
+  /** Bypasses the framework and returns the raw response, for server-sent events. */
   eventStream(response: unknown): ServerResponse {
     return takeOver(response, {
       'Content-Type': 'text/event-stream; charset=utf-8',
@@ -60,7 +60,7 @@ export class AdminReply {
     });
   }
 
-  /** Takes the response over from the framework, for a file that is written as it is produced. */
+  /** Bypasses the framework and returns the raw response, for a streamed download. */
   downloadStream(response: unknown, name: string, type: string): ServerResponse {
     return takeOver(response, { ...uncached(type), 'Content-Disposition': `attachment; filename="${name}"` });
   }
@@ -80,7 +80,7 @@ export class AdminReply {
     else this.#send(response, 200, headers, new StreamableFile(file.bytes, { length: file.bytes.byteLength }));
   }
 
-  /** Whether somebody else, such as a guard that redirects to a login page, has answered already. */
+  /** Whether a response was already sent, for example by a guard that redirects to a login page. */
   isSent(response: unknown): boolean {
     return this.#host.httpAdapter.isHeadersSent(response) === true;
   }

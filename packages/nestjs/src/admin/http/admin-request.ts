@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** What requests of Express and of Fastify have in common, as far as this module looks at them. */
+/** The parts of an Express or Fastify request that the admin module uses. */
 export interface AdminRequest {
   readonly method: string;
   readonly headers: IncomingHttpHeaders;
@@ -18,13 +18,13 @@ export interface AdminRequest {
   readonly routeOptions?: { readonly url?: string | undefined };
 }
 
-/** The path as the client sent it: not decoded, without query and without the origin of an absolute request target. */
+/** The path as the client sent it: not decoded, and without the query or the origin of an absolute URL. */
 export function rawPath(request: AdminRequest): string {
   const path = request.originalUrl.replace(/^[a-z][a-z0-9+.-]*:\/\/[^/?#]*/i, '').replace(/[?#].*$/s, '');
   return path.startsWith('/') ? path : `/${path}`;
 }
 
-/** The pattern of the route that matched, as the framework holds it: `/api/admin/queues/*path`. */
+/** The pattern of the matched route, such as `/api/admin/queues/*path`. */
 export function routePattern(request: AdminRequest): string {
   return request.routeOptions?.url ?? `${request.baseUrl ?? ''}${request.route?.path ?? ''}`;
 }
@@ -32,8 +32,8 @@ export function routePattern(request: AdminRequest): string {
 const SHOWABLE_ID = /^[\w.:-]{8,64}$/;
 
 /**
- * The id that the framework or a logger gave the request, if one can search for it. The counters that both have by default start anew
- * with each process and lead nowhere.
+ * The request id assigned by the framework or a logger, if it is distinctive enough to search logs for. Default counter
+ * ids are skipped, because they restart with each process.
  */
 export function frameworkRequestId(request: AdminRequest): string | undefined {
   return typeof request.id === 'string' && SHOWABLE_ID.test(request.id) ? request.id : undefined;

@@ -4,7 +4,7 @@ import { RateLimitGuard } from '../auth/rate-limit.guard.js';
 import { SameOriginGuard } from '../auth/same-origin.guard.js';
 import { ProblemFilter } from './problem.filter.js';
 
-/** A controller of the API: guarded, with problems for errors, at the same place whichever way the application versions its routes. */
+/** Declares an admin API controller. It is guarded, reports errors as problem details and ignores route versioning. */
 export function ApiController(noun: string): ClassDecorator {
   return applyDecorators(
     Controller({ path: `api/v1/${noun}`, version: VERSION_NEUTRAL }),

@@ -1,7 +1,7 @@
 import { HoldfastError, type HoldfastErrorCode, type Problem } from '@holdfast/contract';
 import { HttpException } from '@nestjs/common';
 
-/** Codes of refusals that this module decides itself. */
+/** The problem codes that originate in the admin module. */
 export type ApiErrorCode =
   | 'INVALID_REQUEST'
   | 'ACCESS_CLOSED'
@@ -36,7 +36,7 @@ export type ApiErrorCode =
   | 'FILE_NOT_FOUND'
   | 'DASHBOARD_NOT_BUILT';
 
-/** A request that is refused, with all that the client may know about it. The message is shown to people. */
+/** A rejected request. All fields, including the message, are sent to the client. */
 export class ApiError extends Error {
   readonly status: number;
   readonly code: ApiErrorCode;
@@ -54,15 +54,15 @@ export class ApiError extends Error {
 }
 
 export function noSuchJob(): ApiError {
-  return new ApiError(404, 'JOB_NOT_FOUND', 'The store does not know this job, or does not keep it any more.');
+  return new ApiError(404, 'JOB_NOT_FOUND', 'The job does not exist. It may have been deleted.');
 }
 
-/** A part of the API that the application's store has nothing for. */
+/** For a feature that the application's store does not implement. */
 export function unsupported(what: string): ApiError {
-  return new ApiError(501, 'NOT_SUPPORTED', `The store of this application has no ${what}.`);
+  return new ApiError(501, 'NOT_SUPPORTED', `The configured store does not support ${what}.`);
 }
 
-/** Total on purpose: a code that is added to the contract does not compile without its status. */
+/** Exhaustive, so that a new error code does not compile until it has a status. */
 const STATUS_OF: Record<HoldfastErrorCode, number> = {
   INVALID_ARGUMENT: 400,
   INVALID_JOB: 400,
@@ -103,11 +103,11 @@ const STATUS_OF: Record<HoldfastErrorCode, number> = {
   STORE_TAKEN_OVER: 500,
 };
 
-const UNEXPECTED = 'Something failed on the server. Its log has the cause under this request id.';
+const UNEXPECTED = 'Internal server error. Search the server log for this request id to find the cause.';
 
 export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs'>;
 
-/** What a client is told about anything thrown: never more than a message that was written for it. */
+/** Converts any thrown value to what the client may see. Messages of unexpected errors are never included. */
 export function explain(thrown: unknown): Explanation {
   if (thrown instanceof ApiError) {
     const { status, code, message, field, retryAfterMs } = thrown;

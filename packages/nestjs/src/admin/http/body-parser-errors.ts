@@ -4,15 +4,15 @@ import type { AdminRequest } from './admin-request.js';
 import { ApiError } from './api-error.js';
 import type { ProblemFilter } from './problem.filter.js';
 
-/** As errors of Express's parsers and of Fastify's say it. */
+/** The fields of body parser errors in Express and Fastify. */
 interface ParserError {
   readonly status?: unknown;
   readonly statusCode?: unknown;
-  /** Fastify's. */
+  /** Fastify only. */
   readonly code?: unknown;
-  /** Express's: what the parser refused. */
+  /** Express only: the kind of parser error. */
   readonly type?: unknown;
-  /** Express's: why it could not be decompressed. */
+  /** Express only: set if decompression failed. */
   readonly errno?: unknown;
 }
 
@@ -40,18 +40,18 @@ interface ExpressRouter {
 
 interface ExpressLike {
   readonly router: ExpressRouter;
-  /** Of Express 4, whose `router` throws. */
+  /** Express 4, where reading `router` throws. */
   readonly _router?: ExpressRouter;
   use(paths: readonly string[], handler: ExpressErrorHandler): unknown;
 }
 
-/** A route that nobody but this module has. */
+/** A route that is unique to the admin API, used to find its full path prefix. */
 const OWN_ROUTE = '/api/v1/jobs/:id/acts/runNow';
 
 /**
- * What the framework refuses while it reads a body, before it asks any guard or handler, is answered as everything else of this API: as a
- * problem. The rest of the application is left to the application, also where a path of its own ends as this one's do: where this API is, behind
- * global prefixes and whatever else Nest puts in front, is read from the routes that were mapped.
+ * Reports body parser errors as problem details. The framework raises them before any guard, handler or exception
+ * filter of the controller runs. Other routes of the application are not affected, even if their paths end the same
+ * way: the API's full prefix is read from the mapped routes.
  */
 export class BodyParserErrors {
   readonly #adapter: AbstractHttpAdapter;
@@ -59,30 +59,30 @@ export class BodyParserErrors {
   readonly #problems: ProblemFilter;
   readonly #places = new Set<string>();
 
-  /** @param mount with a slash in front, or nothing */
+  /** @param mount a path with a leading slash, or '' for the root */
   constructor(adapter: AbstractHttpAdapter, mount: string, problems: ProblemFilter) {
     this.#adapter = adapter;
     this.#mount = mount;
     this.#problems = problems;
   }
 
-  /** Before routes are mapped: Fastify asks for each route's own handler of errors while it is mapped. */
+  /** Call before routes are mapped: Fastify reads a route's error handler while it registers the route. */
   watchRoutes(): void {
     if (this.#adapter.getType() !== 'fastify') return;
     this.#adapter.getInstance<FastifyLike>().addHook('onRoute', (route) => {
       this.#learn(route.url);
       if (!route.url.includes(`${this.#mount}/api`)) return;
       route.errorHandler = (error, request, reply) => {
-        // Asked only now, because Nest may map the route that tells where this API is behind this one.
+        // Checked per request, because `OWN_ROUTE` may be mapped after this route.
         const refusal = this.#isOwn(route.url) && isFastifyParserError(error) ? bodyError(error) : undefined;
-        // To the handler of the application.
+        // Falls through to the application's error handler.
         if (refusal === undefined) throw error;
         this.#problems.refuse(request, reply, refusal);
       };
     });
   }
 
-  /** Once routes are mapped, before Nest's own handler of errors: Express asks its handlers in the order in which they came. */
+  /** Call after routes are mapped and before Nest adds its error handler: Express runs handlers in order. */
   handleErrors(): void {
     if (this.#adapter.getType() !== 'express') return;
     const express = this.#adapter.getInstance<ExpressLike>();
@@ -92,7 +92,7 @@ export class BodyParserErrors {
     }
     const paths = [...this.#places].flatMap((place) => this.#pathsAt(place));
     if (paths.length === 0) return;
-    // Express knows by the four parameters that it is one for errors.
+    // Express recognizes an error handler by its four parameters.
     express.use(paths, (error, request, response, next) => {
       const refusal = isExpressParserError(error) ? bodyError(error) : pathError(error);
       if (refusal === undefined) next(error);
@@ -111,17 +111,17 @@ export class BodyParserErrors {
     );
   }
 
-  /** Mounted at the root, where the application may have an `api` of its own, those alone that take a body. */
+  /** At the root, the application may have its own `/api` routes, so only the admin API's POST routes are matched. */
   #pathsAt(place: string): readonly string[] {
     if (this.#mount !== '') return [`${place}/api`];
     return API_ROUTES.filter(({ method }) => method === 'post').map(({ path }) => `${place}/api/v1/${path}`);
   }
 }
 
-/** Any other error with such a status is one of a hook of the application. */
+/** Tells parser errors from errors with the same status that the application's own hooks throw. */
 function isFastifyParserError(error: unknown): boolean {
   const { code } = Object(error) as ParserError;
-  // The client left in the middle of its body.
+  // The client disconnected while sending the body.
   if (code === 'ECONNRESET') return true;
   return error instanceof SyntaxError || (typeof code === 'string' && code.startsWith('FST_ERR_CTP_'));
 }
@@ -131,7 +131,7 @@ function isExpressParserError(error: unknown): boolean {
   return typeof type === 'string' || typeof errno === 'number';
 }
 
-/** Express's router could not decode a parameter. Fastify's answers that by itself, before it knows a route. */
+/** Express's router could not decode a path parameter. Fastify responds to this itself, before routing. */
 function pathError(error: unknown): ApiError | undefined {
   if (!(error instanceof URIError && 'status' in error && error.status === 400)) return undefined;
   return new ApiError(400, 'INVALID_REQUEST', 'path must be percent-encoded UTF-8. Nothing was changed.', 'path');
@@ -144,7 +144,7 @@ function bodyError(error: unknown): ApiError | undefined {
       return new ApiError(
         413,
         'BODY_TOO_LARGE',
-        'The body is larger than this application takes. Nothing was changed. Its limit is an option of its body parser.',
+        "The request body exceeds the limit of the application's body parser. Nothing was changed. Send less data or raise that limit.",
       );
     case 400:
       return new ApiError(400, 'INVALID_REQUEST', 'body must be JSON. Nothing was changed.', 'body');

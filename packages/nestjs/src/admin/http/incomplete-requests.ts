@@ -5,8 +5,9 @@ import { HttpAdapterHost } from '@nestjs/core';
 const PATIENCE_MS = 1000;
 
 /**
- * A server that closes waits for its requests, and times none out any more: one body that never comes would keep the store open until the
- * process is killed. No guard sees a request before its body is there, so those of this API are known by their header.
+ * Destroys requests with an incomplete body at shutdown. A closing server waits for open requests and stops timing them
+ * out, so one stalled upload would keep the store open until the process is killed. Guards only run after the body has
+ * arrived, so admin requests are recognized by their `X-Holdfast-Request` header.
  */
 @Injectable()
 export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdown {
@@ -19,7 +20,7 @@ export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdo
   }
 
   onModuleInit(): void {
-    // An application context has no server.
+    // A standalone application context has no HTTP server.
     const server: Server | undefined = this.#host.httpAdapter?.getHttpServer();
     server?.on('request', (request, response) => this.#watch(request, response));
   }
@@ -37,7 +38,7 @@ export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdo
   }
 }
 
-/** One that is whole may have begun its act, and is answered. */
+/** A complete request is left alone, because its action may have started. */
 function destroyIfIncomplete(request: IncomingMessage): void {
   setTimeout(() => request.complete || request.destroy(), PATIENCE_MS).unref();
 }

@@ -8,8 +8,8 @@ import { type AdminRequest, frameworkRequestId, rawPath } from './admin-request.
 import { explain } from './api-error.js';
 
 /**
- * Catches all that is thrown on the way to a handler of this module and in it, also by guards of the application. Bound to
- * these controllers only. The log gets the cause, the client an explanation that was written for it.
+ * Handles every error on an admin route, including those from the application's guards. It is bound only to the admin
+ * controllers. The cause goes to the log, and the client gets only a message that is safe to show.
  */
 abstract class AdminExceptionFilter implements ExceptionFilter {
   protected readonly reply: AdminReply;
@@ -26,7 +26,7 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
     this.refuse(http.getRequest<AdminRequest>(), http.getResponse<unknown>(), thrown);
   }
 
-  /** Also for what the framework refuses before Nest knows of the request. */
+  /** Public, because body parser errors occur before Nest sees the request. */
   refuse(request: AdminRequest, response: unknown, thrown: unknown): void {
     const explanation = explain(thrown);
     const problem: Problem = {
@@ -40,10 +40,10 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
   }
 
   #log(request: AdminRequest, problem: Problem, thrown: unknown): void {
-    // Without the query, which may hold what nobody should read in a log.
+    // Omits the query string, which may contain sensitive values.
     const place = `${request.method} ${JSON.stringify(rawPath(request).slice(0, 200))}`;
     const line = `${place}: ${problem.status} ${problem.code}, request ${problem.requestId}`;
-    // It may name a field as the client wrote it, line breaks and all.
+    // The detail may quote a field name from the client, including line breaks.
     const detail = problem.detail.replace(/\p{Cc}/gu, ' ');
     if (problem.status >= 500 && problem.code !== 'DASHBOARD_NOT_BUILT') {
       this.#logger.error(line, thrown instanceof Error ? causes(thrown) : String(thrown));
@@ -55,13 +55,13 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
   }
 }
 
-/** The stack of an error and of what caused it. */
+/** The stack of an error and that of its cause. */
 function causes(error: Error): string {
   const stack = error.stack ?? error.message;
   return error.cause instanceof Error ? `${stack}\ncaused by ${error.cause.stack ?? error.cause.message}` : stack;
 }
 
-/** For the API: problem details as JSON. */
+/** Responds to API requests with JSON problem details. */
 @Catch()
 export class ProblemFilter extends AdminExceptionFilter {
   constructor(reply: AdminReply) {
@@ -73,7 +73,7 @@ export class ProblemFilter extends AdminExceptionFilter {
   }
 }
 
-/** For the page and its files: a small page in plain words. */
+/** Responds to requests for the dashboard and its files with an HTML error page. */
 @Catch()
 export class PageFilter extends AdminExceptionFilter {
   constructor(reply: AdminReply) {

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { ApiError } from './api-error.js';
 
 /*
- * What every route takes. The same schemas check the requests and make the OpenAPI document, so neither can say what the other does not.
+ * The request schemas of all routes. They validate requests and generate the OpenAPI document, so the two always agree.
  */
 
 const NAME_LENGTH_MAX = 255;
@@ -21,13 +21,13 @@ const RATE_MAX = 10_000;
 const PAYLOAD_LENGTH_MAX = STORE_LIMITS.payloadBytesMax;
 
 function text(lengthMax: number) {
-  const error = `must be a text of 1 to ${lengthMax} characters`;
+  const error = `must be a string of 1 to ${lengthMax} characters`;
   return z.string({ error }).min(1, { error }).max(lengthMax, { error });
 }
 
-/** A whole number as a query writes it. */
+/** An integer in a query string. */
 function digits(min: number, max: number) {
-  const error = `must be a whole number from ${min} to ${max}`;
+  const error = `must be an integer from ${min} to ${max}`;
   return z
     .string({ error })
     .regex(/^[0-9]{1,16}$/, { error })
@@ -36,7 +36,7 @@ function digits(min: number, max: number) {
 }
 
 function whole(min: number, max: number) {
-  const error = `must be a whole number from ${min} to ${max}`;
+  const error = `must be an integer from ${min} to ${max}`;
   return z.number({ error }).int({ error }).min(min, { error }).max(max, { error });
 }
 
@@ -53,7 +53,7 @@ const PAGE = {
 
 export const PAGE_QUERY = z.strictObject(PAGE);
 
-/** Texts of a filter: the same in a query and in a body. */
+/** The string fields of a filter, which are the same in a query and in a body. */
 const FILTER_TEXTS = {
   state: state.exactOptional(),
   queue: text(NAME_LENGTH_MAX).exactOptional(),
@@ -115,8 +115,8 @@ export const LATENCY_QUERY = z.strictObject({
   fromMs: digits(0, timeMsMax).exactOptional(),
 });
 
-const IDS_ERROR = `must be a list of 1 to ${IDS_MAX} job ids`;
-const REASON_ERROR = `must be a text of at most ${REASON_LENGTH_MAX} characters`;
+const IDS_ERROR = `must be an array of 1 to ${IDS_MAX} job ids`;
+const REASON_ERROR = `must be a string of at most ${REASON_LENGTH_MAX} characters`;
 const BODY_ERROR = { error: 'must be a JSON object' };
 
 const reason = z.string({ error: REASON_ERROR }).max(REASON_LENGTH_MAX, { error: REASON_ERROR });
@@ -132,7 +132,7 @@ export const REDRIVES_BODY = z
       allDead: z
         .strictObject(
           { queue: text(NAME_LENGTH_MAX).exactOptional() },
-          { error: 'must be an object, empty or with a queue' },
+          { error: 'must be an object with an optional queue' },
         )
         .exactOptional(),
       reason: reason.exactOptional(),
@@ -141,7 +141,7 @@ export const REDRIVES_BODY = z
   )
   .refine((body) => (body.ids === undefined) !== (body.allDead === undefined), {
     path: ['ids'],
-    error: 'or allDead must be given, one of the two',
+    error: 'or allDead is required, but not both',
   });
 
 const priority = whole(0, STORE_LIMITS.priorityMax);
@@ -190,7 +190,7 @@ export const QUEUE_RESUME_BODY = z.strictObject(
   BODY_ERROR,
 );
 
-const FILTER_ERROR = { error: 'must be an object with fields of a filter' };
+const FILTER_ERROR = { error: 'must be an object with filter fields' };
 
 export const FILTER = z.strictObject(
   {
@@ -225,7 +225,7 @@ export const BULK_PLAN_BODY = z
   .strictObject({ act: bulkAction, selection: bulkSelection, allowNewQueue }, BODY_ERROR)
   .refine(({ act, selection }) => act.kind !== 'drain' || isQueueAlone(selection), {
     path: ['selection'],
-    error: 'of a drain must be a filter that names a queue and nothing else',
+    error: 'must be a filter with only a queue when the action is drain',
   });
 
 export const BULK_OPERATION_BODY = z.strictObject(
@@ -238,7 +238,7 @@ export const BULK_OPERATION_BODY = z.strictObject(
   BODY_ERROR,
 );
 
-/** What a plan id holds: a plan that was made is checked as if it were typed in. */
+/** The content of a plan id. It comes back from the client, so it is validated like any other input. */
 export const PLAN = z.strictObject({
   target: BULK_PLAN_BODY,
   asOf: text(SEARCH_LENGTH_MAX),
@@ -252,14 +252,14 @@ function isQueueAlone(selection: z.output<typeof bulkSelection>): boolean {
   return 'filter' in selection && Object.keys(selection.filter).join() === 'queue';
 }
 
-/** The value as the schema describes it. @throws Refusal 400 that names the first field that is wrong. */
+/** Parses a value with a schema. @throws ApiError (400) that names the first invalid field */
 export function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, ofWhat: string): z.output<Schema> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const issue = result.error.issues[0]!;
   if (issue.code === 'unrecognized_keys') {
     const field = fieldName([...issue.path, issue.keys[0] ?? ''], ofWhat);
-    throw new ApiError(400, 'INVALID_REQUEST', `${field} is not known here. Nothing was changed.`, field);
+    throw new ApiError(400, 'INVALID_REQUEST', `${field} is not a known field. Nothing was changed.`, field);
   }
   const field = fieldName(issue.path, ofWhat);
   throw new ApiError(400, 'INVALID_REQUEST', `${field} ${issue.message}. Nothing was changed.`, field);

@@ -1,6 +1,6 @@
 type Headers = Readonly<Record<string, string>>;
 
-/** On every answer of this module. */
+/** Sent with every response of the admin module. */
 const ALWAYS: Headers = {
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',
@@ -8,13 +8,13 @@ const ALWAYS: Headers = {
   'X-Frame-Options': 'DENY',
 };
 
-/** For what is data or a file: should a browser ever show it as a document, it can load and run nothing. */
+/** For data and files. If a browser renders one as a document, it cannot load or run anything. */
 export const DATA_HEADERS: Headers = {
   ...ALWAYS,
   'Content-Security-Policy': "default-src 'none'; frame-ancestors 'none'",
 };
 
-/** For the dashboard: scripts and styles from its own files, nothing inline, nothing from anywhere else. */
+/** For the dashboard page. Allows only its own scripts and styles, and nothing inline. */
 export const DASHBOARD_HEADERS: Headers = {
   ...ALWAYS,
   'Content-Security-Policy': [
@@ -30,7 +30,7 @@ export const DASHBOARD_HEADERS: Headers = {
   ].join('; '),
 };
 
-/** For a page of text whose one `<style>` element has this hash. */
+/** For an error page whose only `<style>` element has this hash. */
 export function errorPageHeaders(styleHash: string): Headers {
   return {
     ...ALWAYS,

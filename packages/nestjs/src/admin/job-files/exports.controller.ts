@@ -49,10 +49,10 @@ export class ExportsController implements BeforeApplicationShutdown {
       return [];
     });
     const download = this.#reply.downloadStream(response, `jobs.${format}`, CONTENT_TYPES[format]);
-    // A failure destroys the connection, so the client cannot take a part of the file for the whole.
+    // A failure destroys the connection, so the client cannot mistake a partial file for a complete one.
     await pipeline(records, download, { signal }).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ABORT_ERR' || error.code === 'ERR_STREAM_PREMATURE_CLOSE') return;
-      this.#logger.error(`An export failed before its end: ${error.message}`, error.stack);
+      this.#logger.error(`An export failed partway through: ${error.message}`, error.stack);
     });
   }
 
@@ -64,7 +64,11 @@ export class ExportsController implements BeforeApplicationShutdown {
   /** @returns a signal that aborts when the response is closed or the application shuts down */
   #begin(response: unknown): AbortSignal {
     if (this.#running.size >= EXPORTS_MAX) {
-      throw new ApiError(429, 'TOO_MANY_STREAMS', `${EXPORTS_MAX} exports are running. Try again when one has ended.`);
+      throw new ApiError(
+        429,
+        'TOO_MANY_STREAMS',
+        `${EXPORTS_MAX} exports are already running. Try again when one has finished.`,
+      );
     }
     const running = new AbortController();
     const end = () => {

@@ -3,7 +3,7 @@ import type { AbstractHttpAdapter } from '@nestjs/core';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 
-/** A type of Holdfast's own, so that the application's body parsers and their size limits leave the upload alone. */
+/** A custom media type, so that the application's body parsers and their size limits do not apply to the upload. */
 export const UPLOAD_TYPE = 'application/vnd.holdfast.jsonl';
 const UPLOAD_BYTES_MAX = 32 * 1024 * 1024;
 
@@ -28,7 +28,7 @@ export async function readUpload(request: AdminRequest): Promise<Uint8Array[]> {
   if (!isUpload(request.headers['content-type'])) {
     throw new ApiError(415, 'INVALID_REQUEST', `Send the file as the body, with Content-Type: ${UPLOAD_TYPE}.`);
   }
-  // The application has a raw parser for every type.
+  // The application's raw body parser has already read the upload.
   if (request.body instanceof Uint8Array) return [request.body];
   if (Number(request.headers['content-length']) > UPLOAD_BYTES_MAX) throw tooLarge();
   const given = request as AdminRequest & IncomingMessage & { raw?: IncomingMessage };

@@ -2,7 +2,7 @@ import type { Attempt, CancelledRun, JobDetail, JobStore } from '@holdfast/contr
 import { cancelledRunsOf } from '@holdfast/core';
 import type { Redaction } from '../redaction/redaction.js';
 
-/** The steps of a cancel that met a running handler; `undefined` for every other job. */
+/** The timeline of a job that was cancelled while its handler was running. `undefined` for any other job. */
 export function cancelledRunOf(store: JobStore, job: JobDetail, redaction: Redaction): CancelledRun | undefined {
   const { id, cancelCause, attemptLog, acts } = job;
   const last = attemptLog.at(-1);
@@ -21,7 +21,7 @@ export function cancelledRunOf(store: JobStore, job: JobDetail, redaction: Redac
   };
 }
 
-/** As the error of an attempt, so that the application's own redaction sees it too. */
+/** Passes the error as part of an attempt, so that the application's `redact` function sees it too. */
 function redacted(attempt: Attempt, job: JobDetail, redaction: Redaction): Attempt['error'] {
   return redaction.job({ ...job, attemptLog: [attempt] }).job.attemptLog.at(-1)?.error;
 }

@@ -26,7 +26,7 @@ export class DeadGroupsController {
   async list(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const query = validate(DEAD_GROUPS_QUERY, request.query, 'query');
     const { limit = GROUPS_DEFAULT, cursor, ...filter } = query;
-    if (this.#store.deadGroups === undefined) throw unsupported('groups of dead jobs');
+    if (this.#store.deadGroups === undefined) throw unsupported('grouping dead jobs');
     const page = await this.#store.deadGroups(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
     const groups = await Promise.all(page.groups.map((group) => this.#groups.withExample(group, filter)));
     this.#reply.json<DeadGroupsResponse>(response, { ...page, groups });

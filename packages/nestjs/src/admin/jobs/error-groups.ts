@@ -25,7 +25,7 @@ const CACHED_MAX = 1000;
 
 type Example = NonNullable<ShownDeadGroup['example']>;
 
-/** Describes groups of dead jobs for people. Everything that it returns is redacted. */
+/** Adds labels and example messages to groups of dead jobs. Everything that it returns is redacted. */
 @Injectable()
 export class ErrorGroups {
   readonly #store: JobStore;
@@ -73,7 +73,7 @@ export class ErrorGroups {
     return example;
   }
 
-  /** For a group whose samples are all gone. */
+  /** Finds a job of a group whose sample jobs have all been deleted. */
   async #anyJob(errorFingerprint: string, { queue, name }: DeadGroupFilter): Promise<JobId | undefined> {
     const scope = { ...(queue === undefined ? {} : { queue }), ...(name === undefined ? {} : { name }) };
     const page = await this.#store.browse({ ...scope, state: 'dead', errorFingerprint }, { limit: 1 });
@@ -89,7 +89,7 @@ export async function refinedFingerprints(store: JobStore, base: string): Promis
   return found;
 }
 
-/** Only the attempt has the whole message and the stack. */
+/** Prefers the last attempt, because only attempts have the full message and the stack. */
 function lastErrorOf({ attemptLog, lastError }: JobDetail): JobError {
   return attemptLog.at(-1)?.error ?? lastError ?? { class: '', message: '' };
 }

@@ -29,7 +29,7 @@ import { JobCloner } from './job-cloner.js';
 
 type Act = Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'>;
 
-/** What a person does to one job. A state that does not allow it is told, with nothing changed. */
+/** Operator actions on a single job. If the job's state does not allow the action, the response is 409. */
 @ApiController('jobs/:id/acts')
 export class JobActionsController {
   readonly #store: JobStore;
@@ -98,7 +98,7 @@ export class JobActionsController {
     rejectInternalQueue(queue, 'queue');
     await rejectMisspelledQueue(this.#store, { queue, allowNewQueue });
     const store = this.#store;
-    if (store.transfer === undefined) throw unsupported('way to another queue');
+    if (store.transfer === undefined) throw unsupported('moving jobs between queues');
     const call = store.transfer.bind(store);
     await this.#act('transfer', request, response, reason, (ids, by) => call({ ids }, queue, by), {
       toQueue: queue,
@@ -109,7 +109,11 @@ export class JobActionsController {
   @NeedsRole('admin')
   async clone(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     if (this.#options.allowClone !== true) {
-      throw new ApiError(403, 'CLONE_OFF', 'The application does not allow jobs to be cloned. Nothing was changed.');
+      throw new ApiError(
+        403,
+        'CLONE_OFF',
+        'Cloning is disabled. Set allowClone: true in HoldfastAdminModule. Nothing was changed.',
+      );
     }
     const { reason, ...asked } = validate(CLONE_BODY, request.body, 'body');
     const { id } = await this.#known(request);
@@ -165,12 +169,12 @@ export class JobActionsController {
 
 function stateConflict(act: Act, state: string): ApiError {
   if (act === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
-    return new ApiError(409, 'JOB_STATE', 'The job is in that queue already. Nothing was changed.');
+    return new ApiError(409, 'JOB_STATE', 'The job is already in that queue. Nothing was changed.');
   }
-  return new ApiError(409, 'JOB_STATE', `The job is ${state}, which does not allow ${act}. Nothing was changed.`);
+  return new ApiError(409, 'JOB_STATE', `The ${act} action is not allowed on a ${state} job. Nothing was changed.`);
 }
 
-/** What a list shows: no payload, result or stack. */
+/** Reduces a job to its list row, which has no payload, result or stack. */
 function rowOf(job: JobRow & object): JobRow {
   const { id, queue, name, state, priority, attempts, maxAttempts, enqueuedAtMs, runAtMs, updatedAtMs } = job;
   const { payloadBytes, expiresAtMs, keptUntilMs, lease, lastError } = job;

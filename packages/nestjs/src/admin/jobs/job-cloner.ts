@@ -9,20 +9,20 @@ import { ApiError } from '../http/api-error.js';
 
 export interface CloneRequest {
   readonly id: JobId;
-  /** Without it, that of the job. */
+  /** Default: the payload of the original job. */
   readonly payload?: string;
   readonly requestId?: string;
 }
 
 /**
- * Copies jobs, one copy for each request. A store copies whenever it is asked; so the entry of the audit, which has a key of the request, says
- * what came of it before.
+ * Clones a job at most once per request. `JobStore.clone` is not idempotent, so the activity entry, which is keyed by
+ * the request, records whether a copy already exists.
  */
 @Injectable()
 export class JobCloner {
   readonly #store: JobStore;
   readonly #activity: ActivityLog;
-  /** Who asks again while this server is at it waits for the same answer. */
+  /** Clones in progress in this process. A repeated request waits for the same result. */
   readonly #underWay = new Map<string, Promise<JobId | undefined>>();
 
   constructor(@Inject(HOLDFAST_STORE) store: JobStore, activity: ActivityLog) {
@@ -30,7 +30,7 @@ export class JobCloner {
     this.#activity = activity;
   }
 
-  /** @returns the id of the copy; `undefined` where the store does not know the job */
+  /** @returns the id of the copy, or `undefined` if the job does not exist */
   copy(request: CloneRequest, by: ActingPerson): Promise<JobId | undefined> {
     const key = keyOf(request, by);
     const underWay = this.#underWay.get(key) ?? this.#copy(request, by, key).finally(() => this.#underWay.delete(key));
@@ -52,7 +52,7 @@ export class JobCloner {
   }
 }
 
-/** Another payload or reason is another request, so that what was typed anew after an error is not taken for what was typed before. */
+/** The key includes the payload and the reason, so that a corrected submission counts as a new request. */
 function keyOf({ id, payload, requestId }: CloneRequest, { actor, reason }: ActingPerson): string {
   const asked = JSON.stringify({ id, payload, reason });
   return requestId === undefined ? randomUUID() : requestKey(actor, requestId, 'clone', asked);
@@ -64,7 +64,7 @@ function mayHaveCopied({ status, uncertain }: StoredEntry): boolean {
 
 function unfinished(): ApiError {
   const detail =
-    'This request was begun before, and nobody noted how it ended: another server is still at it, or lost the store before it could say. ' +
-    'Look among the newest jobs of the queue whether the copy is there; if not, ask with a new request id. Nothing was changed now.';
+    'An earlier request with this requestId has no recorded outcome. It is still running on another server, or it was interrupted. ' +
+    "Check the queue's newest jobs for the copy. If it is missing, retry with a new requestId. This request changed nothing.";
   return new ApiError(409, 'REQUEST_UNFINISHED', detail, 'requestId');
 }

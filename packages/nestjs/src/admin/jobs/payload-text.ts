@@ -1,9 +1,9 @@
 import type { Payload, PayloadText } from '@holdfast/contract';
 
-/** Of UTF-8, or of bytes before base64. */
+/** Measured in UTF-8 bytes for text, and before base64 encoding for binary payloads. */
 export const PAYLOAD_BYTES_SHOWN_MAX = 64 * 1024;
 
-/** A payload as a browser can show it: cut when it is long, never inside a character. */
+/** Converts a payload to text for display. A long payload is truncated, but never inside a character. */
 export function payloadText(payload: Payload): PayloadText {
   const whole = typeof payload === 'string' ? Buffer.from(payload, 'utf8') : Buffer.from(payload);
   const encoding = typeof payload === 'string' ? 'text' : 'base64';
@@ -18,7 +18,7 @@ export function payloadText(payload: Payload): PayloadText {
   };
 }
 
-/** Where to cut: for text at the last character that begins no later than the bound. */
+/** The truncation offset. For text, it moves back to the nearest character boundary. */
 function cutAt(bytes: Buffer, encoding: PayloadText['encoding']): number {
   let end = PAYLOAD_BYTES_SHOWN_MAX;
   if (encoding === 'base64') return end;

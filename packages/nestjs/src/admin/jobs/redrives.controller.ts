@@ -11,7 +11,7 @@ import { ApiController } from '../http/api-controller.decorator.js';
 import { REDRIVES_BODY, validate } from '../http/request-schema.js';
 import { rejectInternalJobs, rejectInternalQueue } from '../queues/internal-queues.js';
 
-/** A redrive is created: dead jobs become ready again, and the act is recorded with who asked for it and why. */
+/** Retries dead jobs, and records the actor and the reason in the activity log. */
 @ApiController('redrives')
 export class RedrivesController {
   readonly #store: JobStore;

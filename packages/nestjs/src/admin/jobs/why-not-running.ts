@@ -1,14 +1,14 @@
 import type { JobDetail, JobStore, QueueSummary, StoreHealth, WhyReason, WorkerSummary } from '@holdfast/contract';
 
-/** A worker that was not seen for so long, waits for nothing and holds nothing, is not there to take a job. */
+/** A worker counts as gone if it has no jobs, no pending claim, and has not been seen for this long. */
 const ABSENT_MS = 60_000;
 
-/** What the store knows of those who could take a job. */
+/** The state of the store, the queue and the workers that determines whether a job can run. */
 export interface WhyFacts {
   readonly nowMs: number;
   readonly health: StoreHealth;
   readonly queue: QueueSummary | undefined;
-  /** `undefined`: the store does not know its workers. */
+  /** `undefined` if the store does not track workers. */
   readonly workers: readonly WorkerSummary[] | undefined;
 }
 
@@ -20,7 +20,7 @@ export async function whyFacts(store: JobStore, job: JobDetail, nowMs: number): 
   return { nowMs, health: store.health(), queue, workers };
 }
 
-/** Why a job is not running, or what keeps it so, from the facts alone: the most important reason first. */
+/** Lists the reasons why a job is not running, most important first. For a running job, describes its lease. */
 export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
   switch (job.state) {
     case 'leased':

@@ -9,12 +9,15 @@ import { visibleWorkers } from '../queues/visible-queues.js';
 import { Redaction } from '../redaction/redaction.js';
 import { attentionOf, NEW_ERROR_MS } from './attention.js';
 
-/** Longer than the events are apart: while anybody listens to them, this needs no look of its own. What it tells is about minutes. */
+/**
+ * Longer than the interval between server-sent events, so their snapshots are reused while a dashboard is open. The
+ * reported conditions develop over minutes.
+ */
 const SNAPSHOT_MAX_AGE_MS = 1500;
-/** More of one kind is more than anybody reads, and would hide the other kinds; `total` counts the rest. */
+/** Keeps one kind of item from crowding out the others. `total` still counts the omitted items. */
 const ITEMS_PER_KIND_MAX = 50;
 
-/** What somebody should look at, in one answer: for the overview, and for scripts that alarm people. */
+/** Lists the problems that need an operator's attention, for the overview page and for alerting scripts. */
 @ApiController('attention')
 export class AttentionController {
   readonly #store: JobStore;

@@ -9,25 +9,25 @@ import type {
 } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 
-/** What the store has told. */
+/** The store data from which attention items are derived. */
 export interface AttentionFacts {
   readonly nowMs: number;
   readonly health: StoreHealth;
   readonly queues: OverviewResponse['queues'];
   readonly expiries: readonly LeaseExpiry[];
   readonly workers: readonly WorkerSummary[];
-  /** Those that are new. */
+  /** Only groups whose first job died within `NEW_ERROR_MS`. */
   readonly groups: readonly DeadGroup[];
 }
 
-/** An error is new for so long after the first job that it killed. */
+/** An error counts as new for this long after the first job died from it. */
 export const NEW_ERROR_MS = 900_000;
 const HOUR_MS = 3_600_000;
 const MINUTE_MS = 60_000;
-/** Whoever says nothing for so long does not extend leases either. */
+/** A worker that has been silent this long is not extending its leases either. */
 const SILENT_MS = 90_000;
 
-/** What a person should look at, the worst first. */
+/** Lists the problems that need attention, most severe first. */
 export function attentionOf(facts: AttentionFacts): AttentionItem[] {
   return [
     ...items('danger', storeTroubles(facts)),
@@ -45,13 +45,13 @@ function items(tone: AttentionItem['tone'], facts: readonly AttentionFact[]): At
   return facts.map((fact) => ({ tone, ...fact }));
 }
 
-/** A full disk above all: jobs are worked off as ever, so nothing else tells that new ones are refused. */
+/** Matters most for a full disk: existing jobs still run, so nothing else shows that enqueues are rejected. */
 function storeTroubles({ health: { status, detail } }: AttentionFacts): AttentionFact[] {
   if (status === 'open') return [];
   return [{ kind: 'storeNotOpen', status, ...(detail === undefined ? {} : { detail }) }];
 }
 
-/** What killed nobody before: a deploy, or something outside that broke. */
+/** A new error usually points to a deployment or to a failing external service. */
 function newErrors({ groups }: AttentionFacts): AttentionFact[] {
   return groups.map(({ fingerprint, errorClass, message, count, firstDeadAtMs }) => ({
     kind: 'newError',
@@ -67,14 +67,14 @@ function deadJobs({ queues }: AttentionFacts): AttentionFact[] {
   return [{ kind: 'deadJobs', jobs, queues: affected.length, ...(affected.length === 1 ? { queue: first.name } : {}) }];
 }
 
-/** Only those that have jobs: one that was stopped in order has none. */
+/** Only workers that hold jobs, because a worker that shut down cleanly holds none. */
 function silentWorkers({ workers, nowMs }: AttentionFacts): AttentionFact[] {
   return workers
     .filter(({ waiting, busy, lastSeenAtMs }) => !waiting && busy > 0 && nowMs - lastSeenAtMs > SILENT_MS)
     .map(({ name, busy, lastSeenAtMs }) => ({ kind: 'silentWorker', worker: name, busy, lastSeenAtMs }));
 }
 
-/** Ready jobs that wait for longer than a moment while nothing of their queue is leased. */
+/** Queues whose oldest ready job has waited over a minute while none of their jobs is running. */
 function idleQueues({ queues, nowMs }: AttentionFacts): AttentionFact[] {
   return queues.flatMap(({ name, counts, paused, oldestReadyAtMs = nowMs }): AttentionFact[] => {
     const isIdle = paused === undefined && counts.leased === 0 && nowMs - oldestReadyAtMs > MINUTE_MS;
@@ -89,7 +89,7 @@ function pausedQueues({ queues }: AttentionFacts): AttentionFact[] {
 }
 
 function recentExpiries({ expiries, nowMs }: AttentionFacts): AttentionFact[] {
-  // The page that this leads to lists none of Holdfast's own either.
+  // Internal queues are skipped, as on the leases page that this item links to.
   const recent = expiries.filter(({ queue, atMs }) => !isInternalQueue(queue) && nowMs - atMs < HOUR_MS);
   const [latest] = recent;
   return latest === undefined ? [] : [{ kind: 'leaseExpiries', expiries: recent.length, latestAtMs: latest.atMs }];

@@ -10,13 +10,13 @@ import { overviewText, QueueSnapshots } from '../queues/queue-snapshots.js';
 
 const TICK_MS = 1000;
 const PING_MS = 15_000;
-/** A stream ends after so long, so that `authorize` is asked again; who listens comes back by itself. */
+/** Streams are closed after this time, so that `authorize` runs again. Clients reconnect automatically. */
 const STREAM_MS_MAX = 15 * 60_000;
 const STREAMS_MAX = 100;
 const STREAMS_PER_ACTOR_MAX = 10;
-/** Events that are sent again to those who come back. */
+/** The number of recent events that can be replayed to a reconnecting client. */
 const KEPT = 100;
-/** A stream that takes nothing any more. */
+/** A client with more unsent data than this has stopped reading, and is disconnected. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
 
 interface Listener {
@@ -29,8 +29,8 @@ interface Listener {
 type Told = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 
 /**
- * One look a second at the store's counters for all who listen together, and none without listeners; what changed is told to all. Counters
- * and not the store's own events, because recording those would cost every job something.
+ * Polls the store's counters once per second while any client is connected, and broadcasts the changes as server-sent
+ * events. It polls because recording an event per job would slow down every job.
  */
 @Injectable()
 export class EventStreams implements BeforeApplicationShutdown {
@@ -60,22 +60,22 @@ export class EventStreams implements BeforeApplicationShutdown {
     this.#clock = clock;
   }
 
-  /** @throws Refusal where too many listen already */
+  /** @throws ApiError if too many streams are open, in total or for this actor */
   admit(actor: string): void {
     const own = [...this.#listeners].filter((listener) => listener.actor === actor).length;
     if (this.#listeners.size < STREAMS_MAX && own < STREAMS_PER_ACTOR_MAX) return;
     throw new ApiError(
       429,
       'TOO_MANY_STREAMS',
-      'Too many pages listen already. This one can ask now and then instead.',
+      'Too many event streams are open. Close a dashboard tab, or poll the API instead.',
     );
   }
 
-  /** Tells a listener what comes, and first what it missed since the event that it saw last. */
+  /** Subscribes a client, and first replays the events that it missed after `lastEventId`. */
   open(actor: string, response: ServerResponse, lastEventId: string | undefined): void {
-    // Gone while `authorize` was asked: it would never say so again, and keep the place of somebody else.
+    // The client left during `authorize`. Its 'close' event has already fired, so its slot would never be freed.
     if (response.destroyed) return;
-    // Workers may have minutes of work left, and pages come back in seconds: the server would wait for them.
+    // Shutdown can take minutes and clients reconnect within seconds. A new stream would keep the server open.
     if (this.#isEnding) return void response.end();
     const nowMs = performance.now();
     const listener = { actor, response, untilMs: nowMs + STREAM_MS_MAX, pingAtMs: nowMs + PING_MS };
@@ -113,7 +113,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     try {
       await this.#look();
     } catch {
-      // A store that does not answer is told by its health, with the next look or the next request.
+      // A store failure shows up in the health status of the next poll or request.
     } finally {
       this.#isLooking = false;
     }
@@ -144,14 +144,14 @@ export class EventStreams implements BeforeApplicationShutdown {
   }
 
   #tell(event: Told, data: string): void {
-    // Made into bytes once: as text it would be, again for each who listens.
+    // Encoded once here, because writing a string would encode it again for each client.
     const bytes = Buffer.from(this.#text(event, data, ++this.#number));
     this.#told.push({ number: this.#number, bytes });
     if (this.#told.length > KEPT) this.#told.shift();
     for (const { response } of this.#listeners) response.write(bytes);
   }
 
-  /** @param data JSON, which has no line break */
+  /** @param data single-line JSON */
   #text(event: ServerSentEvent['event'], data: string, number: number): string {
     return `event: ${event}\nid: ${this.#run}-${number}\ndata: ${data}\n\n`;
   }
@@ -159,7 +159,7 @@ export class EventStreams implements BeforeApplicationShutdown {
   #keepAlive(listener: Listener, nowMs: number): void {
     if (listener.response.writableLength > UNSENT_BYTES_MAX) {
       this.#drop(listener);
-      // It would keep what is unsent in memory, and its connection, for as long as it takes nothing.
+      // Otherwise the connection and its unsent data would stay in memory until the client reads again.
       listener.response.destroy();
     } else if (nowMs > listener.untilMs) this.#drop(listener);
     else if (nowMs >= listener.pingAtMs) {

@@ -23,7 +23,7 @@ export class EventsController {
     this.#streams.admit(actor);
     const last = request.headers['last-event-id'];
     const stream = this.#reply.eventStream(response);
-    // Frameworks answer HEAD by the handler of GET. Who asks for the headers alone would wait for an end that does not come.
+    // Both frameworks route HEAD to the GET handler. Without this, a HEAD request would never complete.
     if (request.method === 'HEAD') stream.end();
     else this.#streams.open(actor, stream, typeof last === 'string' ? last : undefined);
   }

@@ -18,7 +18,7 @@ export class WorkersController {
 
   @Get()
   async list(@Res() response: unknown): Promise<void> {
-    if (this.#store.workers === undefined) throw unsupported('a list of workers');
+    if (this.#store.workers === undefined) throw unsupported('listing workers');
     this.#reply.json<WorkersResponse>(response, { workers: visibleWorkers(await this.#store.workers()) });
   }
 }

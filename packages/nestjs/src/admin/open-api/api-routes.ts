@@ -20,18 +20,18 @@ import {
 import { EXPORT_QUERY, IMPORT_QUERY } from '../job-files/job-file-schemas.js';
 import { UPLOAD_TYPE } from '../job-files/uploaded-file.js';
 
-/** One route of the API. The schemas are the ones that its controller checks with. */
+/** Describes one API route. `query` and `body` are the schemas that its controller validates with. */
 export interface ApiRoute {
   readonly method: 'get' | 'post';
-  /** With `:name` for a parameter, as Nest writes it. */
+  /** In Nest's syntax, with `:name` for a parameter. */
   readonly path: string;
   readonly role: AdminRole;
   readonly summary: string;
   readonly query?: z.ZodObject;
   readonly body?: z.ZodType;
-  /** The name of the response's type in `@holdfast/contract`. It must end in `Answer` to get a schema. */
+  /** The name of the response type in `@holdfast/contract`. It must be a key of `REST_SCHEMAS`. */
   readonly answer?: string;
-  /** Instead of `answer`: the schema of each media type that the route responds with. */
+  /** For a response without such a type: the schema of each media type. */
   readonly content?: Readonly<Record<string, { readonly schema: object }>>;
   readonly status?: number;
 }
@@ -80,7 +80,7 @@ const look = (path: string, summary: string, answer: string, query?: z.ZodObject
   ...(query === undefined ? {} : { query }),
 });
 
-/** All routes under `api/v1`, from which the OpenAPI document is made. */
+/** All routes under `api/v1`. The OpenAPI document is generated from this list. */
 export const API_ROUTES: readonly ApiRoute[] = [
   look('meta', 'Get the current user and the available features', 'MetaResponse'),
   look('overview', 'List queues with their counts and rates', 'OverviewResponse'),

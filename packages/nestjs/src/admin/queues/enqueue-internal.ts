@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { type Enqueued, HoldfastError, type JobStore, type NewJob } from '@holdfast/contract';
 
 /**
- * Enqueues into a queue of Holdfast's own. A full log store still takes such a job, so that operators can make room, unless it was merged
- * with jobs of the application. A call with a request id is merged with none.
+ * Enqueues into an internal queue. A full log store still accepts such a job, so that operators can free space, unless
+ * the call was batched with jobs of the application. A call with a request id is never batched, so the retry uses one.
  */
 export async function enqueueInternal(store: JobStore, job: NewJob): Promise<Enqueued[]> {
   try {

@@ -3,9 +3,9 @@ import { isInternalQueue, STORE_LIMITS } from '@holdfast/contract/rules';
 import { ApiError } from '../http/api-error.js';
 
 /**
- * Nobody acts on what Holdfast keeps for itself, or an admin could remove what the activity says of him. A plan that is sent back is
- * checked again, because it is no more than what its sender says.
- * @throws Refusal
+ * Rejects actions on internal queues, or an admin could delete their own audit trail. A submitted plan is checked
+ * again, because it can be forged.
+ * @throws ApiError
  */
 export async function rejectInternalTarget(store: JobStore, { act, selection }: BulkTarget): Promise<void> {
   if (act.kind === 'transfer') rejectInternalQueue(act.queue, 'act.queue');
@@ -31,6 +31,6 @@ async function queuesOf(store: JobStore, ids: readonly JobId[]): Promise<string[
 }
 
 function own(field: string): ApiError {
-  const detail = `${field} names what Holdfast keeps for itself. Nothing was changed.`;
+  const detail = `${field} refers to an internal Holdfast queue, which cannot be modified. Nothing was changed.`;
   return new ApiError(403, 'OWN_QUEUE', detail, field);
 }

@@ -4,29 +4,29 @@ import { HOLDFAST_STORE } from '../../holdfast.tokens.js';
 import { ADMIN_CLOCK } from '../admin-clock.js';
 import { visibleQueues } from './visible-queues.js';
 
-/** How old a look may be that somebody else had. docs/reference/rest-api.md states it. */
+/** How long a snapshot is reused. Stated in docs/reference/rest-api.md. */
 export const SNAPSHOT_MAX_AGE_MS = 500;
 
-/** All queues as they were at one time, and the same as text, which is made once for all who are answered with it. */
+/** The state of all queues at one moment, and its JSON, which is serialized once for all responses. */
 export interface QueueSnapshot {
   readonly shown: Omit<OverviewResponse, 'serverTimeMs' | 'health'>;
   readonly json: string;
 }
 
-/** An `OverviewResponse`. @param queues `QueueSnapshot.json` */
+/** Builds the JSON of an `OverviewResponse`. @param queues `QueueSnapshot.json` */
 export function overviewText(serverTimeMs: number, health: StoreHealth, queues: string): string {
   return `{"serverTimeMs":${serverTimeMs},"health":${JSON.stringify(health)},${queues.slice(1)}`;
 }
 
 interface CachedSnapshot {
   readonly look: Promise<QueueSnapshot>;
-  /** Infinity while it is under way. */
+  /** Infinity while the query is in progress. */
   endedAtMs: number;
 }
 
 /**
- * One look at the store's counters for all who ask within half a second, so that many dashboards cost hardly more than one. An act of this
- * server ends it: whoever acts sees what came of it.
+ * Caches the store's queue counters briefly, so that many dashboards cost about as much as one. An action on this
+ * server invalidates the cache, so the operator sees its effect immediately.
  */
 @Injectable()
 export class QueueSnapshots {
@@ -39,14 +39,14 @@ export class QueueSnapshots {
     this.#clock = clock;
   }
 
-  /** @param sharedMs how old a look may be */
+  /** Returns the cached snapshot if it is recent enough, and otherwise takes a new one. */
   shared(sharedMs: number = SNAPSHOT_MAX_AGE_MS): Promise<QueueSnapshot> {
     const last = this.#last;
     const isYoung = last !== undefined && this.#clock.monotonicMs() - last.endedAtMs < sharedMs;
     return isYoung ? last.look : this.fresh();
   }
 
-  /** A look that begins now; who asks soon after shares it. */
+  /** Takes a new snapshot and caches it. */
   fresh(): Promise<QueueSnapshot> {
     const next: CachedSnapshot = { look: this.#look(), endedAtMs: Number.POSITIVE_INFINITY };
     this.#last = next;
@@ -54,13 +54,13 @@ export class QueueSnapshots {
       () => {
         next.endedAtMs = this.#clock.monotonicMs();
       },
-      // A store that did not answer is asked again by the next who wants to know.
+      // Failures are not cached.
       () => this.#forget(next),
     );
     return next.look;
   }
 
-  /** Something was changed: what was seen before is not shown any more. */
+  /** Drops the cached snapshot. Call it after any change to the store. */
   forget(): void {
     this.#last = undefined;
   }

@@ -12,7 +12,7 @@ import { QUEUE_PAUSE_BODY, QUEUE_RESUME_BODY, validate } from '../http/request-s
 import { rejectInternalQueue } from './internal-queues.js';
 import { rejectMisspelledQueue } from './misspelled-queue.js';
 
-/** Queues are named in the body: a name may be anything, and a proxy may not be trusted with it in a path. */
+/** The queue name is in the body, because it may contain characters that proxies rewrite in a path. */
 @ApiController('queues')
 export class QueuesController {
   readonly #store: JobStore;

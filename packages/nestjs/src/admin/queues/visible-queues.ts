@@ -8,25 +8,25 @@ import {
 } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/rules';
 
-/** All queues but Holdfast's own, with their rates, and all of them together. */
+/** The application's queues with their rates, and the totals. Excludes internal queues. */
 export function visibleQueues(all: readonly QueueSummary[]): Omit<OverviewResponse, 'serverTimeMs' | 'health'> {
   const shown = all.filter(({ name }) => !isInternalQueue(name));
   const queues = shown.map((queue) => ({ ...queue, rates: ratesOf(queue) }));
   return { queues, totals: totalsOf(queues) };
 }
 
-/** Without those that work for Holdfast alone. */
+/** Excludes workers that process only internal queues. */
 export function visibleWorkers(workers: readonly WorkerSummary[]): WorkerSummary[] {
   return workers.filter(({ queues }) => queues.length === 0 || !queues.every(isInternalQueue));
 }
 
-/** Over the last minute that is over, or as much of it as the series has. */
+/** Averages over the last minute of complete intervals, or less if the series is shorter. */
 function ratesOf({ throughput }: QueueSummary): QueueRates {
   const { stepMs } = throughput;
   const steps = Math.max(1, Math.round(60_000 / stepMs));
-  // Without a copy of the series: this is asked for three of each queue, every second.
+  // Avoids copying the series, because this runs three times per queue every second.
   const perSecond = (series: readonly number[]) => {
-    // The last interval has only begun.
+    // The last interval is incomplete.
     const until = series.length - 1;
     const from = Math.max(0, until - steps);
     let sum = 0;

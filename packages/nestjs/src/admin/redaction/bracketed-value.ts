@@ -1,14 +1,14 @@
 const CLOSING: Readonly<Record<string, string>> = { '{': '}', '[': ']' };
-/** Brackets, and what may hold some that do not count: an escape, a text in quotes. Its end may be cut off. */
+/** Matches brackets, and the escapes and (possibly unterminated) strings inside which brackets do not count. */
 const PARTS = /[[\]{}]|\\[\s\S]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|'[^'\n]*'/g;
-/** `{noop}secret` */
+/** Text directly after the closing bracket, as in `{noop}secret`. */
 const ATTACHED = /[^\s,;&"']*/y;
-/** Without a bracket that stays open: else all the frames behind it would be gone through once more for each. */
+/** Excludes lines with an unclosed bracket. Otherwise each such line would rescan all the frames after it. */
 const STACK_FRAME = /^ {4}at (?:[^[{]|\[as \w+\])*(?::\d+:\d+\)?|\((?:<anonymous>|index \d+)\))$/;
 
 /**
- * Where a value in a running text ends that begins with a bracket. One that is never closed may have been cut off, so it is all the rest, but
- * for the frames with which a stack ends.
+ * Finds the end of a value in free text that starts with a bracket. An unclosed value may have been truncated, so it
+ * extends to the end of the text, excluding any trailing stack frames.
  */
 export function endOfBracketed(text: string, openedAt: number): number {
   const opening = text[openedAt]!;

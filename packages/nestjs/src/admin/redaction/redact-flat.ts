@@ -1,13 +1,14 @@
 import { REDACTED } from './redact-json.js';
 
-/** Places below zero stand for `undefined`, NaN and the like. */
+/** Negative indexes encode `undefined`, NaN and similar values. */
 const INDEX_MIN = -7;
 
 /**
- * `richCodec` writes a value as one flat list, in which an object holds only the places of its parts: `[{"password":1},"hunter2"]`. To hide what stands
- * under a key would hide the place and show the secret. The form is recognised by itself, because a dashboard need not know the codecs of an application.
- * @param isSecret is asked for '' too, which stands for the whole value
- * @returns the list without the values that such a name leads to; `text` itself where there are none, or it is no such list
+ * Redacts the output of `richCodec`, which is a flat array in which objects refer to their values by index:
+ * `[{"password":1},"hunter2"]`. Ordinary JSON redaction would hide the index and show the secret. The format is
+ * detected from the text, because the dashboard may not know the application's codecs.
+ * @param isSecret is also called with '', which stands for the root value
+ * @returns the array with all values under secret keys replaced, or `text` if there are none or it has another format
  */
 export function redactFlat(text: string, isSecret: (name: string) => boolean): string {
   const values = flatValues(text);
@@ -17,7 +18,7 @@ export function redactFlat(text: string, isSecret: (name: string) => boolean): s
     for (const [name, place] of namedIndexes(value, values)) if (isSecret(name)) hidden.add(place);
   }
   if (hidden.size === 0) return text;
-  // A Set also hands out what is added meanwhile, and each place once, however values contain each other.
+  // Iterating a Set also visits items added meanwhile, each only once, so cyclic values are safe.
   for (const place of hidden) {
     const value = valueAt(values, place);
     if (isContainer(value)) for (const part of Object.values(value)) hidden.add(part);
@@ -40,7 +41,10 @@ function flatValues(text: string): readonly unknown[] | undefined {
   return values.filter(isContainer).every(isFlat) ? values : undefined;
 }
 
-/** Of an object, of one without a prototype (`["null", name, place, …]`), and of a Map (`["Map", place of the key, place, …]`). */
+/**
+ * Yields the keys and value indexes of an object, a null-prototype object (`["null", key, index, …]`) or a Map
+ * (`["Map", keyIndex, index, …]`).
+ */
 function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[name: string, place: unknown]> {
   if (!isContainer(value)) return;
   if (!Array.isArray(value)) return yield* Object.entries(value);

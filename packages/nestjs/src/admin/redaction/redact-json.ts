@@ -1,4 +1,4 @@
-/** In the place of what is not shown. */
+/** The placeholder for a hidden value. */
 export const REDACTED = '[redacted]';
 
 const DEPTH_MAX = 200;
@@ -16,8 +16,8 @@ export interface RedactedText {
 }
 
 /**
- * JSON with the values at secret places replaced, and every other character as it was: numbers of any length and doubled keys stay. What
- * lies deeper than 200 levels is not shown either. `undefined` for what is not JSON.
+ * Replaces the values at secret paths and preserves all other text, including large numbers and duplicate keys.
+ * Anything nested deeper than 200 levels is hidden too. Returns `undefined` if the text is not JSON.
  */
 export function redactJson(text: string, isSecret: (path: readonly string[]) => boolean): RedactedText | undefined {
   try {
@@ -28,11 +28,14 @@ export function redactJson(text: string, isSecret: (path: readonly string[]) => 
   return new JsonRedaction(text, isSecret).run();
 }
 
-/** Walks a text that is known to be JSON, once: character by character, since payloads are large and whoever waits holds up all others. */
+/**
+ * Scans valid JSON in a single pass over its characters, because payloads can be large and the scan blocks the event
+ * loop.
+ */
 class JsonRedaction {
   readonly #text: string;
   readonly #isSecret: (path: readonly string[]) => boolean;
-  /** Where the walk is: names and places in lists. */
+  /** The keys and array indexes that lead to the current position. */
   readonly #path: string[] = [];
   #at = 0;
   #copiedTo = 0;
@@ -77,7 +80,7 @@ class JsonRedaction {
     this.#at++;
   }
 
-  /** The value at the path, which ends with it, and the comma behind it. */
+  /** Consumes the value at the current path and any comma after it, and pops the path. */
   #inside(): void {
     this.#firstOfNext();
     if (this.#isSecret(this.#path)) this.#replace(() => this.#skipValue());
@@ -117,7 +120,7 @@ class JsonRedaction {
     while (this.#at < this.#text.length && !endsLiteral(this.#text.charCodeAt(this.#at))) this.#at++;
   }
 
-  /** @returns whether anything in it is escaped */
+  /** @returns whether the string contains an escape sequence */
   #skipString(): boolean {
     let isEscaped = false;
     for (this.#at++; ; this.#at++) {
@@ -138,7 +141,7 @@ class JsonRedaction {
     return isEscaped ? String(JSON.parse(`"${key}"`)) : key;
   }
 
-  /** Goes on to what is no space. */
+  /** Skips whitespace and returns the code of the next character. */
   #firstOfNext(): number {
     while (isSpace(this.#text.charCodeAt(this.#at))) this.#at++;
     return this.#text.charCodeAt(this.#at);

@@ -6,61 +6,64 @@ import { endOfBracketed } from './bracketed-value.js';
 import { redactFlat } from './redact-flat.js';
 import { REDACTED, redactJson } from './redact-json.js';
 
-/** Anywhere in a name, these say that nobody should read its value on a screen. */
+/** A key that contains one of these words is treated as a secret. */
 const SECRET_WORDS =
   'pass(?:word|wd|phrase|code)|secret|token|(?:api|access|private)[-_]?key|authori[sz]ation|cookie|credential|session[-_]?id|card[-_]?number';
-/** These say it only on their own. */
+/** These count only as a complete key. */
 const SECRET_NAMES = 'pass|pwd|auth|jwt|pin|cvv|cvc|ssn|iban';
 const SECRET_KEY = new RegExp(`${SECRET_WORDS}|^(?:${SECRET_NAMES})$`, 'i');
-/** `TokenExpiredError: …` is how a stack begins, and names no secret. */
+/** Excludes error class names, such as `TokenExpiredError:` at the start of a stack trace. */
 const KEY_IN_TEXT = String.raw`(?:${SECRET_WORDS})[\w-]{0,40}(?<!Error|Exception)|(?<![a-z])(?:${SECRET_NAMES})`;
-/** In quotes, in the escaped quotes of JSON within JSON, behind a scheme, or bare. Its end may be cut off. Of one in brackets only the first. */
+/**
+ * A value that is quoted, quoted with escapes (nested JSON), preceded by an auth scheme, or bare. It may be truncated.
+ * For a bracketed value, only the opening bracket is matched.
+ */
 const VALUE_IN_TEXT =
   /"[^"\\]*(?:\\[\s\S][^"\\]*)*"?|\\{1,8}"[^"]*"?|'[^']*'?|(?<bracket>[[{])|(?:Bearer|Basic|Token|Bot|ApiKey)\s[^\s,;&]+|[^\s,;&"']+/;
-/** What stands before the name of a host. Without it `auth:8080` cannot be told from `pin:8080`. */
+/** Text that precedes a host name. It distinguishes the host `auth:8080` from the secret `pin:8080`. */
 const BEFORE_HOST = String.raw`:\/\/(?:[^\s/@]{1,300}@)?|\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|TIMEDOUT|HOSTUNREACH|AI_AGAIN) `;
-/** Where an `@` follows, the two are user and password. */
+/** A port number. If an `@` follows, the text is `user:password` instead. */
 const PORT = String.raw`:(?<=(?:${BEFORE_HOST})[\w.-]{1,100}:)\d{1,5}(?:[/?,;.)"'][^\s@]{0,200})?(?!\S)`;
 /** `password=`, `"token": `, `'token' => ` */
 const BEFORE_VALUE = String.raw`(?:${KEY_IN_TEXT})(?!${PORT})\\{0,8}["']?\s{0,3}(?:=>|[:=])\s{0,3}`;
-/** In `credentials: password='…'` the second key must not be taken for the whole value of the first. */
+/** Matches chained keys, so that in `credentials: password='…'` the second key is not mistaken for the value. */
 const SECRET_IN_TEXT = new RegExp(
   String.raw`(${BEFORE_VALUE})(?:["']?[\w.-]{0,40}?${BEFORE_VALUE})*(?:${VALUE_IN_TEXT.source})`,
   'gi',
 );
-/** `cookie: theme=dark; sid=…`: any of them may be the secret. */
+/** In `cookie: theme=dark; sid=…`, any of the cookies may be secret. */
 const COOKIES = /(cookie\s{0,3}:\s{0,3})[^\s,;"']+(?:;\s?[^\s,;"']+)*/gi;
-/** In the message of a group its digits have become `<number>`. */
+/** Allows `<` and `>`, because group messages replace digits with `<number>`. */
 const BEARER = /\b(Bearer|Basic)\s+[\w.~+/=<>-]{8,}/g;
 /** `https://user:password@host`, `redis://:password@host` */
 const URL_PASSWORD = /(\/\/[^\s:/@]{0,100}:)[^\s/@]{1,200}(?=@)/g;
 /**
- * In the message of a group quoted texts have become `<text>`. After an apostrophe, an escaped quote or a cut the wrong quotes were paired: a secret is
- * then left standing, and the key that would tell is gone.
+ * Group messages replace quoted strings with `<text>`. An apostrophe, an escaped quote or truncation can pair the wrong
+ * quotes, which replaces the key and leaves the secret visible. This matches what follows such a mismatch.
  */
 const AFTER_STRAY_QUOTE = /(?<=<text>)[^\s,.:;=)\]}].*|(?<=<text>\s?:\s?)["'].*/;
 
 const ARRAY_INDEX = /^\d+$/;
 
-/** Names of which is remembered whether they look like a secret. */
+/** The size of the cache of keys that have been tested against `SECRET_KEY`. */
 const NAMES_MAX = 10_000;
 const NAME_LENGTH_MAX = 100;
 
 type JobTexts = Pick<JobDetail, 'payload' | 'result' | 'headers' | 'progress' | 'attemptLog' | 'lastError'>;
 
-/** A job as it may be shown, and whether anything was taken out of payload or result. */
+/** A redacted job, and whether its payload or result was changed. */
 export interface RedactedJob {
   readonly job: JobDetail;
   readonly payloadRedacted: boolean;
   readonly resultRedacted: boolean;
 }
 
-/** Takes out of everything that is shown what looks like a secret, or stands where the application says that one does. */
+/** Hides values that look like secrets, and those that the application selects with `redactPaths` or `redact`. */
 @Injectable()
 export class Redaction {
   readonly #options: HoldfastAdminOptions;
   readonly #paths: readonly (readonly string[])[];
-  /** Of each path the last name that a key can have; '' for one without any. */
+  /** The last literal key of each configured path, or '' for a path that has none. */
   readonly #lastNames: ReadonlySet<string>;
   readonly #names = new Map<string, boolean>();
 
@@ -72,11 +75,14 @@ export class Redaction {
     );
   }
 
-  /** Whether what stands there may be hidden: then it cannot be searched either. A function may hide anything, in each job something else. */
+  /**
+   * Whether the value at a payload path may be hidden, and so must not be searchable. A `redact` function may hide any
+   * path.
+   */
   hides(path: string): boolean {
     if (this.#options.redact !== undefined) return true;
     const names = path.split('.');
-    // In what `richCodec` writes, any value may stand there.
+    // A numeric first key may be an index into `richCodec` output, where any value can be at any index.
     if (ARRAY_INDEX.test(names[0] ?? '') && this.#hidesAnything) return true;
     return names.some((_, index) => this.#isSecret(names.slice(0, index + 1)));
   }
@@ -146,7 +152,7 @@ export class Redaction {
     };
   }
 
-  /** JSON, as a payload mostly is. */
+  /** Progress is JSON, so it is redacted like a payload. */
   #progress({ progress }: { readonly progress?: string }): { readonly progress?: string } {
     return progress === undefined ? {} : { progress: String(this.#payload(progress).value) };
   }
@@ -167,7 +173,7 @@ export class Redaction {
     );
   }
 
-  /** A large payload has the same few names thousands of times. */
+  /** Cached, because a large payload repeats the same few keys thousands of times. */
   #isSecretByDefault(name: string): boolean {
     if (this.#options.redactByDefault === false) return false;
     const known = this.#names.get(name);
@@ -192,8 +198,13 @@ function withoutKeyedValues(text: string): string {
   return shown + text.slice(from);
 }
 
-/** A search would tell what is not shown. @throws Refusal */
+/** Rejects a search on a redacted path, because its results would reveal the value. @throws ApiError */
 export function rejectRedactedPath(redaction: Redaction, path: string, field: string): void {
   if (!redaction.hides(path)) return;
-  throw new ApiError(400, 'FIELD_REDACTED', `${field} leads to what may be redacted, so it is not searched.`, field);
+  throw new ApiError(
+    400,
+    'FIELD_REDACTED',
+    `${field} refers to a field that may be redacted, so it cannot be searched.`,
+    field,
+  );
 }

@@ -9,7 +9,7 @@ import { ApiError, unsupported } from '../http/api-error.js';
 import type { FilterQuery } from '../http/request-schema.js';
 import { Redaction, rejectRedactedPath } from '../redaction/redaction.js';
 
-/** Turns what a request asks for into a checked filter. Run the filter on `REDACTED_SEARCH_STORE`. */
+/** Builds a validated filter from request parameters. Run the filter on `REDACTED_SEARCH_STORE`. */
 @Injectable()
 export class JobFilters {
   readonly #store: JobStore;
@@ -47,8 +47,8 @@ export class JobFilters {
   }
 
   /**
-   * @param pathField what the request calls the payload path
-   * @throws Refusal if the filter reads a redacted field, or has a condition that the store would ignore.
+   * @param pathField the name of the payload path in the request, for error messages
+   * @throws ApiError if the filter reads a redacted field, or has a condition that the store would ignore.
    */
   check({ payload, text }: JobFilter, pathField: string): void {
     if (payload !== undefined) rejectRedactedPath(this.#redaction, payload.path, pathField);

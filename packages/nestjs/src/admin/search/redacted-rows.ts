@@ -7,10 +7,10 @@ import { REDACTED } from '../redaction/redact-json.js';
 import { Redaction } from '../redaction/redaction.js';
 
 const PREVIEW_LENGTH_MAX = 200;
-/** A payload is redacted whole before it is cut, which is too slow for a page of large ones. */
+/** A payload must be redacted in full before it is truncated, which is too slow for a page of large payloads. */
 const PREVIEWED_BYTES_MAX = 64 * 1024;
 
-/** Applies redaction to the rows of a list: to what they show, and to the texts that they can be found by. */
+/** Applies redaction to list rows, both to what they show and to the text that a search can match. */
 @Injectable()
 export class RedactedRows {
   readonly #store: JobStore;
