@@ -13,7 +13,7 @@ export const ASYNC_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
   useExisting: CHECKED_ELSEWHERE,
 };
 
-const WAYS = ['useFactory', 'useClass', 'useExisting'] as const;
+const SOURCES = ['useFactory', 'useClass', 'useExisting'] as const;
 
 /**
  * Builds the providers that bind `token` to the result of `useFactory`, `useClass` or `useExisting`.
@@ -34,7 +34,7 @@ export function providersOf<Made, Create extends string>(
   type Factory = Readonly<Record<Create, () => Made | Promise<Made>>>;
   const isOwn = 'useClass' in options && options.useClass !== undefined;
   const factory: Type<Factory> = isOwn ? options.useClass : (options as { useExisting: Type<Factory> }).useExisting;
-  const made: FactoryProvider<Made> = {
+  const created: FactoryProvider<Made> = {
     provide: token,
     inject: [factory],
     useFactory: (instance: Factory) => {
@@ -42,16 +42,16 @@ export function providersOf<Made, Create extends string>(
       throw new InvalidArgumentError(`${create} of the options factory of ${place}`, instance[create], 'a method');
     },
   };
-  return isOwn ? [factory, made] : [made];
+  return isOwn ? [factory, created] : [created];
 }
 
 function checkOneSource(place: string, options: object): void {
-  const given = WAYS.filter((way) => Reflect.get(options, way) !== undefined);
+  const given = SOURCES.filter((source) => Reflect.get(options, source) !== undefined);
   if (given.length === 1) return;
   throw new InvalidArgumentError(
     `The options source of ${place}`,
     given.length === 0 ? 'absent' : given.join(' and '),
-    `exactly one of ${WAYS.join(', ')}`,
+    `exactly one of ${SOURCES.join(', ')}`,
     'If a class is undefined here, check for a circular import.',
   );
 }

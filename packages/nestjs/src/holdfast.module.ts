@@ -36,9 +36,9 @@ export class HoldfastModule {
 
   /** Like `forRoot`, with options from `useFactory`, `useClass` or `useExisting`. */
   static forRootAsync(options: HoldfastAsyncOptions): DynamicModule {
-    const made = optionsProviders(options);
+    const created = optionsProviders(options);
     const { connection, imports = [], extraProviders = [] } = options;
-    return root(connection, [...extraProviders, ...made], imports);
+    return root(connection, [...extraProviders, ...created], imports);
   }
 
   /**

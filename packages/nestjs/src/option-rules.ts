@@ -4,18 +4,18 @@ import { checkKeys } from '@holdfast/contract/rules';
 /** A validation rule for one option. `allowed` completes the phrase "must be …". */
 export interface OptionRule {
   readonly allowed: string;
-  readonly fits: (value: unknown) => boolean;
+  readonly accepts: (value: unknown) => boolean;
 }
 
-export const FLAG: OptionRule = { allowed: 'true or false', fits: (value) => typeof value === 'boolean' };
-export const FUNCTION: OptionRule = { allowed: 'a function', fits: (value) => typeof value === 'function' };
-export const LIST: OptionRule = { allowed: 'a list', fits: Array.isArray };
+export const FLAG: OptionRule = { allowed: 'true or false', accepts: (value) => typeof value === 'boolean' };
+export const FUNCTION: OptionRule = { allowed: 'a function', accepts: (value) => typeof value === 'function' };
+export const LIST: OptionRule = { allowed: 'an array', accepts: Array.isArray };
 export const TEXT: OptionRule = {
   allowed: 'a non-empty string',
-  fits: (value) => typeof value === 'string' && value !== '',
+  accepts: (value) => typeof value === 'string' && value !== '',
 };
 /** For an option whose value is validated where it is used, or by Nest. */
-export const CHECKED_ELSEWHERE: OptionRule = { allowed: 'anything', fits: () => true };
+export const CHECKED_ELSEWHERE: OptionRule = { allowed: 'anything', accepts: () => true };
 
 /**
  * Validates options at run time, for plain JavaScript callers and for objects loaded from configuration. Unknown keys
@@ -26,7 +26,7 @@ export const CHECKED_ELSEWHERE: OptionRule = { allowed: 'anything', fits: () => 
 export function checkOptions(place: string, given: object, rules: Readonly<Record<string, OptionRule>>): void {
   checkKeys(place, given, Object.keys(rules));
   for (const [option, value] of Object.entries(given)) {
-    const { allowed, fits } = rules[option]!;
-    if (value !== undefined && !fits(value)) throw new InvalidArgumentError(`${option} of ${place}`, value, allowed);
+    const { allowed, accepts } = rules[option]!;
+    if (value !== undefined && !accepts(value)) throw new InvalidArgumentError(`${option} of ${place}`, value, allowed);
   }
 }

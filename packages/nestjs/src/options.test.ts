@@ -95,9 +95,10 @@ describe('what a factory makes is looked at in the same way', () => {
     ['answers nothing', undefined, /store of HoldfastModule is undefined/],
     ['misspells', { gracems: 5 }, /options of HoldfastModule is "gracems".*graceMs/],
     ['names the connection, which stands beside it', { connection: 'reports' }, /"connection"/],
-  ])('forRootAsync: it %s', async (_, made, message) => {
+  ])('forRootAsync: it %s', async (_, created, message) => {
     const directory = join(temporaryDirectory(), 'queue');
-    const useFactory = () => (made === undefined ? made : { store: logStore({ directory }), ...made }) as never;
+    const useFactory = () =>
+      (created === undefined ? created : { store: logStore({ directory }), ...created }) as never;
     const boot = startAppWith(HoldfastModule.forRootAsync({ useFactory }), { imports: [registered] }, directory);
     await expect(boot).rejects.toThrow(message);
     expect(existsSync(directory)).toBe(false);
@@ -108,10 +109,10 @@ describe('what a factory makes is looked at in the same way', () => {
     ['answers a text', 'mail', /settings of the queue "mail" is "mail"/],
     ['misspells', { default: {} }, /"default".*defaults/],
     ['has another name', { name: 'post' }, /"name".*queueName/],
-  ])('registerQueueAsync: it %s, and the store is closed again', async (_, made, message) => {
+  ])('registerQueueAsync: it %s, and the store is closed again', async (_, created, message) => {
     const directory = temporaryDirectory();
     const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
-    const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => made as never });
+    const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => created as never });
     await expect(startAppWith(root, { imports: [queue] }, directory)).rejects.toThrow(message);
     await (await openLogStore({ directory })).close();
   });

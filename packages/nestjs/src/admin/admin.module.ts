@@ -1,10 +1,13 @@
 import {
+  Controller,
   type DynamicModule,
   type FactoryProvider,
   Module,
   type NestModule,
   type OnModuleInit,
+  type Type,
   type ValueProvider,
+  VERSION_NEUTRAL,
 } from '@nestjs/common';
 import { HttpAdapterHost, RouterModule } from '@nestjs/core';
 import { ActivityController } from './activity/activity.controller.js';
@@ -33,7 +36,6 @@ import { JobValidator } from './enqueue/job-validator.js';
 import { ManualEnqueue } from './enqueue/manual-enqueue.js';
 import { AdminReply } from './http/admin-reply.js';
 import { BodyParserErrors } from './http/body-parser-errors.js';
-import { placeCatchAll } from './http/catch-all.js';
 import { IncompleteRequests } from './http/incomplete-requests.js';
 import { ProblemFilter } from './http/problem.filter.js';
 import { UnknownRouteController } from './http/unknown-route.controller.js';
@@ -189,4 +191,13 @@ function mount(
       RouterModule.register([{ path, module: HoldfastAdminMount }]),
     ],
   };
+}
+
+/**
+ * Routes the path `below` and everything under it to a controller. Express and Fastify use different wildcards, and the
+ * framework is only known at startup: after modules are declared and before routes are mapped.
+ */
+function placeCatchAll(controller: Type, below: string, framework: string): void {
+  const everything = framework === 'fastify' ? '*' : '*path';
+  Controller({ path: [below, `${below}/${everything}`], version: VERSION_NEUTRAL })(controller);
 }

@@ -1,5 +1,9 @@
 import { type JobStore } from '@holdfast/contract';
-import { type StoreLocation } from './store-location.js';
+
+/** The part of a `StoreLocation` that is needed once its store is closed. */
+interface HeldLocation {
+  release(): void;
+}
 
 const BY_APPLICATION = new WeakMap<object, BootStores>();
 
@@ -11,10 +15,10 @@ const BY_APPLICATION = new WeakMap<object, BootStores>();
  * then stay open until the process exits or another application in it needs their directory: see `releaseIfNotStarted`.
  */
 export class BootStores {
-  readonly #open = new Map<JobStore, StoreLocation | undefined>();
+  readonly #open = new Map<JobStore, HeldLocation | undefined>();
   #failure: { readonly error: unknown } | undefined;
-  #isOver = false;
-  #isUp = false;
+  #isBooted = false;
+  #isStarted = false;
 
   /** @param application any object that all modules of the application share */
   static of(application: object): BootStores {
@@ -26,41 +30,41 @@ export class BootStores {
   }
 
   /** @throws the error of `opening`, or the error that failed the boot in the meantime, after closing the store */
-  async add(opening: Promise<JobStore>, place?: StoreLocation): Promise<JobStore> {
+  async add(opening: Promise<JobStore>, location?: HeldLocation): Promise<JobStore> {
     let store: JobStore;
     try {
       store = await opening;
     } catch (error) {
-      place?.leave();
+      location?.release();
       return this.fail(error);
     }
-    this.#open.set(store, place);
+    this.#open.set(store, location);
     if (this.#failure === undefined) return store;
     await this.#closeAll();
     throw this.#failure.error;
   }
 
   /** From now on, an error only fails the lazily loaded module that caused it. @throws the boot error, if any */
-  over(): void {
+  markBooted(): void {
     this.#check();
-    this.#isOver = true;
+    this.#isBooted = true;
   }
 
   /** From now on, no other application can take the stores over. @throws the boot error, if any */
-  up(): void {
+  markStarted(): void {
     this.#check();
-    this.#isUp = true;
+    this.#isStarted = true;
   }
 
   /** Stops tracking a store that the application has closed. */
   closed(store: JobStore): void {
-    this.#open.get(store)?.leave();
+    this.#open.get(store)?.release();
     this.#open.delete(store);
   }
 
   /** Closes all stores, unless the boot has finished. @throws `error` */
   async fail(error: unknown): Promise<never> {
-    if (!this.#isOver) {
+    if (!this.#isBooted) {
       this.#failure ??= { error };
       await this.#closeAll();
     }
@@ -74,7 +78,7 @@ export class BootStores {
    * @returns whether the stores were closed
    */
   async releaseIfNotStarted(error: Error): Promise<boolean> {
-    if (this.#isUp || this.#failure !== undefined) return false;
+    if (this.#isStarted || this.#failure !== undefined) return false;
     this.#failure = { error };
     await this.#closeAll();
     return true;
@@ -89,6 +93,6 @@ export class BootStores {
     const open = [...this.#open];
     this.#open.clear();
     await Promise.allSettled(open.map(([store]) => store.close()));
-    for (const [, place] of open) place?.leave();
+    for (const [, location] of open) location?.release();
   }
 }

@@ -10,10 +10,9 @@ import { checkProcessorClass } from '../processor/processor-settings.js';
 import { importingModules } from '../queue/importing-modules.js';
 import { QueueRegistration } from '../queue/queue-registration.js';
 import { checkSettings } from '../queue/queue-settings.js';
-import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../runtime-overrides.js';
 import { startTracing } from '../telemetry/tracing.js';
 import { BootStores } from './boot-stores.js';
-import { Connection, connectionLogger } from './connection.js';
+import { Connection, connectionLogger, RUNTIME_OVERRIDES, type RuntimeOverrides } from './connection.js';
 import { openStore } from './open-store.js';
 import { StoreAnnouncer } from './store-announcer.js';
 import { StoreCloser } from './store-closer.js';
@@ -34,8 +33,8 @@ export function connectionProviders(name: string | undefined): Provider[] {
         checkBeforeOpening(discovery);
         const stores = BootStores.of(modules);
         if (overrides !== undefined) return stores.add(overrides.openStore(name ?? DEFAULT_CONNECTION));
-        const place = new StoreLocation(options?.store?.location, stores);
-        return stores.add(openStore(options, place, connectionLogger(name)), place);
+        const location = new StoreLocation(options?.store?.location, stores);
+        return stores.add(openStore(options, location, connectionLogger(name)), location);
       },
       inject: [optionsToken(name), DiscoveryService, ModulesContainer, { token: RUNTIME_OVERRIDES, optional: true }],
     },
@@ -89,11 +88,11 @@ function checkBeforeOpening(discovery: DiscoveryService): void {
 async function fill(connection: Connection, registered: readonly QueueRegistration[]): Promise<Connection> {
   try {
     for (const registration of registered) connection.queues.expect(registration);
-    connection.overrides?.meet(connection);
+    connection.overrides?.configure(connection);
     if (connection.options.tracing) await trace(connection);
     return connection;
   } catch (error) {
-    return connection.refuse(error);
+    return connection.fail(error);
   }
 }
 

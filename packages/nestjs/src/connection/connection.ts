@@ -1,10 +1,9 @@
-import { type Enqueued, type JobStore, type NewJob } from '@holdfast/contract';
+import { type Clock, type Enqueued, type JobStore, type NewJob } from '@holdfast/contract';
 import { Logger } from '@nestjs/common';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
 import { type HoldfastOptions } from '../holdfast-options.js';
 import { QueueRegistry } from '../queue/queue-registry.js';
 import { type DescribeRegistration } from '../queue/registered-queue.js';
-import { type RuntimeOverrides } from '../runtime-overrides.js';
 import { type BootStores } from './boot-stores.js';
 import { GRACE_MS } from './open-store.js';
 
@@ -15,6 +14,27 @@ export type EnqueueInterceptor = (
 ) => Promise<Enqueued[]>;
 
 type Around = NonNullable<HoldfastOptions['around']>;
+
+/** Injection token of the `RuntimeOverrides`. Only `HoldfastTestingModule` provides it. */
+export const RUNTIME_OVERRIDES = 'HoldfastTestingModule';
+
+/** The points at which `HoldfastTestingModule` replaces the clock and the stores, and takes control of the workers. */
+export interface RuntimeOverrides {
+  /** The clock of workers and stores. */
+  readonly clock: Clock;
+  /** Opens a replacement for the connection's configured store, which is never opened. */
+  openStore(connection: string): Promise<JobStore>;
+  /** Called once for each connection, before any of its queues is created. */
+  configure(connection: Connection): void;
+  /** Wraps the store that is passed to workers. */
+  storeForWorkers(store: JobStore): JobStore;
+  /** Calls an event hook of a processor and returns its result. */
+  runHook(name: string, hook: () => unknown): unknown;
+  /** Called after workers have started, so that jobs enqueued earlier can be processed. */
+  afterWorkersStart(): Promise<void>;
+  /** Waits for a worker to close, which may need the clock to advance. */
+  awaitWorkerClose(closing: Promise<void>): Promise<void>;
+}
 
 /** Kinds of store whose jobs no other process can run. */
 const UNSHARED_KINDS = ['log', 'memory'];
@@ -37,7 +57,7 @@ export class Connection {
   readonly #interceptors: EnqueueInterceptor[] = [];
   readonly #arounds: Around[] = [];
   #booted = false;
-  #handedBack = 0;
+  #releasedJobs = 0;
   #waitsTimer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -81,14 +101,14 @@ export class Connection {
   }
 
   /** From now on, an error only fails the lazily loaded module that caused it. @throws StoreTakenOverError */
-  booted(): void {
-    this.#bootStores.over();
+  markBooted(): void {
+    this.#bootStores.markBooted();
     this.#booted = true;
   }
 
   /** From now on, no other application in this process can take the store over. @throws StoreTakenOverError */
-  up(): void {
-    this.#bootStores.up();
+  markStarted(): void {
+    this.#bootStores.markStarted();
   }
 
   /**
@@ -108,16 +128,16 @@ export class Connection {
   }
 
   /** Counts a job that was released unfinished at shutdown. */
-  noteHandedBack(): void {
-    this.#handedBack++;
+  countReleased(): void {
+    this.#releasedJobs++;
   }
 
-  get handedBack(): number {
-    return this.#handedBack;
+  get releasedJobs(): number {
+    return this.#releasedJobs;
   }
 
   /** Reports a configuration error. During the boot, this closes the stores of all connections. @throws `error` */
-  async refuse(error: unknown): Promise<never> {
+  async fail(error: unknown): Promise<never> {
     // Also covers a connection that is loaded lazily after the boot. An error from closing would mask `error`.
     if (!this.#booted) await this.store.close().catch(() => undefined);
     return this.#bootStores.fail(error);

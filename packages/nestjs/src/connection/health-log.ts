@@ -5,15 +5,15 @@ import { type Logger } from '@nestjs/common';
 /** Logs when a log store stops accepting jobs and when it recovers. Database failures are logged by the workers. */
 export function logHealth(store: JobStore & Partial<Pick<LogStore, 'onHealthChange'>>, logger: Logger): void {
   if (store.onHealthChange === undefined) return;
-  let told: string | undefined;
-  const tell = ({ status, detail }: StoreHealth) => {
+  let lastLogged: string | undefined;
+  const log = ({ status, detail }: StoreHealth) => {
     // Ignores numbers, because the free space and the retry delay change constantly.
-    const news = detail?.replace(/\d+/g, '');
-    if (status === 'opening' || status === 'closed' || news === told) return;
-    told = news;
+    const cause = detail?.replace(/\d+/g, '');
+    if (status === 'opening' || status === 'closed' || cause === lastLogged) return;
+    lastLogged = cause;
     if (status === 'open') logger.log('The store is accepting jobs again.');
     else logger.error(`The store ${status === 'full' ? 'is full and is rejecting new jobs' : 'has failed'}. ${detail}`);
   };
-  store.onHealthChange(tell);
-  tell(store.health());
+  store.onHealthChange(log);
+  log(store.health());
 }

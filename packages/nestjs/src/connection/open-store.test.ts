@@ -8,6 +8,6 @@ import { StoreLocation } from './store-location.js';
 it('takes the longest grace that a worker takes, whatever it waits for the end of another process', async () => {
   const opened = { enqueue: async () => [], close: async () => {} } as unknown as JobStore;
   const store = { open: async () => opened };
-  const place = new StoreLocation(undefined, BootStores.of({}));
-  expect(await openStore({ store, graceMs: 24 * 3_600_000 }, place, new Logger('Holdfast'))).toBe(opened);
+  const location = new StoreLocation(undefined, BootStores.of({}));
+  expect(await openStore({ store, graceMs: 24 * 3_600_000 }, location, new Logger('Holdfast'))).toBe(opened);
 });

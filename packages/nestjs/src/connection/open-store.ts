@@ -21,7 +21,7 @@ const OPEN_TIMEOUT_MS = 300_000;
 /** The same default as in a core worker. */
 export const GRACE_MS = 10_000;
 /** Shutdown time beyond `graceMs`: the workers' final 2.5 s, the application's hooks and the last commit. */
-const END_MS = 5_000;
+const SHUTDOWN_EXTRA_MS = 5_000;
 /** One day: the maximum grace period of a worker, and within the range of `setTimeout`. */
 const MS_MAX = 24 * 3_600_000;
 
@@ -32,7 +32,7 @@ const MS_MAX = 24 * 3_600_000;
  */
 export async function openStore(
   options: Partial<HoldfastOptions> | undefined,
-  place: StoreLocation,
+  location: StoreLocation,
   logger: Logger,
 ): Promise<JobStore> {
   const source = options?.store;
@@ -45,11 +45,11 @@ export async function openStore(
   }
   const { openTimeoutMs = OPEN_TIMEOUT_MS, graceMs = GRACE_MS } = options ?? {};
   const timeoutMs = checkedMs('openTimeoutMs', openTimeoutMs, 1);
-  const endMs = checkedMs('graceMs', graceMs, 0) + END_MS;
-  const { lockWaitMs = Math.min(endMs, MS_MAX) } = options ?? {};
+  const shutdownMs = checkedMs('graceMs', graceMs, 0) + SHUTDOWN_EXTRA_MS;
+  const { lockWaitMs = Math.min(shutdownMs, MS_MAX) } = options ?? {};
   checkedMs('lockWaitMs', lockWaitMs, 0);
   checkOptions('the options of HoldfastModule', options ?? {}, OPTIONS);
-  return openWhenFree(() => openWithin(source, timeoutMs), place, lockWaitMs, logger);
+  return openWhenFree(() => openWithin(source, timeoutMs), location, lockWaitMs, logger);
 }
 
 function checkedMs(option: string, given: number, min: number): number {
@@ -71,11 +71,11 @@ function checkedStore(opened: JobStore): JobStore {
 async function openWithin(source: StoreSource, timeoutMs: number): Promise<JobStore> {
   const opening = source.open({ timeoutMs });
   let timer: NodeJS.Timeout | undefined;
-  const tooLong = new Promise<'timeout'>((resolve) => {
+  const timeout = new Promise<'timeout'>((resolve) => {
     timer = setTimeout(resolve, timeoutMs, 'timeout');
   });
   try {
-    const opened = await Promise.race([opening, tooLong]);
+    const opened = await Promise.race([opening, timeout]);
     if (opened !== 'timeout') return checkedStore(opened);
   } finally {
     clearTimeout(timer);

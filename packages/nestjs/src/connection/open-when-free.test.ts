@@ -7,7 +7,7 @@ import { StoreLocation } from './store-location.js';
 
 const store = {} as JobStore;
 const other = process.pid + 1;
-const place = new StoreLocation('/data/queue', BootStores.of({}));
+const location = new StoreLocation('/data/queue', BootStores.of({}));
 
 function heldBy(pid: number): StoreLockedError {
   return new StoreLockedError('/data/queue', pid);
@@ -22,7 +22,7 @@ it('opens when the other process has ended, and tells once for whom it waits', a
   const { logger, warn } = quietLogger();
   const open = vi.fn<() => Promise<JobStore>>().mockResolvedValue(store);
   open.mockRejectedValueOnce(heldBy(other)).mockRejectedValueOnce(heldBy(other));
-  expect(await openWhenFree(open, place, 60_000, logger)).toBe(store);
+  expect(await openWhenFree(open, location, 60_000, logger)).toBe(store);
   expect(open).toHaveBeenCalledTimes(3);
   expect(warn.mock.calls).toEqual([
     [`/data/queue is in use by process ${other}. Waiting up to 60000 ms for it to end.`],
@@ -33,7 +33,7 @@ it('repeats a lasting wait as a process warning, which the logger of a testing m
   const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => emitWarning.mockRestore());
   const open = async () => (emitWarning.mock.calls.length > 0 ? store : Promise.reject(heldBy(other)));
-  await openWhenFree(open, place, 30_000, quietLogger().logger);
+  await openWhenFree(open, location, 30_000, quietLogger().logger);
   expect(emitWarning.mock.calls).toMatchObject([
     [expect.stringContaining(`in use by process ${other}`), { code: 'STORE_LOCKED' }],
   ]);
@@ -41,7 +41,7 @@ it('repeats a lasting wait as a process warning, which the logger of a testing m
 
 it('gives up after the wait with the error of the store', async () => {
   const open = vi.fn<() => Promise<JobStore>>().mockRejectedValue(heldBy(other));
-  await expect(openWhenFree(open, place, 150, quietLogger().logger)).rejects.toThrow(StoreLockedError);
+  await expect(openWhenFree(open, location, 150, quietLogger().logger)).rejects.toThrow(StoreLockedError);
   expect(open.mock.calls.length).toBeGreaterThan(1);
 });
 
@@ -52,7 +52,7 @@ it.each([
 ])('fails at once when %s', async (_case, error, lockWaitMs) => {
   const { logger, warn } = quietLogger();
   const open = vi.fn<() => Promise<JobStore>>().mockRejectedValue(error);
-  await expect(openWhenFree(open, place, lockWaitMs, logger)).rejects.toBe(error);
+  await expect(openWhenFree(open, location, lockWaitMs, logger)).rejects.toBe(error);
   expect(open).toHaveBeenCalledTimes(1);
   expect(warn).not.toHaveBeenCalled();
 });

@@ -16,7 +16,7 @@ const PROCESS_WARNING_AFTER_MS = 1000;
  */
 export async function openWhenFree(
   open: () => Promise<JobStore>,
-  place: StoreLocation,
+  location: StoreLocation,
   lockWaitMs: number,
   logger: Logger,
 ): Promise<JobStore> {
@@ -24,16 +24,16 @@ export async function openWhenFree(
   const report = waitReporter(logger);
   for (;;) {
     // Read before opening, because the holder may release the location before the error is handled.
-    const before = place.holder;
-    place.take(false);
+    const before = location.holder;
+    location.take(false);
     try {
       const store = await open();
-      place.take(true);
+      location.take(true);
       return store;
     } catch (error) {
       if (!(error instanceof StoreLockedError)) throw error;
       const isOurs = error.holderPid === process.pid;
-      const holder = isOurs ? (before ?? place.holder) : undefined;
+      const holder = isOurs ? (before ?? location.holder) : undefined;
       if (isOurs && holder === undefined) throw error;
       if (await holder?.releaseIfNotStarted(new StoreTakenOverError(error.directory))) {
         logger.warn(

@@ -18,7 +18,7 @@ export class StoreCloser implements OnApplicationShutdown {
 
   async onApplicationShutdown(): Promise<void> {
     await this.#connection.close();
-    const { logger, handedBack } = this.#connection;
-    logger.log(`Closed the job store. Unfinished jobs returned to their queues: ${handedBack}.`);
+    const { logger, releasedJobs } = this.#connection;
+    logger.log(`Closed the job store. Unfinished jobs returned to their queues: ${releasedJobs}.`);
   }
 }

@@ -8,26 +8,26 @@ const HOLDERS = new Map<string, BootStores>();
 /** Tracks which application in this process holds a store's location, if the store source names one. */
 export class StoreLocation {
   readonly #path: string | undefined;
-  readonly #mine: BootStores;
+  readonly #application: BootStores;
 
-  constructor(location: unknown, mine: BootStores) {
+  constructor(location: unknown, application: BootStores) {
     this.#path = typeof location === 'string' ? pathOf(location) : undefined;
-    this.#mine = mine;
+    this.#application = application;
   }
 
   /** Another application in this process that holds this location. */
   get holder(): BootStores | undefined {
     const holder = this.#path === undefined ? undefined : HOLDERS.get(this.#path);
-    return holder === this.#mine ? undefined : holder;
+    return holder === this.#application ? undefined : holder;
   }
 
   /** Call it before opening, which takes the location only if it is free, and again after, which always takes it. */
   take(isOpen: boolean): void {
-    if (this.#path !== undefined && (isOpen || !HOLDERS.has(this.#path))) HOLDERS.set(this.#path, this.#mine);
+    if (this.#path !== undefined && (isOpen || !HOLDERS.has(this.#path))) HOLDERS.set(this.#path, this.#application);
   }
 
-  leave(): void {
-    if (this.#path !== undefined && HOLDERS.get(this.#path) === this.#mine) HOLDERS.delete(this.#path);
+  release(): void {
+    if (this.#path !== undefined && HOLDERS.get(this.#path) === this.#application) HOLDERS.delete(this.#path);
   }
 }
 

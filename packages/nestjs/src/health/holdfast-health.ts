@@ -29,10 +29,10 @@ export type HealthIndicator<Key extends string> = Readonly<Record<Key, HealthRep
  */
 @Injectable()
 export class HoldfastHealth {
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
 
-  constructor(fleet: WorkerRegistry) {
-    this.#fleet = fleet;
+  constructor(registry: WorkerRegistry) {
+    this.#registry = registry;
   }
 
   /**
@@ -43,7 +43,7 @@ export class HoldfastHealth {
   }
 
   async check({ oldestReadyMsMax = Number.POSITIVE_INFINITY }: HealthLimits = {}): Promise<HealthReport> {
-    const { connections, workers } = this.#fleet;
+    const { connections, workers } = this.#registry;
     const stores = connections.map((connection) => [connection.name, connection.store.health()] as const);
     const waits = await Promise.all(connections.map((connection) => problemsOf(connection, oldestReadyMsMax)));
     const claims = workers.map(({ problem }) => problem).filter((problem) => problem !== undefined);

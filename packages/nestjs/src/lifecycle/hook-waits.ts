@@ -1,7 +1,5 @@
-import { type JobId, type JobState, type NewJob } from '@holdfast/contract';
-import type { Connection } from '../connection/connection.js';
-import type { QueueWorker } from '../worker/queue-worker.js';
-import type { Release } from '../worker/worker-instances.js';
+import { type JobId, type JobState, type JobStore, type NewJob } from '@holdfast/contract';
+import type { Logger } from '@nestjs/common';
 import type { ShutdownHookContext } from './nest-internals.js';
 
 /** This many reads of one unfinished job, or of the counts of one busy queue, are a polling loop. */
@@ -13,6 +11,23 @@ export const STALLED_HOOK_MS = 10_000;
 interface Awaited {
   readonly queue: string;
   readonly name?: string | undefined;
+}
+
+/** Ends one use of a temporary worker. After the last use, resolves when the worker has closed. */
+export type Release = () => Promise<void>;
+
+/** The part of a `Connection` that `HookWaits` uses. */
+interface HookConnection {
+  readonly store: JobStore;
+  readonly logger: Logger;
+  readonly isShared: boolean;
+  readonly overrides: { afterWorkersStart(): Promise<void> } | undefined;
+}
+
+/** The part of a `QueueWorker` that `HookWaits` uses. */
+interface HookWorker {
+  handles(name: string): boolean;
+  runTemporarily(name: string | undefined): Release | undefined;
 }
 
 export function isUnfinished(state: JobState | undefined): boolean {
@@ -30,8 +45,8 @@ export class HookWaits {
   readonly #early = new Set<() => Promise<void>>();
   readonly #polls = new Map<string, { reads: number; release?: Release | undefined }>();
   readonly #stallTimers = new Map<string, NodeJS.Timeout>();
-  #connection: Connection | undefined;
-  #workerOf: (queue: string) => QueueWorker | undefined = () => undefined;
+  #connection: HookConnection | undefined;
+  #workerOf: (queue: string) => HookWorker | undefined = () => undefined;
 
   /** @param shutdownHooks absent for the boot, when every caller counts as a hook: no request is served yet. */
   constructor(shutdownHooks?: ShutdownHookContext) {
@@ -42,7 +57,7 @@ export class HookWaits {
     return this.#shutdownHooks?.isCurrent ?? true;
   }
 
-  begin(connection: Connection, workerOf: (queue: string) => QueueWorker | undefined): void {
+  begin(connection: HookConnection, workerOf: (queue: string) => HookWorker | undefined): void {
     this.#connection = connection;
     this.#workerOf = workerOf;
     for (const serve of this.#early) void serve();

@@ -31,7 +31,7 @@ interface BackgroundService {
  */
 @Injectable()
 export class WorkerLifecycle {
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
   readonly #factory: WorkerFactory;
   readonly #calls: ProcessorCalls;
   /** The modules to search at boot. */
@@ -44,13 +44,13 @@ export class WorkerLifecycle {
   #stopped: Promise<void> | undefined;
 
   constructor(
-    fleet: WorkerRegistry,
+    registry: WorkerRegistry,
     factory: WorkerFactory,
     calls: ProcessorCalls,
     modules: ModulesContainer,
     loader: LazyModuleLoader,
   ) {
-    this.#fleet = fleet;
+    this.#registry = registry;
     this.#factory = factory;
     this.#calls = calls;
     this.#bootModules = new Set(modules.values());
@@ -66,10 +66,10 @@ export class WorkerLifecycle {
     try {
       await this.#factory.add(this.#bootModules);
     } catch (error) {
-      await Promise.allSettled(this.#fleet.connections.map((connection) => connection.refuse(error)));
+      await Promise.allSettled(this.#registry.connections.map((connection) => connection.fail(error)));
       throw error;
     }
-    for (const connection of this.#fleet.connections) connection.booted();
+    for (const connection of this.#registry.connections) connection.markBooted();
   }
 
   addService(service: BackgroundService): void {
@@ -83,12 +83,12 @@ export class WorkerLifecycle {
     if (!this.#startRequests.some(([queue, connection]) => queue === request[0] && connection === request[1])) {
       this.#startRequests.push(request);
     }
-    if (isBooted) for (const worker of this.#fleet.workers) if (isPlanOf(worker.plan, ...request)) worker.start();
+    if (isBooted) for (const worker of this.#registry.workers) if (isPlanOf(worker.plan, ...request)) worker.start();
   }
 
   beforeBootstrapHooks(): void {
     if (this.#phase !== 'booting') return;
-    for (const connection of this.#fleet.connections) this.#serveHooks(connection);
+    for (const connection of this.#registry.connections) this.#serveHooks(connection);
   }
 
   async afterBootstrapHooks(): Promise<void> {
@@ -96,7 +96,7 @@ export class WorkerLifecycle {
     for (const request of this.#startRequests) this.#check(request);
     this.#phase = 'running';
     this.#startWorkers();
-    await this.#fleet.connections[0]?.overrides?.afterWorkersStart();
+    await this.#registry.connections[0]?.overrides?.afterWorkersStart();
     await Promise.all(this.#services.map((service) => service.start()));
   }
 
@@ -110,7 +110,7 @@ export class WorkerLifecycle {
     if (this.#phase !== 'running') return this.stop();
     this.#shutdownHooks.enter();
     await this.stop();
-    for (const connection of this.#fleet.connections) {
+    for (const connection of this.#registry.connections) {
       connection.queues.waits.ofHooks = new HookWaits(this.#shutdownHooks);
       this.#serveHooks(connection);
     }
@@ -133,25 +133,25 @@ export class WorkerLifecycle {
   }
 
   #startWorkers(): void {
-    for (const { queues } of this.#fleet.connections) queues.waits.endHooks();
-    for (const worker of this.#fleet.workers) if (this.#shouldRun(worker)) worker.start();
+    for (const { queues } of this.#registry.connections) queues.waits.endHooks();
+    for (const worker of this.#registry.workers) if (this.#shouldRun(worker)) worker.start();
   }
 
   async #closeWorkers(): Promise<void> {
     const beganMs = performance.now();
     this.#phase = 'stopping';
-    for (const { queues } of this.#fleet.connections) queues.waits.endHooks();
+    for (const { queues } of this.#registry.connections) queues.waits.endHooks();
     await Promise.all([
-      ...this.#fleet.workers.map((worker) => worker.close()),
+      ...this.#registry.workers.map((worker) => worker.close()),
       ...this.#services.map((service) => service.stop()),
     ]);
     await this.#calls.runningHooks.ended(LAST_HOOKS_MS);
-    for (const connection of this.#fleet.connections) connection.endWaits(performance.now() - beganMs);
+    for (const connection of this.#registry.connections) connection.endWaits(performance.now() - beganMs);
   }
 
   #serveHooks(connection: Connection): void {
     connection.queues.waits.ofHooks?.begin(connection, (queueName) =>
-      this.#fleet.workers.find(
+      this.#registry.workers.find(
         (worker) => worker.connection === connection && worker.queueName === queueName && this.#shouldRun(worker),
       ),
     );

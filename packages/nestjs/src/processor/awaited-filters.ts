@@ -33,17 +33,17 @@ export function awaitedFilters(creator: FiltersCreator): FiltersCreator {
 
 /** @throws the original error if no filter returns a value, or the error that the filter throws */
 async function runFilters(error: unknown, host: ArgumentsHost, filters: Filters): Promise<unknown> {
-  let answer: unknown;
+  let result: unknown;
   try {
-    answer = await lastValueOf(await filters.invokeCustomFilters(error, host));
+    result = await lastValueOf(await filters.invokeCustomFilters(error, host));
   } catch (thrown) {
     // A filter written for HTTP may crash on a job. That must not override a control error or hide the original one.
     if (isControlError(error) && !isControlError(thrown)) throw error;
     if (thrown instanceof TypeError && thrown !== error) thrown.cause ??= error;
     throw thrown;
   }
-  if (answer === undefined || answer === null) throw error;
-  return answer;
+  if (result === undefined || result === null) throw error;
+  return result;
 }
 
 function isControlError(thrown: unknown): boolean {

@@ -2,8 +2,8 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { type Handler, type Job, type JobContext } from '@holdfast/core';
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ExternalContextCreator, ModulesContainer } from '@nestjs/core';
+import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../connection/connection.js';
 import { type Enhancers, enhancerClassesOf, enhancersOf } from '../nest-metadata.js';
-import { RUNTIME_OVERRIDES, type RuntimeOverrides } from '../runtime-overrides.js';
 import { creatorInModule, creatorOfOwnEnhancers, enhancedCall } from './enhanced-call.js';
 import { JobScope } from './job-scope.js';
 import { lastValueOf } from './last-value.js';
@@ -27,7 +27,7 @@ export class ProcessorCalls {
   constructor(
     modules: ModulesContainer,
     withGlobals: ExternalContextCreator,
-    overrides@Inject(RUNTIME_OVERRIDES) surroundings?: RuntimeOverrides,
+    @Optional() @Inject(RUNTIME_OVERRIDES) overrides?: RuntimeOverrides,
   ) {
     this.#modules = modules;
     this.#withGlobals = withGlobals;
@@ -35,9 +35,9 @@ export class ProcessorCalls {
   }
 
   /**
-   * `begin` makes the scope of an attempt. A method of a singleton that nothing stands around is called as it is, and
-   * pays for no scope.
-   * @throws InvalidArgumentError where something ought to stand around the method, but would not.
+   * A singleton's method without enhancers is called directly, with no scope overhead.
+   * @param begin creates the scope of an attempt
+   * @throws InvalidArgumentError if an enhancer of the method could not be applied
    */
   handler(method: ProcessorMethod, withGlobals: boolean, begin: JobScopeMaker | undefined): Handler {
     const call = this.#scopedHandler(method, withGlobals);
@@ -46,7 +46,7 @@ export class ProcessorCalls {
     return (job, context) => call(job, context, new JobScope(job, context));
   }
 
-  /** The hook, in the scope of the attempt that it is told of. */
+  /** Returns a function that calls the hook in the scope of the event's attempt. */
   hook(method: ProcessorMethod): ScopedHook {
     const call = this.#scopedHook(method);
     const overrides = this.#overrides;
@@ -57,16 +57,17 @@ export class ProcessorCalls {
   #scopedHook({ processor, name }: ProcessorMethod): ScopedHook {
     const { instance } = processor;
     if (instance !== undefined) return (event) => this.runningHooks.watch(instance[name]!(event));
-    return (event, scope) => this.runningHooks.watch(processor.instanceFor(scope).then((made) => made[name]!(event)));
+    return (event, scope) =>
+      this.runningHooks.watch(processor.instanceFor(scope).then((created) => created[name]!(event)));
   }
 
   #scopedHandler({ processor, name, standIn }: ProcessorMethod, withGlobals: boolean): ScopedHandler {
     const { instance, type, id } = processor;
-    const methodOf = (made: Methods) => standIn ?? made[name]!;
+    const methodOf = (created: Methods) => standIn ?? created[name]!;
     const own = enhancersOf(type, name, methodOf(type.prototype));
     const enhancers = withGlobals ? ALL : own;
     const isPlain = !Object.values(enhancers).some(Boolean);
-    this.#checkMade(processor, name, methodOf(type.prototype));
+    this.#checkInstantiated(processor, name, methodOf(type.prototype));
     if (withGlobals) this.#checkGlobals();
     const creator = creatorInModule(
       withGlobals ? this.#withGlobals : creatorOfOwnEnhancers(this.#modules),
@@ -77,13 +78,24 @@ export class ProcessorCalls {
       return async (job, context) => lastValueOf(await methodOf(instance).call(instance, job, context));
     }
     return async (job, context, scope) => {
-      const made = await processor.instanceFor(scope);
-      if (isPlain) return lastValueOf(await methodOf(made).call(made, job, context));
-      return enhancedCall(creator, made, name, methodOf(made), enhancers, id, processor.contextId(scope))(job, context);
+      const created = await processor.instanceFor(scope);
+      if (isPlain) return lastValueOf(await methodOf(created).call(created, job, context));
+      return enhancedCall(
+        creator,
+        created,
+        name,
+        methodOf(created),
+        enhancers,
+        id,
+        processor.contextId(scope),
+      )(job, context);
     };
   }
 
-  /** Nest makes these for requests to controllers alone: around a handler one would stand whose constructor never ran. */
+  /**
+   * Nest instantiates request-scoped global enhancers only for controllers. On a job handler, their constructors would
+   * never run.
+   */
   #checkGlobals(): void {
     for (const { injectables } of this.#modules.values()) {
       const [, wrapper] = [...injectables].find(([token]) => GLOBAL_ENHANCER.test(String(token))) ?? [];
@@ -92,22 +104,22 @@ export class ProcessorCalls {
       throw new InvalidArgumentError(
         'globalEnhancers',
         true,
-        `false beside ${name}, a global enhancer that is made for each request`,
-        `Give ${name} the default scope, or put what jobs need of it on the processors with @UseGuards and the like.`,
+        `false while the global enhancer ${name} is request-scoped or transient`,
+        `Give ${name} the default scope, or apply the enhancers that jobs need to the processors, for example with @UseGuards.`,
       );
     }
   }
 
-  /** Nest leaves out a guard of which it has made no instance, without a word. */
-  #checkMade({ type, name: processor, moduleKey }: ProcessorClass, name: string, method: Method): void {
-    const made = this.#modules.get(moduleKey)?.injectables;
-    const absent = enhancerClassesOf(type, name, method).find((enhancer) => !made?.has(enhancer));
+  /** Nest silently skips an enhancer that it has not instantiated. */
+  #checkInstantiated({ type, name: processor, moduleKey }: ProcessorClass, name: string, method: Method): void {
+    const created = this.#modules.get(moduleKey)?.injectables;
+    const absent = enhancerClassesOf(type, name, method).find((enhancer) => !created?.has(enhancer));
     if (absent === undefined) return;
     throw new InvalidArgumentError(
-      `the provider of ${processor}`,
-      'another than its class',
-      `the class itself: here Nest makes no ${absent.name}, and ${processor}.${name} would run without it`,
-      `Put ${processor} among the providers as it is, or decorate it with an instance: new ${absent.name}(…).`,
+      `The provider of ${processor}`,
+      'a custom provider',
+      `the class itself: Nest does not instantiate ${absent.name} here, so ${processor}.${name} would run without it`,
+      `List ${processor} directly in providers, or pass an instance to the decorator: new ${absent.name}(…).`,
     );
   }
 }
@@ -115,7 +127,7 @@ export class ProcessorCalls {
 /** Runs the handler of an attempt in its scope. */
 export type JobScopeMaker = (job: Job, context: JobContext, work: (scope: JobScope) => unknown) => unknown;
 
-/** What Nest calls a provider of APP_GUARD and so on; those that are no singletons are among the injectables of their module. */
+/** Matches the tokens of APP_GUARD and similar providers. Nest lists the non-singleton ones in `module.injectables`. */
 const GLOBAL_ENHANCER = /^APP_(GUARD|INTERCEPTOR|PIPE|FILTER) /;
 
 const ALL: Enhancers = { guards: true, interceptors: true, filters: true, parameters: true };

@@ -50,7 +50,7 @@ export class ProcessorExplorer {
       const type = classOf(provider);
       if (type === undefined || found.has(type) || isKnown(type)) continue;
       const metadata = this.#reflector.get<ProcessorMetadata | undefined>(PROCESSOR_METADATA, type);
-      if (metadata === undefined) this.#checkNone(type);
+      if (metadata === undefined) this.#checkHasNoHandlers(type);
       else found.set(type, this.#describe(new ProcessorClass(provider, type), metadata));
     }
     return Promise.all(found.values());
@@ -61,13 +61,13 @@ export class ProcessorExplorer {
     const provided = new Set(providers.map(classOf));
     for (const type of controllers.map(classOf)) {
       if (type === undefined || provided.has(type)) continue;
-      if (this.#reflector.get(PROCESSOR_METADATA, type) === undefined) this.#checkNone(type);
+      if (this.#reflector.get(PROCESSOR_METADATA, type) === undefined) this.#checkHasNoHandlers(type);
       else throw amongControllers(type.name);
     }
   }
 
   /** @throws NoProcessorError if a class without `@Processor` has handlers or hooks */
-  #checkNone(type: Type<Methods>): void {
+  #checkHasNoHandlers(type: Type<Methods>): void {
     const prototype: Methods | undefined = type.prototype;
     if (this.#plain.has(type) || typeof prototype !== 'object') return;
     restoreMethodMetadata(type);

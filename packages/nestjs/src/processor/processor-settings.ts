@@ -21,7 +21,7 @@ const SETTINGS: Record<keyof ProcessorSettings, OptionRule> = {
   backoffs: CHECKED_ELSEWHERE,
   isolation: CHECKED_ELSEWHERE,
   file: CHECKED_ELSEWHERE,
-  names: { allowed: 'an array of job names', fits: (value) => Array.isArray(value) && value.every(TEXT.fits) },
+  names: { allowed: 'an array of job names', accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts) },
   autoStart: FLAG,
 };
 
@@ -55,11 +55,11 @@ export async function settingsOf(
   place: string,
   moduleRef: ModuleRef,
 ): Promise<ProcessorSettings> {
-  const made = 'useFactory' in settings ? await callFactory(settings, moduleRef) : settings;
-  const queue = named ?? made?.queue;
+  const created = 'useFactory' in settings ? await callFactory(settings, moduleRef) : settings;
+  const queue = named ?? created?.queue;
   if (typeof queue === 'string') {
-    checkSettings(queue, made ?? {}, place);
-    return { ...made, queue };
+    checkSettings(queue, created ?? {}, place);
+    return { ...created, queue };
   }
   throw new InvalidArgumentError(`queue of @Processor on ${place}`, queue, 'the name of a registered queue');
 }

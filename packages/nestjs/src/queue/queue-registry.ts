@@ -27,8 +27,8 @@ export class QueueRegistry {
   }
 
   /** Merges the settings of a registration once they are resolved. @throws QueueConflictError */
-  async hear(registration: QueueRegistration, settings: QueueSettings): Promise<void> {
-    this.#registered(registration.name).hear(registration, settings);
+  async merge(registration: QueueRegistration, settings: QueueSettings): Promise<void> {
+    this.#registered(registration.name).merge(registration, settings);
   }
 
   /**

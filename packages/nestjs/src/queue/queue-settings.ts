@@ -31,6 +31,6 @@ export function checkRegisteredAsync(options: RegisterQueueAsyncOptions): void {
 /** Validates queue settings, whether static or from a factory. @throws InvalidArgumentError, InvalidDefaultsError */
 export function checkSettings(name: string, settings: QueueSettings): void {
   checkOptions(`the settings of the queue "${name}"`, settings, SETTINGS);
-  const { queueName = name, ...said } = settings;
-  checkQueue(queueName, said);
+  const { queueName = name, ...rest } = settings;
+  checkQueue(queueName, rest);
 }

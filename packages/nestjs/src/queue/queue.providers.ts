@@ -28,8 +28,8 @@ export function queueProviders(options: RegisterQueueOptions): QueueProviders {
 
 export function asyncQueueProviders(options: RegisterQueueAsyncOptions): QueueProviders {
   checkRegisteredAsync(options);
-  const made = providersOf('registerQueueAsync', settingsToken(options), options, 'createQueueSettings');
-  return registered(options, undefined, [...(options.extraProviders ?? []), ...made]);
+  const created = providersOf('registerQueueAsync', settingsToken(options), options, 'createQueueSettings');
+  return registered(options, undefined, [...(options.extraProviders ?? []), ...created]);
 }
 
 function registered(
@@ -48,14 +48,14 @@ function registered(
       {
         // Separate from the queue provider, because the worker needs the settings even if a test overrides the queue.
         provide: `HoldfastQueueSettingsApplied(${token})`,
-        useFactory: (connection: Connection, made: QueueSettings): Promise<void> =>
-          connection.queues.hear(registration, made).catch((error: unknown) => connection.refuse(error)),
+        useFactory: (connection: Connection, created: QueueSettings): Promise<void> =>
+          connection.queues.merge(registration, created).catch((error: unknown) => connection.fail(error)),
         inject: [connectionToken(named.connection), settingsToken(named)],
       },
       {
         provide: token,
-        useFactory: (connection: Connection, made: QueueSettings): Promise<Queue> =>
-          connection.queues.queue(registration, made).catch((error: unknown) => connection.refuse(error)),
+        useFactory: (connection: Connection, created: QueueSettings): Promise<Queue> =>
+          connection.queues.queue(registration, created).catch((error: unknown) => connection.fail(error)),
         inject: [connectionToken(named.connection), settingsToken(named)],
       },
     ],

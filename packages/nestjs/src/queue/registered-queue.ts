@@ -12,7 +12,7 @@ import { checkSettings } from './queue-settings.js';
 export type DescribeRegistration = (registration: QueueRegistration) => string;
 
 /** Without this timeout, a settings factory that depends on its own queue would hang the boot silently. */
-const FACTORIES_MS = 30_000;
+const FACTORY_TIMEOUT_MS = 30_000;
 
 /** Merges the settings of all registrations of one queue, and creates the queue once they have all resolved. */
 export class RegisteredQueue {
@@ -20,9 +20,9 @@ export class RegisteredQueue {
   readonly #store: JobStore;
   readonly #placeOf: DescribeRegistration;
   readonly #waits: JobWaits;
-  readonly #silent = new Set<QueueRegistration>();
-  readonly #heard = new Set<QueueRegistration>();
-  readonly #said = new Map<keyof QueueSettings, { readonly value: unknown; readonly by: QueueRegistration }>();
+  readonly #pending = new Set<QueueRegistration>();
+  readonly #merged = new Set<QueueRegistration>();
+  readonly #values = new Map<keyof QueueSettings, { readonly value: unknown; readonly by: QueueRegistration }>();
   #waiting: (() => void)[] = [];
   #queue: Queue | undefined;
 
@@ -34,27 +34,27 @@ export class RegisteredQueue {
   }
 
   get settings(): QueueSettings {
-    return Object.fromEntries([...this.#said].map(([setting, { value }]) => [setting, value]));
+    return Object.fromEntries([...this.#values].map(([setting, { value }]) => [setting, value]));
   }
 
   /** Announces a registration before any queue is created. @throws QueueConflictError */
   expect(registration: QueueRegistration): void {
-    if (registration.settings === undefined) this.#silent.add(registration);
-    else this.#hear(registration, registration.settings);
+    if (registration.settings === undefined) this.#pending.add(registration);
+    else this.#mergeValues(registration, registration.settings);
   }
 
   /** Merges a registration's settings. Idempotent. @throws QueueConflictError, or an error for invalid settings */
-  hear(registration: QueueRegistration, settings: QueueSettings): void {
+  merge(registration: QueueRegistration, settings: QueueSettings): void {
     checkSettings(this.#name, settings);
-    if (!this.#heard.has(registration)) this.#hear(registration, settings);
-    this.#silent.delete(registration);
-    if (this.#silent.size === 0) for (const go of this.#waiting.splice(0)) go();
+    if (!this.#merged.has(registration)) this.#mergeValues(registration, settings);
+    this.#pending.delete(registration);
+    if (this.#pending.size === 0) for (const resume of this.#waiting.splice(0)) resume();
   }
 
   /** @throws QueueConflictError, or InvalidArgumentError if a settings factory does not resolve in time */
   async join(registration: QueueRegistration, settings: QueueSettings): Promise<Queue> {
-    this.hear(registration, settings);
-    if (this.#silent.size > 0) await this.#allSpoke();
+    this.merge(registration, settings);
+    if (this.#pending.size > 0) await this.#allResolved();
     return this.queue;
   }
 
@@ -65,27 +65,27 @@ export class RegisteredQueue {
     return this.#queue;
   }
 
-  #hear(by: QueueRegistration, settings: QueueSettings): void {
-    this.#heard.add(by);
+  #mergeValues(by: QueueRegistration, settings: QueueSettings): void {
+    this.#merged.add(by);
     for (const setting of Object.keys(settings) as (keyof QueueSettings)[]) {
       const value = settings[setting];
       if (value === undefined) continue;
-      const before = this.#said.get(setting);
+      const before = this.#values.get(setting);
       // A lazily loaded module cannot add settings to a queue that already exists.
       const mustAgree = before !== undefined || this.#queue !== undefined;
-      if (!mustAgree) this.#said.set(setting, { value, by });
+      if (!mustAgree) this.#values.set(setting, { value, by });
       else if (!isDeepStrictEqual(before?.value, value)) throw this.#conflict(setting, before?.by, by);
     }
   }
 
   #conflict(setting: string, first: QueueRegistration | undefined, second: QueueRegistration): QueueConflictError {
-    const [earliest = second] = this.#heard;
+    const [earliest = second] = this.#merged;
     return new QueueConflictError(this.#name, setting, [this.#placeOf(first ?? earliest), this.#placeOf(second)]);
   }
 
-  #allSpoke(): Promise<void> {
+  #allResolved(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(this.#unanswered()), FACTORIES_MS);
+      const timer = setTimeout(() => reject(this.#timeoutError()), FACTORY_TIMEOUT_MS);
       this.#waiting.push(() => {
         clearTimeout(timer);
         resolve();
@@ -93,11 +93,11 @@ export class RegisteredQueue {
     });
   }
 
-  #unanswered(): InvalidArgumentError {
-    const places = [...this.#silent].map(this.#placeOf).join(' and ');
+  #timeoutError(): InvalidArgumentError {
+    const places = [...this.#pending].map(this.#placeOf).join(' and ');
     return new InvalidArgumentError(
       `registerQueueAsync({ name: '${this.#name}' }) in ${places}`,
-      `still pending after ${FACTORIES_MS} ms`,
+      `still pending after ${FACTORY_TIMEOUT_MS} ms`,
       'resolved by a factory that does not depend on this queue, directly or through the providers that it injects',
     );
   }

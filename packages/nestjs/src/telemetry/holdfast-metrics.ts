@@ -24,11 +24,11 @@ export interface MetricsOptions {
  */
 @Injectable()
 export class HoldfastMetrics implements OnApplicationShutdown {
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
   #instruments: Instruments | undefined;
 
-  constructor(fleet: WorkerRegistry) {
-    this.#fleet = fleet;
+  constructor(registry: WorkerRegistry) {
+    this.#registry = registry;
   }
 
   /** Adds all metrics to a prom-client registry. They are measured whenever the registry is read. */
@@ -50,7 +50,7 @@ export class HoldfastMetrics implements OnApplicationShutdown {
   }
 
   #start(): Instruments {
-    this.#instruments ??= new Instruments(this.#fleet);
+    this.#instruments ??= new Instruments(this.#registry);
     return this.#instruments;
   }
 }

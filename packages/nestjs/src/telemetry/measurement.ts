@@ -26,22 +26,22 @@ interface StoreMeasurement {
 export interface Measurement {
   readonly nowMs: number;
   readonly stores: readonly StoreMeasurement[];
-  readonly fleet: WorkerRegistry;
+  readonly registry: WorkerRegistry;
   readonly meter: JobMeter;
   readonly loopDelay: Percentiles;
 }
 
 /** Starts counting when it is constructed, and takes a measurement for each scrape. */
 export class Instruments {
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
   readonly #meter = new JobMeter();
   readonly #loopDelay = new EventLoopDelay();
   readonly #syncs = new Map<Connection, SyncDurations>();
   #measuring: Promise<Measurement> | undefined;
 
-  constructor(fleet: WorkerRegistry) {
-    this.#fleet = fleet;
-    fleet.forEachWorker((worker) => this.#meter.listen(worker));
+  constructor(registry: WorkerRegistry) {
+    this.#registry = registry;
+    registry.forEachWorker((worker) => this.#meter.listen(worker));
   }
 
   /** Concurrent calls share one measurement: prom-client reads each metric separately. */
@@ -58,8 +58,8 @@ export class Instruments {
 
   async #measure(): Promise<Measurement> {
     const nowMs = Date.now();
-    const stores = await Promise.all(this.#fleet.connections.map((connection) => this.#measureStore(connection)));
-    return { nowMs, stores, fleet: this.#fleet, meter: this.#meter, loopDelay: this.#loopDelay.take() };
+    const stores = await Promise.all(this.#registry.connections.map((connection) => this.#measureStore(connection)));
+    return { nowMs, stores, registry: this.#registry, meter: this.#meter, loopDelay: this.#loopDelay.take() };
   }
 
   async #measureStore(connection: Connection): Promise<StoreMeasurement> {
@@ -101,8 +101,8 @@ export function ofStates({ stores }: Measurement): Sample[] {
   );
 }
 
-export function ofWorkers({ fleet }: Measurement, read: (report: QueueWorkerReport) => number): Sample[] {
-  return fleet.workers.map((worker) => ({
+export function ofWorkers({ registry }: Measurement, read: (report: QueueWorkerReport) => number): Sample[] {
+  return registry.workers.map((worker) => ({
     labels: { connection: worker.connection.name, queue: worker.queueName },
     value: read(worker.report()),
   }));

@@ -1,6 +1,6 @@
 import { checkKeys } from '@holdfast/contract/rules';
 import { type DynamicModule, Global, Module } from '@nestjs/common';
-import { RUNTIME_OVERRIDES } from '../runtime-overrides.js';
+import { RUNTIME_OVERRIDES } from '../connection/connection.js';
 import { HoldfastTesting } from './holdfast-testing.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 import { TestOverrides } from './test-overrides.js';

@@ -36,7 +36,7 @@ class Mailer {
   async send({ payload, attempt }: Job) {
     this.log.add(`sending ${payload}, attempt ${attempt}`);
     // What a handler asks of the world outside.
-    await new Promise((answer) => setTimeout(answer, 5));
+    await new Promise((result) => setTimeout(result, 5));
     if (this.server.downFor-- > 0) throw new Error('no answer');
     return `sent ${payload}`;
   }

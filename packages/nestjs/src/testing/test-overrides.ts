@@ -11,8 +11,7 @@ import {
   VirtualClock,
 } from '@holdfast/testing';
 import { Inject, Injectable, Optional } from '@nestjs/common';
-import { type Connection } from '../connection/connection.js';
-import { type RuntimeOverrides } from '../runtime-overrides.js';
+import { type Connection, type RuntimeOverrides } from '../connection/connection.js';
 import { HOLDFAST_TESTING_OPTIONS, type HoldfastTestingOptions } from './holdfast-testing-options.js';
 
 /** A fixed seed makes retry jitter the same in every run. */
@@ -65,13 +64,13 @@ export class TestOverrides implements RuntimeOverrides {
     return this.workers.during(closing);
   }
 
-  meet(connection: Connection): void {
+  configure(connection: Connection): void {
     if (this.#inline) connection.addAround((_job, _context, work) => this.#inHandler.run(true, work));
     connection.interceptEnqueue(async (jobs, enqueue) => {
-      const answers = await enqueue(jobs);
-      for (const [index, job] of jobs.entries()) this.#note(job, answers[index]!, connection);
+      const results = await enqueue(jobs);
+      for (const [index, job] of jobs.entries()) this.#note(job, results[index]!, connection);
       await this.#drainIfInline();
-      return answers;
+      return results;
     });
   }
 
@@ -81,10 +80,10 @@ export class TestOverrides implements RuntimeOverrides {
   }
 
   /** Records an enqueued job, unless it was a duplicate or a repeated request. */
-  #note({ payload, ...job }: NewJob, answer: Enqueued, { queues }: Connection): void {
-    const { id, outcome } = answer;
-    if (outcome === 'duplicate' || this.#noted.has(answer)) return;
-    this.#noted.add(answer);
+  #note({ payload, ...job }: NewJob, result: Enqueued, { queues }: Connection): void {
+    const { id, outcome } = result;
+    if (outcome === 'duplicate' || this.#noted.has(result)) return;
+    this.#noted.add(result);
     const known = queues.names.find((name) => (queues.settings(name)?.queueName ?? name) === job.queue);
     const codec = (known === undefined ? undefined : queues.settings(known)?.codec) ?? defaultCodec;
     this.enqueued.add({ ...job, id, queue: known ?? job.queue, payload: codec.decode(payload) });

@@ -15,11 +15,11 @@ import { WorkerRegistry } from './worker-registry.js';
 @Injectable()
 export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
   readonly #lifecycle: WorkerLifecycle;
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
 
-  constructor(lifecycle: WorkerLifecycle, fleet: WorkerRegistry) {
+  constructor(lifecycle: WorkerLifecycle, registry: WorkerRegistry) {
     this.#lifecycle = lifecycle;
-    this.#fleet = fleet;
+    this.#registry = registry;
   }
 
   /**
@@ -33,7 +33,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
 
   /** Reports each worker in this process: its job names, its state and its running handlers. */
   list(): QueueWorkerReport[] {
-    return this.#fleet.workers.map((worker) => worker.report());
+    return this.#registry.workers.map((worker) => worker.report());
   }
 
   onModuleInit(): Promise<void> {
@@ -41,7 +41,7 @@ export class HoldfastWorkers implements OnModuleInit, OnApplicationBootstrap, Be
   }
 
   onApplicationBootstrap(): void {
-    for (const connection of this.#fleet.connections) connection.up();
+    for (const connection of this.#registry.connections) connection.markStarted();
   }
 
   beforeApplicationShutdown(): Promise<void> {

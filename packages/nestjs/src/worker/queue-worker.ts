@@ -3,12 +3,13 @@ import { type WorkerEvents } from '@holdfast/core';
 import { Logger } from '@nestjs/common';
 import { type Connection } from '../connection/connection.js';
 import { DEFAULT_CONNECTION } from '../holdfast.tokens.js';
+import type { Release } from '../lifecycle/hook-waits.js';
 import { JobScope } from '../processor/job-scope.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { ANY_JOB } from '../processor/processor-metadata.js';
 import { logUnhandled } from './job-log.js';
 import { UnhandledNames } from './unhandled-names.js';
-import { type Release, WorkerInstances } from './worker-instances.js';
+import { WorkerInstances } from './worker-instances.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
 
 /** A handler that is still running after its attempt timed out. */
@@ -65,7 +66,7 @@ export class QueueWorker {
       if (during === 'claim') this.#claimFailedAtMs = performance.now();
     });
     this.on('released', ({ delayMs }) => {
-      if (delayMs === undefined && this.#state === 'closed') plan.connection.noteHandedBack();
+      if (delayMs === undefined && this.#state === 'closed') plan.connection.countReleased();
     });
   }
 

@@ -87,18 +87,18 @@ it('a thousand jobs of a name that the last application knew wait through one th
 });
 
 it('made-up names are told of up to a hundred, and a store that fails is asked again later', async () => {
-  const told: string[] = [];
+  const reported: string[] = [];
   let fails = true;
   const browse = async () => {
     if (fails) throw new Error('down');
     return { rows: [{ name: 'late' }] as never, total: { value: 1, relation: 'exact' } as const };
   };
-  const names = new UnhandledNames('mail', ['send'], { browse }, ({ name }) => told.push(name));
-  await names.look();
+  const names = new UnhandledNames('mail', ['send'], { browse }, ({ name }) => reported.push(name));
+  await names.poll();
   fails = false;
-  await names.look();
+  await names.poll();
   for (let index = 0; index < 500; index++) names.note(`name ${index}`);
-  expect(told).toHaveLength(100);
-  expect(told[0]).toBe('late');
-  expect(names.seen).toEqual(told);
+  expect(reported).toHaveLength(100);
+  expect(reported[0]).toBe('late');
+  expect(names.seen).toEqual(reported);
 });

@@ -15,7 +15,7 @@ export class UnhandledNames {
   readonly #queue: string;
   readonly #handled: ReadonlySet<string>;
   readonly #store: Pick<JobStore, 'browse'>;
-  readonly #tell: (found: UnhandledName) => void;
+  readonly #report: (found: UnhandledName) => void;
   readonly #seen = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
 
@@ -23,12 +23,12 @@ export class UnhandledNames {
     queue: string,
     handled: readonly string[],
     store: Pick<JobStore, 'browse'>,
-    tell: (found: UnhandledName) => void,
+    report: (found: UnhandledName) => void,
   ) {
     this.#queue = queue;
     this.#handled = new Set(handled);
     this.#store = store;
-    this.#tell = tell;
+    this.#report = report;
   }
 
   get seen(): string[] {
@@ -37,8 +37,8 @@ export class UnhandledNames {
 
   start(): void {
     if (this.#timer !== undefined) return;
-    this.#timer = setInterval(() => void this.look(), POLL_INTERVAL_MS).unref();
-    void this.look();
+    this.#timer = setInterval(() => void this.poll(), POLL_INTERVAL_MS).unref();
+    void this.poll();
   }
 
   stop(): void {
@@ -49,11 +49,11 @@ export class UnhandledNames {
   note(name: string): void {
     if (this.#handled.has(name) || this.#seen.has(name) || this.#seen.size >= NAMES_MAX) return;
     this.#seen.add(name);
-    this.#tell({ queue: this.#queue, name, handled: [...this.#handled] });
+    this.#report({ queue: this.#queue, name, handled: [...this.#handled] });
   }
 
   /** Never rejects, because the worker already reports store failures. */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     try {
       const { rows } = await this.#store.browse({ queue: this.#queue, state: 'ready' }, { limit: POLL_JOBS_MAX });
       for (const { name } of rows) this.note(name);

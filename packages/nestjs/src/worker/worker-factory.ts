@@ -13,15 +13,15 @@ import { WorkerRegistry } from './worker-registry.js';
 export class WorkerFactory {
   readonly #explorer: ProcessorExplorer;
   readonly #calls: ProcessorCalls;
-  readonly #fleet: WorkerRegistry;
+  readonly #registry: WorkerRegistry;
   readonly #searched = new WeakSet<NestModule>();
   #processors: readonly FoundProcessor[] = [];
   #plans: readonly QueueWorkerPlan[] = [];
 
-  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, fleet: WorkerRegistry) {
+  constructor(explorer: ProcessorExplorer, calls: ProcessorCalls, registry: WorkerRegistry) {
     this.#explorer = explorer;
     this.#calls = calls;
-    this.#fleet = fleet;
+    this.#registry = registry;
   }
 
   /** One for each queue that has processors, also on connections with `workers: false`. */
@@ -33,12 +33,12 @@ export class WorkerFactory {
   async add(modules: Iterable<NestModule>): Promise<void> {
     const added = [...modules].filter((module) => !this.#searched.has(module));
     if (added.length === 0) return;
-    this.#fleet.connections = [...new Set([...this.#fleet.connections, ...added.flatMap(connectionsOf)])];
+    this.#registry.connections = [...new Set([...this.#registry.connections, ...added.flatMap(connectionsOf)])];
     const found = await this.#explorer.find(added, (type) => this.#has(type));
     // Checked again: a concurrent load may have added the same class in the meantime.
     const fresh = found.filter(({ processor }) => !this.#has(processor.type));
     const processors = [...this.#processors, ...fresh];
-    const plans = planWorkers(processors, this.#fleet.connections);
+    const plans = planWorkers(processors, this.#registry.connections);
     for (const plan of plans) {
       if (fresh.some(({ queue, connection }) => isPlanOf(plan, queue, connection))) this.#apply(plan);
     }
@@ -53,8 +53,8 @@ export class WorkerFactory {
 
   #apply(plan: QueueWorkerPlan): void {
     if (plan.connection.options.workers === false) return;
-    const existing = this.#fleet.workers.find((worker) => isPlanOf(worker.plan, plan.queue, plan.connection.name));
-    if (existing === undefined) this.#fleet.add(new QueueWorker(plan, this.#calls));
+    const existing = this.#registry.workers.find((worker) => isPlanOf(worker.plan, plan.queue, plan.connection.name));
+    if (existing === undefined) this.#registry.add(new QueueWorker(plan, this.#calls));
     else existing.replace(plan);
   }
 }

@@ -1,10 +1,8 @@
 import { type Worker } from '@holdfast/core';
+import type { Release } from '../lifecycle/hook-waits.js';
 import { type ProcessorCalls } from '../processor/processor-calls.js';
 import { makeWorker } from './make-worker.js';
 import { planOfName, type QueueWorkerPlan } from './worker-plans.js';
-
-/** Ends one use of a temporary worker. After the last use, resolves when the worker has closed. */
-export type Release = () => Promise<void>;
 
 /**
  * The core workers behind one `QueueWorker`. A core worker can neither restart nor change its handlers, so the main one

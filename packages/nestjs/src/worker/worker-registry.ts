@@ -6,7 +6,7 @@ import { type QueueWorker } from './queue-worker.js';
 @Injectable()
 export class WorkerRegistry {
   connections: readonly Connection[] = [];
-  readonly #meetWorkers: ((worker: QueueWorker) => void)[] = [];
+  readonly #observers: ((worker: QueueWorker) => void)[] = [];
   #workers: readonly QueueWorker[] = [];
 
   get workers(): readonly QueueWorker[] {
@@ -15,12 +15,12 @@ export class WorkerRegistry {
 
   add(worker: QueueWorker): void {
     this.#workers = [...this.#workers, worker];
-    for (const meet of this.#meetWorkers) meet(worker);
+    for (const observer of this.#observers) observer(worker);
   }
 
   /** Calls `observer` for each present and future worker, because constructors may subscribe before any exists. */
-  forEachWorker(meet: (worker: QueueWorker) => void): void {
-    this.#meetWorkers.push(meet);
-    for (const worker of this.#workers) meet(worker);
+  forEachWorker(observer: (worker: QueueWorker) => void): void {
+    this.#observers.push(observer);
+    for (const worker of this.#workers) observer(worker);
   }
 }

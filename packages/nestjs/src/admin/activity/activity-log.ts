@@ -12,7 +12,7 @@ export const ACTIVITY_QUEUE = 'holdfast.activity';
 export const ACTIVITY_RETENTION = { ageMs: 90 * 86_400_000, count: 10_000 } as const;
 
 /** An entry is a delayed job that becomes ready this long before it expires. No worker claims it. */
-const SPARE_MS = 60_000;
+const READY_BEFORE_EXPIRY_MS = 60_000;
 const TRIM_EVERY = 100;
 const PAGE_ROWS = 200;
 const ENTRIES = { queue: ACTIVITY_QUEUE, state: 'scheduled' } as const;
@@ -42,49 +42,49 @@ export interface ActingPerson {
 @Injectable()
 export class ActivityLog {
   readonly #store: JobStore;
-  readonly #looks: QueueSnapshots;
+  readonly #snapshots: QueueSnapshots;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #logger = new Logger('HoldfastAdmin');
   #written = 0;
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueSnapshots,
+    snapshots: QueueSnapshots,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
-    this.#looks = looks;
+    this.#snapshots = snapshots;
     this.#clock = clock;
   }
 
   /** Writes an entry, runs the action and records its outcome. Rethrows the action's error. */
-  async record<Answer>(
+  async record<Result>(
     by: ActingPerson,
     act: string,
     target: ActivityEntry['target'],
-    run: () => Promise<Answer>,
-    outcomeOf: (answer: Answer) => ActionOutcome | undefined,
-  ): Promise<Answer> {
+    run: () => Promise<Result>,
+    outcomeOf: (result: Result) => ActionOutcome | undefined,
+  ): Promise<Result> {
     const begun = await this.begin(by, act, target);
-    return this.execute(begun, run, (answer) => {
-      const outcome = outcomeOf(answer);
+    return this.execute(begun, run, (result) => {
+      const outcome = outcomeOf(result);
       return outcome === undefined ? {} : { outcome };
     });
   }
 
   /** Runs the action of a pending entry and records its outcome. */
-  async execute<Answer>(
+  async execute<Result>(
     begun: PendingEntry,
-    run: () => Promise<Answer>,
-    notedOf: (answer: Answer) => Pick<ActivityEntry, 'outcome' | 'cloned'>,
-  ): Promise<Answer> {
-    const answer = await run().catch(async (error: unknown) => {
+    run: () => Promise<Result>,
+    detailsOf: (result: Result) => Pick<ActivityEntry, 'outcome' | 'cloned'>,
+  ): Promise<Result> {
+    const result = await run().catch(async (error: unknown) => {
       await this.#end(begun, failedWith(error));
       throw error;
     });
     // If this write fails, the action has happened but its entry stays `begun`, which means "outcome unknown".
-    await this.#end(begun, { status: 'done', ...notedOf(answer) });
-    return answer;
+    await this.#end(begun, { status: 'done', ...detailsOf(result) });
+    return result;
   }
 
   /** Writes a pending entry, unless one with this key exists. */
@@ -120,7 +120,7 @@ export class ActivityLog {
 
   async #end({ key, entry }: PendingEntry, ended: Ended): Promise<void> {
     // Also after an error, because part of the action may have been applied.
-    this.#looks.forget();
+    this.#snapshots.invalidate();
     await this.#write({ key, entry: { ...entry, ...ended } }, 'replace');
   }
 
@@ -141,7 +141,7 @@ export class ActivityLog {
       queue: ACTIVITY_QUEUE,
       name: entry.act,
       payload: JSON.stringify(entry),
-      delayMs: ACTIVITY_RETENTION.ageMs - SPARE_MS,
+      delayMs: ACTIVITY_RETENTION.ageMs - READY_BEFORE_EXPIRY_MS,
       expiresInMs: ACTIVITY_RETENTION.ageMs,
       dedupe: { key, onConflict },
     };

@@ -3,9 +3,9 @@ import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { ADMIN_OPTIONS, type AdminIdentity, type HoldfastAdminOptions } from '../admin-options.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
+import { ROLES } from './admin-users.js';
 import { isLocalRequest } from './loopback.js';
 import { PasswordLogin } from './password-login.js';
-import { ROLES } from './roles.js';
 
 const ACTOR_BYTES_MAX = 255;
 const LOCAL_DEVELOPER: AdminIdentity = { role: 'admin', actor: 'local developer' };

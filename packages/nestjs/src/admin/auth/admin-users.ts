@@ -1,6 +1,8 @@
 import { type AdminRole, InvalidArgumentError } from '@holdfast/contract';
 import { checkKeys, checkText, STORE_LIMITS } from '@holdfast/contract/rules';
-import { ROLES } from './roles.js';
+
+/** Each role includes the ones before it. */
+export const ROLES: readonly AdminRole[] = ['viewer', 'operator', 'admin'];
 
 /** A user of the built-in login. */
 export interface AdminUser {

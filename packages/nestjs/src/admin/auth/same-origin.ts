@@ -1,8 +1,22 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import type { CanActivate, ExecutionContext } from '@nestjs/common';
+import type { AdminRequest } from '../http/admin-request.js';
 import { ApiError } from '../http/api-error.js';
 import { isUpload } from '../job-files/uploaded-file.js';
 
 const JSON_TYPE = /^application\/json\s*(;|$)/i;
+
+/**
+ * Blocks cross-origin reads of the API, even if the application's CORS settings allow them. It does not guard the
+ * dashboard's files: they contain no secrets, and browsers send an `Origin` for scripts that may not match `Host`
+ * behind a proxy.
+ */
+export class SameOriginGuard implements CanActivate {
+  canActivate(context: ExecutionContext): boolean {
+    rejectCrossOrigin(context.switchToHttp().getRequest<AdminRequest>().headers);
+    return true;
+  }
+}
 
 /**
  * CSRF protection for requests that change something. The custom header forces a preflight, and the origin check still
@@ -18,7 +32,7 @@ export function requireSameOrigin(headers: IncomingHttpHeaders): void {
 }
 
 /** Browsers send `Origin` on every cross-origin read. Scripts and links send none, and pass. @throws ApiError */
-export function rejectCrossOrigin(headers: IncomingHttpHeaders): void {
+function rejectCrossOrigin(headers: IncomingHttpHeaders): void {
   if (headers.origin !== undefined) requireSameOriginSource(headers);
 }
 

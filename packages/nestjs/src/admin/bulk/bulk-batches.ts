@@ -11,14 +11,14 @@ export interface Batch {
 }
 
 /** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
-export async function nextBatch(store: JobStore, note: OperationRecord, limit: number): Promise<Batch | undefined> {
-  const { selection } = note;
+export async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<Batch | undefined> {
+  const { selection } = record;
   const batch =
     'ids' in selection
-      ? batchOfIds(note, selection.ids, limit)
-      : await batchOfFilter(store, note, selection.filter, limit);
+      ? batchOfIds(record, selection.ids, limit)
+      : await batchOfFilter(store, record, selection.filter, limit);
   if (batch === undefined) return undefined;
-  const recovered = new Set(note.recovered);
+  const recovered = new Set(record.recovered);
   return { ...batch, ids: batch.ids.filter((id) => !recovered.has(id)) };
 }
 
@@ -26,20 +26,20 @@ export async function nextBatch(store: JobStore, note: OperationRecord, limit: n
  * Prepares a stored record for a new runner: counts what an interrupted batch changed, and upgrades an older format.
  */
 export async function resumedRecord(store: JobStore, stored: OperationRecord): Promise<OperationRecord> {
-  const { inFlight = [], ...note } = stored.format === undefined ? await upgraded(store, stored) : stored;
+  const { inFlight = [], ...record } = stored.format === undefined ? await upgraded(store, stored) : stored;
   const changed: JobId[] = [];
   // One at a time, because each job comes with its payload.
-  for (const id of inFlight) if (wasChangedBy(note, await store.job(id))) changed.push(id);
-  return { ...note, done: note.done + changed.length, recovered: [...(note.recovered ?? []), ...changed] };
+  for (const id of inFlight) if (wasChangedBy(record, await store.job(id))) changed.push(id);
+  return { ...record, done: record.done + changed.length, recovered: [...(record.recovered ?? []), ...changed] };
 }
 
 /** A job that has disappeared since the batch began was deleted by it, or has finished and was not retained. */
-function wasChangedBy(note: OperationRecord, job: JobDetail | undefined): boolean {
+function wasChangedBy(record: OperationRecord, job: JobDetail | undefined): boolean {
   if (job === undefined) return true;
-  const event = eventOf(note);
+  const event = eventOf(record);
   return job.acts.some(
     ({ act, atMs, actor, reason }) =>
-      act === event && atMs >= note.startsAtMs && actor === note.actor && reason === note.reason,
+      act === event && atMs >= record.startsAtMs && actor === record.actor && reason === record.reason,
   );
 }
 
@@ -47,12 +47,12 @@ function wasChangedBy(note: OperationRecord, job: JobDetail | undefined): boolea
  * A record without a format has a cursor that `browse` does not accept, and a fingerprint that ignores error codes. The
  * log store regroups its dead jobs when it opens, so the jobs of that plan may now be in several groups.
  */
-async function upgraded(store: JobStore, note: OperationRecord): Promise<OperationRecord> {
-  const filter = filterOf(note);
-  if (filter === undefined) return { ...note, format: RECORD_FORMAT };
+async function upgraded(store: JobStore, record: OperationRecord): Promise<OperationRecord> {
+  const filter = filterOf(record);
+  if (filter === undefined) return { ...record, format: RECORD_FORMAT };
   const base = filter.errorFingerprint;
   const groups = base === undefined ? {} : { fingerprints: [base, ...(await refinedFingerprints(store, base))] };
-  return { ...note, ...groups, format: RECORD_FORMAT, at: { step: 0 } };
+  return { ...record, ...groups, format: RECORD_FORMAT, at: { step: 0 } };
 }
 
 function batchOfIds(
@@ -67,15 +67,15 @@ function batchOfIds(
 
 async function batchOfFilter(
   store: JobStore,
-  note: OperationRecord,
+  record: OperationRecord,
   planned: JobFilter,
   limit: number,
 ): Promise<Batch | undefined> {
-  const { step } = note.at;
-  const filter = stepFilters(note, planned)[step];
+  const { step } = record.at;
+  const filter = stepFilters(record, planned)[step];
   if (filter === undefined) return undefined;
   const ids: JobId[] = [];
-  let { cursor } = note.at;
+  let { cursor } = record.at;
   for (;;) {
     const wanted = Math.min(limit - ids.length, STORE_LIMITS.pageRowsMax);
     const page = await store.browse(filter, { limit: wanted, ...(cursor === undefined ? {} : { cursor }) });
@@ -87,7 +87,7 @@ async function batchOfFilter(
   }
 }
 
-function stepFilters(note: OperationRecord, filter: JobFilter): JobFilter[] {
-  const groups = note.fingerprints?.map((errorFingerprint) => ({ ...filter, errorFingerprint })) ?? [filter];
-  return eligibleStates(note).flatMap((state) => groups.map((group) => ({ ...group, state })));
+function stepFilters(record: OperationRecord, filter: JobFilter): JobFilter[] {
+  const groups = record.fingerprints?.map((errorFingerprint) => ({ ...filter, errorFingerprint })) ?? [filter];
+  return eligibleStates(record).flatMap((state) => groups.map((group) => ({ ...group, state })));
 }

@@ -24,8 +24,8 @@ const RECORDS_QUEUE = 'holdfast.operations';
 const REQUESTED_STATES_QUEUE = 'holdfast.operation-wishes';
 export const RUNS_QUEUE = 'holdfast.operation-runs';
 /** How long an operation is retained after its last change. */
-const KEPT_MS = 30 * 86_400_000;
-const SPARE_MS = 60_000;
+const RETENTION_MS = 30 * 86_400_000;
+const READY_BEFORE_EXPIRY_MS = 60_000;
 const LISTED_MAX = 100;
 /** The job name of a record until its operation ends, so that unfinished operations can be found by name. */
 const UNFINISHED = 'unfinished';
@@ -33,7 +33,7 @@ const UNFINISHED = 'unfinished';
 /** Records written by the first release have no `format`. */
 export const RECORD_FORMAT = 2;
 
-export type Wish = 'run' | 'pause' | 'abort';
+export type RequestedState = 'run' | 'pause' | 'abort';
 
 /**
  * The stored progress of an operation. Only its runner updates it; the requested state is a separate job. The field
@@ -63,7 +63,7 @@ export interface OperationRecord extends Omit<BulkOperation, 'id'> {
 }
 
 /** Options for starting an operation. */
-export interface Start {
+export interface StartOptions {
   readonly ratePerSecond: number;
   /** The delay before the first job is changed. */
   readonly waitMs: number;
@@ -75,8 +75,8 @@ export interface Start {
 
 export interface StoredOperation {
   readonly id: JobId;
-  readonly note: OperationRecord;
-  readonly wish: Wish;
+  readonly record: OperationRecord;
+  readonly requested: RequestedState;
 }
 
 /**
@@ -90,7 +90,7 @@ export class BulkOperations {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #activity: ActivityLog;
   readonly #groups: ErrorGroups;
-  #lastWish: Promise<unknown> = Promise.resolve();
+  #lastRequest: Promise<unknown> = Promise.resolve();
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
@@ -112,12 +112,12 @@ export class BulkOperations {
   async create(
     plan: Plan,
     by: ActingPerson,
-    { ratePerSecond, waitMs, requestId, missing }: Start,
+    { ratePerSecond, waitMs, requestId, missing }: StartOptions,
   ): Promise<BulkOperation> {
     const { target } = plan;
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
-    const wish = await this.#keep(REQUESTED_STATES_QUEUE, key, { wish: 'run' }, 'keep');
+    const requested = await this.#write(REQUESTED_STATES_QUEUE, key, { wish: 'run' }, 'keep');
     const label = await this.#labelOf(plan);
     const activity = await this.#activity.begin(
       by,
@@ -126,18 +126,18 @@ export class BulkOperations {
       key,
     );
     const skipped = missing.length === 0 ? {} : { missing: new Set(missing).size };
-    const note: OperationRecord = {
+    const record: OperationRecord = {
       ...target,
       ...by,
       ...label,
-      ...{ format: RECORD_FORMAT, key, wishKey: key, wishId: wish.id, activity, ratePerSecond, missing },
+      ...{ format: RECORD_FORMAT, key, wishKey: key, wishId: requested.id, activity, ratePerSecond, missing },
       ...{ asOf: plan.asOf, planned: plan.planned, done: 0, skipped, at: { step: 0 } },
       ...{ status: 'waiting', createdAtMs: nowMs, updatedAtMs: nowMs, startsAtMs: nowMs + waitMs },
     };
-    const { id, outcome } = await this.#keep(RECORDS_QUEUE, key, note, 'keep', UNFINISHED);
-    if (outcome === 'duplicate') return this.#again(id, note);
-    await this.#run(id, waitMs);
-    return shown({ id, note, wish: 'run' });
+    const { id, outcome } = await this.#write(RECORDS_QUEUE, key, record, 'keep', UNFINISHED);
+    if (outcome === 'duplicate') return this.#repeated(id, record);
+    await this.#enqueueRun(id, waitMs);
+    return toResponse({ id, record, requested: 'run' });
   }
 
   /** Stored with the operation, because a group disappears with its last job. */
@@ -148,13 +148,13 @@ export class BulkOperations {
   }
 
   /** Handles a repeated request. The run job is missing if the server stopped right after it stored the record. */
-  async #again(id: JobId, asked: OperationRecord): Promise<BulkOperation> {
+  async #repeated(id: JobId, requested: OperationRecord): Promise<BulkOperation> {
     const known = await this.find(id);
     if (known === undefined) throw noSuchOperation();
-    if (!isSameStart(known.note, asked)) throw requestMismatch();
-    const { status, startsAtMs } = known.note;
-    if (status === 'waiting') await this.#run(id, Math.max(0, startsAtMs - this.#clock.now()));
-    return shown(known);
+    if (!isSameStart(known.record, requested)) throw requestMismatch();
+    const { status, startsAtMs } = known.record;
+    if (status === 'waiting') await this.#enqueueRun(id, Math.max(0, startsAtMs - this.#clock.now()));
+    return toResponse(known);
   }
 
   /** Lists recent operations and all older unfinished ones, newest first. */
@@ -163,7 +163,7 @@ export class BulkOperations {
     const page = await this.#store.browse({ queue: RECORDS_QUEUE, state: 'scheduled' }, { limit: LISTED_MAX });
     const ids = new Set([...page.rows.map(({ id }) => id), ...unfinished]);
     const known = await Promise.all([...ids].map((id) => this.find(id)));
-    return known.flatMap((operation) => (operation === undefined ? [] : [shown(operation)]));
+    return known.flatMap((operation) => (operation === undefined ? [] : [toResponse(operation)]));
   }
 
   async #unfinished(): Promise<JobId[]> {
@@ -181,67 +181,83 @@ export class BulkOperations {
   async find(id: JobId): Promise<StoredOperation | undefined> {
     const job = await this.#store.job(id);
     if (job === undefined || job.queue !== RECORDS_QUEUE) return undefined;
-    const note = contents<OperationRecord>(job);
-    const wish = await this.#store.job(note.wishId);
-    return { id, note, wish: wish === undefined ? 'run' : contents<{ wish: Wish }>(wish).wish };
+    const record = contents<OperationRecord>(job);
+    const requested = await this.#store.job(record.wishId);
+    return {
+      id,
+      record,
+      requested: requested === undefined ? 'run' : contents<{ wish: RequestedState }>(requested).wish,
+    };
   }
 
   /**
    * Sets the requested state. Calls are serialized, or a resume could overwrite a concurrent abort.
    * @throws ApiError if the operation is unknown or has ended
    */
-  wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
-    const wished = this.#lastWish.then(() => this.#wish(id, wish, by));
-    this.#lastWish = wished.catch(() => undefined);
-    return wished;
+  requestState(id: JobId, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
+    const applied = this.#lastRequest.then(() => this.#applyState(id, requested, by));
+    this.#lastRequest = applied.catch(() => undefined);
+    return applied;
   }
 
-  async #wish(id: JobId, wish: Wish, by: ActingPerson): Promise<BulkOperation> {
+  async #applyState(id: JobId, requested: RequestedState, by: ActingPerson): Promise<BulkOperation> {
     const before = await this.find(id);
     if (before === undefined) throw noSuchOperation();
-    const { status } = shown(before);
+    const { status } = toResponse(before);
     if (isOver({ status }))
       throw new ApiError(409, 'OPERATION_OVER', `The operation has already ended with the status "${status}".`);
-    if (before.wish === 'abort' && wish !== 'abort') {
+    if (before.requested === 'abort' && requested !== 'abort') {
       throw new ApiError(
         409,
         'OPERATION_OVER',
         'The operation is already being aborted. It stops after its current batch.',
       );
     }
-    const act = `bulk ${wish === 'run' ? 'resume' : wish}`;
-    const passOn = () => this.#passOn(before, wish);
-    return this.#activity.record(by, act, { operation: id }, passOn, () => undefined);
+    const act = `bulk ${requested === 'run' ? 'resume' : requested}`;
+    const storeState = () => this.#storeState(before, requested);
+    return this.#activity.record(by, act, { operation: id }, storeState, () => undefined);
   }
 
-  async #passOn(before: StoredOperation, wish: Wish): Promise<BulkOperation> {
+  async #storeState(before: StoredOperation, requested: RequestedState): Promise<BulkOperation> {
     const { id } = before;
-    await this.#keep(REQUESTED_STATES_QUEUE, before.note.wishKey, { wish }, 'replace');
+    await this.#write(REQUESTED_STATES_QUEUE, before.record.wishKey, { wish: requested }, 'replace');
     // The runner saves its status and then reads the requested state. This method does the reverse, so at least one of
     // them sees the other's write.
     const after = (await this.find(id)) ?? before;
-    if (after.note.status !== 'running') await this.#run(id, Math.max(0, after.note.startsAtMs - this.#clock.now()));
-    return shown(after);
+    if (after.record.status !== 'running')
+      await this.#enqueueRun(id, Math.max(0, after.record.startsAtMs - this.#clock.now()));
+    return toResponse(after);
   }
 
-  async save(id: JobId, note: OperationRecord): Promise<OperationRecord> {
-    const saved = { ...note, updatedAtMs: this.#clock.now() };
-    const kept = await this.#keep(RECORDS_QUEUE, note.key, saved, 'replace', isOver(note) ? undefined : UNFINISHED);
-    if (kept.id !== id) throw new Error(`Saving operation ${id} created a new record with the id ${kept.id}.`);
+  async save(id: JobId, record: OperationRecord): Promise<OperationRecord> {
+    const saved = { ...record, updatedAtMs: this.#clock.now() };
+    const written = await this.#write(
+      RECORDS_QUEUE,
+      record.key,
+      saved,
+      'replace',
+      isOver(record) ? undefined : UNFINISHED,
+    );
+    if (written.id !== id) throw new Error(`Saving operation ${id} created a new record with the id ${written.id}.`);
     return saved;
   }
 
   /** Stores the final status, in the operation's record and in the activity log. */
-  async end(id: JobId, note: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
-    const counted = Object.values(note.skipped).reduce((sum, count) => sum + count, note.done);
-    const changed = status === 'done' ? Math.max(0, note.planned - counted) : 0;
-    const skipped = changed === 0 ? note.skipped : { ...note.skipped, changed };
-    const ended = { ...note, status, skipped, endedAtMs: this.#clock.now() };
+  async end(
+    id: JobId,
+    record: OperationRecord,
+    status: 'done' | 'aborted' | 'failed',
+    problem?: string,
+  ): Promise<void> {
+    const counted = Object.values(record.skipped).reduce((sum, count) => sum + count, record.done);
+    const changed = status === 'done' ? Math.max(0, record.planned - counted) : 0;
+    const skipped = changed === 0 ? record.skipped : { ...record.skipped, changed };
+    const ended = { ...record, status, skipped, endedAtMs: this.#clock.now() };
     await this.save(id, problem === undefined ? ended : { ...ended, problem });
     const { changed: _changed, ...byState } = skipped;
     await this.#activity.end(
-      note.activity,
-      { matched: note.planned, done: note.done, skipped: byState },
+      record.activity,
+      { matched: record.planned, done: record.done, skipped: byState },
       status === 'failed' ? 'OPERATION_FAILED' : undefined,
     );
   }
@@ -258,30 +274,30 @@ export class BulkOperations {
    * Enqueues the run job. If it is already running it runs once more, because it may have read the previous requested
    * state.
    */
-  async #run(id: JobId, delayMs: number): Promise<void> {
+  async #enqueueRun(id: JobId, delayMs: number): Promise<void> {
     const job = { queue: RUNS_QUEUE, name: 'run', payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;
     await enqueueInternal(this.#store, { ...job, backoff, dedupe, ...(delayMs === 0 ? {} : { delayMs }) });
   }
 
-  async #keep(
+  async #write(
     queue: string,
     key: string,
     value: object,
     onConflict: 'keep' | 'replace',
     name = 'note',
   ): Promise<Enqueued> {
-    const [kept] = await enqueueInternal(this.#store, {
+    const [written] = await enqueueInternal(this.#store, {
       queue,
       name,
       payload: JSON.stringify(value),
-      delayMs: KEPT_MS - SPARE_MS,
-      expiresInMs: KEPT_MS,
+      delayMs: RETENTION_MS - READY_BEFORE_EXPIRY_MS,
+      expiresInMs: RETENTION_MS,
       dedupe: { key, onConflict },
     });
-    if (kept === undefined) throw new Error('The store accepted a job but returned no id.');
-    return kept;
+    if (written === undefined) throw new Error('The store accepted a job but returned no id.');
+    return written;
   }
 }
 
@@ -310,7 +326,7 @@ function requestMismatch(): ApiError {
 }
 
 /** The operation as the API returns it. If no runner is active, a requested pause or abort shows immediately. */
-export function shown({ id, note, wish }: StoredOperation): BulkOperation {
+export function toResponse({ id, record, requested }: StoredOperation): BulkOperation {
   const {
     format: _format,
     key: _key,
@@ -326,10 +342,10 @@ export function shown({ id, note, wish }: StoredOperation): BulkOperation {
     fingerprints: _fingerprints,
     resumed: _resumed,
     ...rest
-  } = note;
-  if (note.status !== 'waiting' && note.status !== 'paused') return { id, ...rest };
-  const wanted = { run: note.status, pause: 'paused', abort: 'aborted' } as const;
-  return { id, ...rest, status: wanted[wish] };
+  } = record;
+  if (record.status !== 'waiting' && record.status !== 'paused') return { id, ...rest };
+  const wanted = { run: record.status, pause: 'paused', abort: 'aborted' } as const;
+  return { id, ...rest, status: wanted[requested] };
 }
 
 export function isOver({ status }: Pick<BulkOperation, 'status'>): boolean {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { BulkRunner } from './bulk-runner.js';
 
-const LOOKED_WITHIN_MS = 30_000;
+const POLL_MS = 30_000;
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -18,10 +18,10 @@ it('goes on with what another process has left, though nobody asks for it here',
   let left = false;
   const { runner, wake } = idleRunner(async () => left);
   await runner.onApplicationBootstrap();
-  await vi.advanceTimersByTimeAsync(10 * LOOKED_WITHIN_MS);
+  await vi.advanceTimersByTimeAsync(10 * POLL_MS);
   expect(wake).not.toHaveBeenCalled();
   left = true;
-  await vi.advanceTimersByTimeAsync(LOOKED_WITHIN_MS);
+  await vi.advanceTimersByTimeAsync(POLL_MS);
   expect(wake).toHaveBeenCalled();
   await runner.onModuleDestroy();
   expect(vi.getTimerCount()).toBe(0);
@@ -31,7 +31,7 @@ it('looks again after a store has not answered', async () => {
   const answers = [() => Promise.reject(new Error('down')), () => Promise.reject(new Error('down'))];
   const { runner, wake } = idleRunner(async () => answers.shift()?.() ?? true);
   await runner.onApplicationBootstrap();
-  await vi.advanceTimersByTimeAsync(2 * LOOKED_WITHIN_MS);
+  await vi.advanceTimersByTimeAsync(2 * POLL_MS);
   expect(wake).toHaveBeenCalled();
   await runner.onModuleDestroy();
 });

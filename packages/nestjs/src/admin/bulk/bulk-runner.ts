@@ -41,7 +41,7 @@ const NOTHING: ActionOutcome = { matched: 0, done: 0, skipped: {} };
 export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #store: JobStore;
   readonly #operations: BulkOperations;
-  readonly #looks: QueueSnapshots;
+  readonly #snapshots: QueueSnapshots;
   readonly #hasLifecycle: boolean;
   readonly #logger = new Logger('HoldfastAdmin');
   #worker: Worker | undefined;
@@ -52,12 +52,12 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
   constructor(
     @Inject(REDACTED_SEARCH_STORE) store: JobStore,
     operations: BulkOperations,
-    looks: QueueSnapshots,
+    snapshots: QueueSnapshots,
     @Optional() @Inject(WorkerLifecycle) lifecycle?: WorkerLifecycle,
   ) {
     this.#store = store;
     this.#operations = operations;
-    this.#looks = looks;
+    this.#snapshots = snapshots;
     this.#hasLifecycle = lifecycle !== undefined;
     lifecycle?.addService({ start: () => this.#start(), stop: () => this.#stop() });
   }
@@ -114,75 +114,78 @@ export class BulkRunner implements OnApplicationBootstrap, OnModuleDestroy {
 
   async #run(id: JobId, context: JobContext): Promise<void> {
     const known = await this.#operations.find(id);
-    if (known === undefined || isOver(known.note)) return;
+    if (known === undefined || isOver(known.record)) return;
     try {
-      await this.#runBatches(id, known.note, context);
+      await this.#runBatches(id, known.record, context);
     } catch (error) {
       // Rethrowing retries the run job: the store may recover, or another server may take over.
       if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
       if (error.outcome === 'unknown' || error.code === 'STORE_CLOSED') throw error;
-      const note = (await this.#operations.find(id))?.note ?? known.note;
-      await this.#operations.end(id, note, 'failed', `${error.code}: ${error.message}`);
+      const record = (await this.#operations.find(id))?.record ?? known.record;
+      await this.#operations.end(id, record, 'failed', `${error.code}: ${error.message}`);
     }
   }
 
   async #runBatches(id: JobId, stored: OperationRecord, { signal, token }: JobContext): Promise<void> {
     const resumed = await resumedRecord(this.#store, stored);
-    let note = await this.#operations.save(id, { ...resumed, status: 'running', runner: token });
-    const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((note.ratePerSecond * BATCH_MS) / 1000)));
+    let record = await this.#operations.save(id, { ...resumed, status: 'running', runner: token });
+    const limit = Math.min(BATCH_JOBS_MAX, Math.max(1, Math.floor((record.ratePerSecond * BATCH_MS) / 1000)));
     let dueAtMs = performance.now();
     for (;;) {
-      if (signal.aborted) throw await this.#leave(id, note);
+      if (signal.aborted) throw await this.#release(id, record);
       const known = await this.#operations.find(id);
-      if (known === undefined || known.note.runner !== token) return;
-      if (known.wish === 'abort') return this.#operations.end(id, note, 'aborted');
-      if (known.wish === 'pause') {
-        await this.#operations.save(id, { ...note, status: 'paused' });
+      if (known === undefined || known.record.runner !== token) return;
+      if (known.requested === 'abort') return this.#operations.end(id, record, 'aborted');
+      if (known.requested === 'pause') {
+        await this.#operations.save(id, { ...record, status: 'paused' });
         // A resume may have arrived while the status was being saved.
-        if ((await this.#operations.find(id))?.wish === 'pause') return;
-        note = await this.#operations.save(id, note);
+        if ((await this.#operations.find(id))?.requested === 'pause') return;
+        record = await this.#operations.save(id, record);
         continue;
       }
-      const batch = await nextBatch(this.#store, note, limit);
-      if (batch === undefined) return this.#operations.end(id, note, 'done');
-      const next = await this.#apply(id, note, batch);
+      const batch = await nextBatch(this.#store, record, limit);
+      if (batch === undefined) return this.#operations.end(id, record, 'done');
+      const next = await this.#apply(id, record, batch);
       // Time lost to a slow store is not made up for.
-      dueAtMs = Math.max(dueAtMs + ((next.done - note.done) * 1000) / note.ratePerSecond, performance.now() - BATCH_MS);
-      note = next;
+      dueAtMs = Math.max(
+        dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
+        performance.now() - BATCH_MS,
+      );
+      record = next;
       await delay(Math.max(0, dueAtMs - performance.now()), undefined, { signal }).catch(() => {});
     }
   }
 
   /** At shutdown: saves the progress and releases the run job for another process. */
-  async #leave(id: JobId, note: OperationRecord): Promise<Snooze> {
-    await this.#operations.save(id, note);
+  async #release(id: JobId, record: OperationRecord): Promise<Snooze> {
+    await this.#operations.save(id, record);
     return new Snooze(0);
   }
 
   /** @returns the progress after the batch, which is saved with the next one */
-  async #apply(id: JobId, note: OperationRecord, { ids, next }: Batch): Promise<OperationRecord> {
-    if (ids.length === 0) return { ...note, at: next };
-    await this.#operations.save(id, { ...note, inFlight: ids });
-    const outcome = await this.#actSeen(note, { ids, asOf: note.asOf });
+  async #apply(id: JobId, record: OperationRecord, { ids, next }: Batch): Promise<OperationRecord> {
+    if (ids.length === 0) return { ...record, at: next };
+    await this.#operations.save(id, { ...record, inFlight: ids });
+    const outcome = await this.#applyAndInvalidate(record, { ids, asOf: record.asOf });
     // A filter also finds jobs outside the plan, so what was skipped of the plan is counted at the end.
-    const skipped = 'ids' in note.selection ? added(note.skipped, outcome.skipped) : note.skipped;
-    return { ...note, at: next, done: note.done + outcome.done, skipped };
+    const skipped = 'ids' in record.selection ? added(record.skipped, outcome.skipped) : record.skipped;
+    return { ...record, at: next, done: record.done + outcome.done, skipped };
   }
 
   /** Invalidates the queue snapshot afterwards, even if the action failed midway. */
-  async #actSeen(note: OperationRecord, selection: Selection): Promise<ActionOutcome> {
+  async #applyAndInvalidate(record: OperationRecord, selection: Selection): Promise<ActionOutcome> {
     try {
-      return await this.#act(note, selection);
+      return await this.#applyAction(record, selection);
     } finally {
-      this.#looks.forget();
+      this.#snapshots.invalidate();
     }
   }
 
-  #act(note: OperationRecord, selection: Selection): Promise<ActionOutcome> {
-    const by: ActionOrigin = actionOrigin(actingPerson(note, note.reason));
-    if (note.act.kind === 'transfer') return this.#transfer(selection, note.act.queue, by);
-    if (note.act.kind === 'reprioritise') return this.#store.reprioritise(selection, note.act.priority, by);
-    const event = eventOf(note);
+  #applyAction(record: OperationRecord, selection: Selection): Promise<ActionOutcome> {
+    const by: ActionOrigin = actionOrigin(actingPerson(record, record.reason));
+    if (record.act.kind === 'transfer') return this.#transfer(selection, record.act.queue, by);
+    if (record.act.kind === 'reprioritise') return this.#store.reprioritise(selection, record.act.priority, by);
+    const event = eventOf(record);
     if (event === 'redrive') return this.#store.redrive(selection, by);
     if (event === 'runNow') return this.#store.runNow(selection, by);
     return event === 'cancel' ? this.#store.cancel(selection, by) : this.#store.remove(selection, by);

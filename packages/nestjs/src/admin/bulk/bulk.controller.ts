@@ -24,7 +24,7 @@ import { rejectInternalTarget } from '../queues/internal-queues.js';
 import { rejectMisspelledQueue } from '../queues/misspelled-queue.js';
 import { JobFilters } from '../search/job-filters.js';
 import { REDACTED_SEARCH_STORE } from '../search/redacted-search-store.js';
-import { BulkOperations, noSuchOperation, roleFor, shown, type Wish } from './bulk-operations.js';
+import { BulkOperations, noSuchOperation, type RequestedState, roleFor, toResponse } from './bulk-operations.js';
 import { filterOf, makePlan, missingIds, planId, planOf } from './bulk-plan.js';
 import { BulkRunner } from './bulk-runner.js';
 
@@ -65,7 +65,7 @@ export class BulkController {
   @Post('plans')
   async plan(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { allowNewQueue, ...target } = validate(BULK_PLAN_BODY, request.body, 'body');
-    await this.#refuseForbidden(target);
+    await this.#rejectForbidden(target);
     if (target.act.kind === 'transfer') {
       await rejectMisspelledQueue(this.#store, { queue: target.act.queue, allowNewQueue }, 'act.queue');
     }
@@ -73,8 +73,8 @@ export class BulkController {
     const { plan, selection, eligible, ineligible } = await makePlan(this.#store, target, nowMs);
     const { asOf: _asOf, ...counts } = selection;
     const { expiresAtMs } = plan;
-    const answer = { ...counts, eligible, ineligible, asOfMs: nowMs, expiresAtMs };
-    this.#reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: answer });
+    const result = { ...counts, eligible, ineligible, asOfMs: nowMs, expiresAtMs };
+    this.#reply.json<BulkPlanResponse>(response, { planId: planId(plan), plan: result });
   }
 
   @Post('operations')
@@ -85,7 +85,7 @@ export class BulkController {
     const plan = planOf(id, this.#clock.now());
     const by = actingPerson(this.#access.identityOf(request), reason);
     const removes = plan.target.act.kind === 'remove';
-    this.#needRole(by.role, roleFor(plan.target.act.kind));
+    this.#requireRole(by.role, roleFor(plan.target.act.kind));
     if (plan.planned === 0)
       throw new ApiError(422, 'INVALID_REQUEST', 'The plan matches no jobs. Nothing was changed.');
     if (removes && by.reason === undefined) {
@@ -93,7 +93,7 @@ export class BulkController {
     }
     // In this order, so that a job created between the two checks is caught by one of them.
     const missing = await missingIds(this.#store, plan.target);
-    await this.#refuseForbidden(plan.target);
+    await this.#rejectForbidden(plan.target);
     const waitMs = removes ? undoWindowMs(this.#options) : 0;
     const start = { ratePerSecond, waitMs, requestId, missing };
     const operation = await this.#operations.create(plan, by, start).catch(explainDiskFull);
@@ -111,13 +111,13 @@ export class BulkController {
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const known = await this.#operations.find(String(request.params.id));
     if (known === undefined) throw noSuchOperation();
-    this.#reply.json<BulkOperationResponse>(response, { operation: shown(known) });
+    this.#reply.json<BulkOperationResponse>(response, { operation: toResponse(known) });
   }
 
   @Post('operations/:id/pause')
   @NeedsRole('operator')
   pause(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#wish(request, response, 'pause');
+    return this.#setState(request, response, 'pause');
   }
 
   @Post('operations/:id/resume')
@@ -125,30 +125,30 @@ export class BulkController {
   async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const known = await this.#operations.find(String(request.params.id));
     if (known === undefined) throw noSuchOperation();
-    this.#needRole(this.#access.identityOf(request).role, roleFor(shown(known).act.kind));
-    return this.#wish(request, response, 'run');
+    this.#requireRole(this.#access.identityOf(request).role, roleFor(toResponse(known).act.kind));
+    return this.#setState(request, response, 'run');
   }
 
   @Post('operations/:id/abort')
   @NeedsRole('operator')
   abort(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#wish(request, response, 'abort');
+    return this.#setState(request, response, 'abort');
   }
 
-  async #wish(request: AdminRequest, response: unknown, wish: Wish): Promise<void> {
+  async #setState(request: AdminRequest, response: unknown, requested: RequestedState): Promise<void> {
     const by = actingPerson(this.#access.identityOf(request));
-    const operation = await this.#operations.wish(String(request.params.id), wish, by);
+    const operation = await this.#operations.requestState(String(request.params.id), requested, by);
     this.#runner.wake();
     this.#reply.json<BulkOperationResponse>(response, { operation });
   }
 
   /** Also applied to a submitted plan, because plan ids are not signed and can be forged. */
-  async #refuseForbidden(target: BulkTarget): Promise<void> {
+  async #rejectForbidden(target: BulkTarget): Promise<void> {
     this.#filters.check(filterOf(target) ?? {}, 'selection.filter.payload.path');
     await rejectInternalTarget(this.#store, target);
   }
 
-  #needRole(role: AdminRole, needed: AdminRole): void {
+  #requireRole(role: AdminRole, needed: AdminRole): void {
     if (needed !== 'admin' || role === 'admin') return;
     throw new ApiError(403, 'ROLE_TOO_LOW', `This request requires the ${needed} role, but you have the ${role} role.`);
   }

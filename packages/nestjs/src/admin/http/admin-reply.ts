@@ -22,8 +22,8 @@ export class AdminReply {
     this.#clock = clock;
   }
 
-  json<Answer extends ServerTime>(response: unknown, answer: Omit<Answer, 'serverTimeMs'>, status = 200): void {
-    const body = JSON.stringify({ serverTimeMs: this.#clock.now(), ...answer });
+  json<Result extends ServerTime>(response: unknown, result: Omit<Result, 'serverTimeMs'>, status = 200): void {
+    const body = JSON.stringify({ serverTimeMs: this.#clock.now(), ...result });
     this.#send(response, status, { ...DATA_HEADERS, ...uncached('application/json; charset=utf-8') }, body);
   }
 

@@ -1,7 +1,7 @@
 import { applyDecorators, Controller, UseFilters, UseGuards, VERSION_NEUTRAL } from '@nestjs/common';
 import { AdminAccessGuard } from '../auth/admin-access.guard.js';
 import { RateLimitGuard } from '../auth/rate-limit.guard.js';
-import { SameOriginGuard } from '../auth/same-origin.guard.js';
+import { SameOriginGuard } from '../auth/same-origin.js';
 import { ProblemFilter } from './problem.filter.js';
 
 /** Declares an admin API controller. It is guarded, reports errors as problem details and ignores route versioning. */

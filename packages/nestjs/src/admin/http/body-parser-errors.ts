@@ -57,7 +57,7 @@ export class BodyParserErrors {
   readonly #adapter: AbstractHttpAdapter;
   readonly #mount: string;
   readonly #problems: ProblemFilter;
-  readonly #places = new Set<string>();
+  readonly #prefixes = new Set<string>();
 
   /** @param mount a path with a leading slash, or '' for the root */
   constructor(adapter: AbstractHttpAdapter, mount: string, problems: ProblemFilter) {
@@ -70,14 +70,14 @@ export class BodyParserErrors {
   watchRoutes(): void {
     if (this.#adapter.getType() !== 'fastify') return;
     this.#adapter.getInstance<FastifyLike>().addHook('onRoute', (route) => {
-      this.#learn(route.url);
+      this.#detectPrefix(route.url);
       if (!route.url.includes(`${this.#mount}/api`)) return;
       route.errorHandler = (error, request, reply) => {
         // Checked per request, because `OWN_ROUTE` may be mapped after this route.
-        const refusal = this.#isOwn(route.url) && isFastifyParserError(error) ? bodyError(error) : undefined;
+        const problem = this.#isOwn(route.url) && isFastifyParserError(error) ? bodyError(error) : undefined;
         // Falls through to the application's error handler.
-        if (refusal === undefined) throw error;
-        this.#problems.refuse(request, reply, refusal);
+        if (problem === undefined) throw error;
+        this.#problems.report(request, reply, problem);
       };
     });
   }
@@ -88,33 +88,33 @@ export class BodyParserErrors {
     const express = this.#adapter.getInstance<ExpressLike>();
     const { stack } = express._router ?? express.router;
     for (const { route } of stack) {
-      for (const path of [route?.path].flat()) if (typeof path === 'string') this.#learn(path);
+      for (const path of [route?.path].flat()) if (typeof path === 'string') this.#detectPrefix(path);
     }
-    const paths = [...this.#places].flatMap((place) => this.#pathsAt(place));
+    const paths = [...this.#prefixes].flatMap((prefix) => this.#pathsAt(prefix));
     if (paths.length === 0) return;
     // Express recognizes an error handler by its four parameters.
     express.use(paths, (error, request, response, next) => {
-      const refusal = isExpressParserError(error) ? bodyError(error) : pathError(error);
-      if (refusal === undefined) next(error);
-      else this.#problems.refuse(request, response, refusal);
+      const problem = isExpressParserError(error) ? bodyError(error) : pathError(error);
+      if (problem === undefined) next(error);
+      else this.#problems.report(request, response, problem);
     });
   }
 
-  #learn(pattern: string): void {
+  #detectPrefix(pattern: string): void {
     const own = `${this.#mount}${OWN_ROUTE}`;
-    if (pattern.endsWith(own)) this.#places.add(pattern.slice(0, -OWN_ROUTE.length));
+    if (pattern.endsWith(own)) this.#prefixes.add(pattern.slice(0, -OWN_ROUTE.length));
   }
 
   #isOwn(pattern: string): boolean {
-    return [...this.#places].some((place) =>
-      this.#pathsAt(place).some((path) => pattern === path || pattern.startsWith(`${path}/`)),
+    return [...this.#prefixes].some((prefix) =>
+      this.#pathsAt(prefix).some((path) => pattern === path || pattern.startsWith(`${path}/`)),
     );
   }
 
   /** At the root, the application may have its own `/api` routes, so only the admin API's POST routes are matched. */
-  #pathsAt(place: string): readonly string[] {
-    if (this.#mount !== '') return [`${place}/api`];
-    return API_ROUTES.filter(({ method }) => method === 'post').map(({ path }) => `${place}/api/v1/${path}`);
+  #pathsAt(prefix: string): readonly string[] {
+    if (this.#mount !== '') return [`${prefix}/api`];
+    return API_ROUTES.filter(({ method }) => method === 'post').map(({ path }) => `${prefix}/api/v1/${path}`);
   }
 }
 

@@ -2,7 +2,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { type BeforeApplicationShutdown, Injectable, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 
-const PATIENCE_MS = 1000;
+const BODY_TIMEOUT_MS = 1000;
 
 /**
  * Destroys requests with an incomplete body at shutdown. A closing server waits for open requests and stops timing them
@@ -13,7 +13,7 @@ const PATIENCE_MS = 1000;
 export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdown {
   readonly #host: HttpAdapterHost;
   readonly #open = new Set<IncomingMessage>();
-  #isEnding = false;
+  #isShuttingDown = false;
 
   constructor(host: HttpAdapterHost) {
     this.#host = host;
@@ -26,7 +26,7 @@ export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdo
   }
 
   beforeApplicationShutdown(): void {
-    this.#isEnding = true;
+    this.#isShuttingDown = true;
     for (const request of this.#open) destroyIfIncomplete(request);
   }
 
@@ -34,11 +34,11 @@ export class IncompleteRequests implements OnModuleInit, BeforeApplicationShutdo
     if (request.headers['x-holdfast-request'] === undefined) return;
     this.#open.add(request);
     response.once('close', () => this.#open.delete(request));
-    if (this.#isEnding) destroyIfIncomplete(request);
+    if (this.#isShuttingDown) destroyIfIncomplete(request);
   }
 }
 
 /** A complete request is left alone, because its action may have started. */
 function destroyIfIncomplete(request: IncomingMessage): void {
-  setTimeout(() => request.complete || request.destroy(), PATIENCE_MS).unref();
+  setTimeout(() => request.complete || request.destroy(), BODY_TIMEOUT_MS).unref();
 }

@@ -19,15 +19,15 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
     this.reply = reply;
   }
 
-  protected abstract answer(response: unknown, problem: Problem): void;
+  protected abstract respond(response: unknown, problem: Problem): void;
 
   catch(thrown: unknown, host: ArgumentsHost): void {
     const http = host.switchToHttp();
-    this.refuse(http.getRequest<AdminRequest>(), http.getResponse<unknown>(), thrown);
+    this.report(http.getRequest<AdminRequest>(), http.getResponse<unknown>(), thrown);
   }
 
   /** Public, because body parser errors occur before Nest sees the request. */
-  refuse(request: AdminRequest, response: unknown, thrown: unknown): void {
+  report(request: AdminRequest, response: unknown, thrown: unknown): void {
     const explanation = explain(thrown);
     const problem: Problem = {
       type: 'about:blank',
@@ -36,7 +36,7 @@ abstract class AdminExceptionFilter implements ExceptionFilter {
       requestId: frameworkRequestId(request) ?? randomUUID(),
     };
     this.#log(request, problem, thrown);
-    if (!this.reply.isSent(response)) this.answer(response, problem);
+    if (!this.reply.isSent(response)) this.respond(response, problem);
   }
 
   #log(request: AdminRequest, problem: Problem, thrown: unknown): void {
@@ -68,7 +68,7 @@ export class ProblemFilter extends AdminExceptionFilter {
     super(reply);
   }
 
-  protected override answer(response: unknown, problem: Problem): void {
+  protected override respond(response: unknown, problem: Problem): void {
     this.reply.problem(response, problem);
   }
 }
@@ -80,7 +80,7 @@ export class PageFilter extends AdminExceptionFilter {
     super(reply);
   }
 
-  protected override answer(response: unknown, problem: Problem): void {
+  protected override respond(response: unknown, problem: Problem): void {
     this.reply.errorPage(response, problem.status, errorPage(problem));
   }
 }

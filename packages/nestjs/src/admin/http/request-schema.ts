@@ -35,7 +35,7 @@ function digits(min: number, max: number) {
     .refine((value) => value >= min && value <= max, { error });
 }
 
-function whole(min: number, max: number) {
+function integer(min: number, max: number) {
   const error = `must be an integer from ${min} to ${max}`;
   return z.number({ error }).int({ error }).min(min, { error }).max(max, { error });
 }
@@ -144,7 +144,7 @@ export const REDRIVES_BODY = z
     error: 'or allDead is required, but not both',
   });
 
-const priority = whole(0, STORE_LIMITS.priorityMax);
+const priority = integer(0, STORE_LIMITS.priorityMax);
 const queueName = text(NAME_LENGTH_MAX);
 const allowNewQueue = z.boolean({ error: 'must be true or false' }).exactOptional();
 
@@ -169,7 +169,7 @@ export const ENQUEUE_BODY = z.strictObject(
     payload: z
       .string({ error: 'must be a string that contains JSON' })
       .max(PAYLOAD_LENGTH_MAX, { error: `must have at most ${PAYLOAD_LENGTH_MAX} characters` }),
-    delayMs: whole(0, STORE_LIMITS.delayMsMax).exactOptional(),
+    delayMs: integer(0, STORE_LIMITS.delayMsMax).exactOptional(),
     priority: priority.exactOptional(),
     reason: reason.exactOptional(),
     requestId: text(ID_LENGTH_MAX).exactOptional(),
@@ -180,7 +180,7 @@ export const QUEUE_PAUSE_BODY = z.strictObject(
   {
     queue: text(NAME_LENGTH_MAX),
     allowNewQueue,
-    forMs: whole(1, STORE_LIMITS.delayMsMax).exactOptional(),
+    forMs: integer(1, STORE_LIMITS.delayMsMax).exactOptional(),
     reason: reason.exactOptional(),
   },
   BODY_ERROR,
@@ -195,11 +195,11 @@ const FILTER_ERROR = { error: 'must be an object with filter fields' };
 export const FILTER = z.strictObject(
   {
     ...FILTER_TEXTS,
-    attemptsMin: whole(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
-    enqueuedFromMs: whole(0, timeMsMax).exactOptional(),
-    enqueuedBeforeMs: whole(0, timeMsMax).exactOptional(),
-    updatedFromMs: whole(0, timeMsMax).exactOptional(),
-    updatedBeforeMs: whole(0, timeMsMax).exactOptional(),
+    attemptsMin: integer(0, STORE_LIMITS.maxAttemptsMax).exactOptional(),
+    enqueuedFromMs: integer(0, timeMsMax).exactOptional(),
+    enqueuedBeforeMs: integer(0, timeMsMax).exactOptional(),
+    updatedFromMs: integer(0, timeMsMax).exactOptional(),
+    updatedBeforeMs: integer(0, timeMsMax).exactOptional(),
     payload: z
       .strictObject({ path: text(SEARCH_LENGTH_MAX), value: z.string().max(SEARCH_LENGTH_MAX) })
       .exactOptional(),
@@ -231,7 +231,7 @@ export const BULK_PLAN_BODY = z
 export const BULK_OPERATION_BODY = z.strictObject(
   {
     planId: text(PLAN_ID_LENGTH_MAX),
-    ratePerSecond: whole(1, RATE_MAX).exactOptional(),
+    ratePerSecond: integer(1, RATE_MAX).exactOptional(),
     reason: reason.exactOptional(),
     requestId: text(ID_LENGTH_MAX).exactOptional(),
   },
@@ -242,8 +242,8 @@ export const BULK_OPERATION_BODY = z.strictObject(
 export const PLAN = z.strictObject({
   target: BULK_PLAN_BODY,
   asOf: text(SEARCH_LENGTH_MAX),
-  planned: whole(0, Number.MAX_SAFE_INTEGER),
-  expiresAtMs: whole(0, timeMsMax),
+  planned: integer(0, Number.MAX_SAFE_INTEGER),
+  expiresAtMs: integer(0, timeMsMax),
 });
 
 export type Plan = z.output<typeof PLAN>;
@@ -253,18 +253,18 @@ function isQueueAlone(selection: z.output<typeof bulkSelection>): boolean {
 }
 
 /** Parses a value with a schema. @throws ApiError (400) that names the first invalid field */
-export function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, ofWhat: string): z.output<Schema> {
+export function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, source: string): z.output<Schema> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const issue = result.error.issues[0]!;
   if (issue.code === 'unrecognized_keys') {
-    const field = fieldName([...issue.path, issue.keys[0] ?? ''], ofWhat);
+    const field = fieldName([...issue.path, issue.keys[0] ?? ''], source);
     throw new ApiError(400, 'INVALID_REQUEST', `${field} is not a known field. Nothing was changed.`, field);
   }
-  const field = fieldName(issue.path, ofWhat);
+  const field = fieldName(issue.path, source);
   throw new ApiError(400, 'INVALID_REQUEST', `${field} ${issue.message}. Nothing was changed.`, field);
 }
 
-function fieldName(path: readonly PropertyKey[], ofWhat: string): string {
-  return path.length === 0 ? ofWhat : path.map(String).join('.').slice(0, 80);
+function fieldName(path: readonly PropertyKey[], source: string): string {
+  return path.length === 0 ? source : path.map(String).join('.').slice(0, 80);
 }

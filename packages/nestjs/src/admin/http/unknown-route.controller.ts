@@ -9,7 +9,7 @@ import { ProblemFilter } from './problem.filter.js';
 @UseFilters(ProblemFilter)
 export class UnknownRouteController {
   @All()
-  refuse(): never {
+  notFound(): never {
     throw new ApiError(404, 'ROUTE_NOT_FOUND', 'The admin API has no such route for this method.');
   }
 }

@@ -9,15 +9,15 @@ export function cancelledRunOf(store: JobStore, job: JobDetail, redaction: Redac
   if (cancelCause !== 'operator' || last?.outcome !== 'cancelled') return undefined;
   const { attempt, worker, startedAtMs, endedAtMs = startedAtMs } = last;
   const runs = cancelledRunsOf(store);
-  const told = runs.of(id);
-  const { error, ...after } = told?.attempt === attempt ? told : { attempt };
+  const reported = runs.of(id);
+  const { error, ...after } = reported?.attempt === attempt ? reported : { attempt };
   const shownError = error === undefined ? undefined : redacted({ ...last, error }, job, redaction);
   return {
     ...after,
     ...(shownError === undefined ? {} : { error: shownError }),
     worker,
     requestedAtMs: acts.findLast(({ act }) => act === 'cancel')?.atMs ?? endedAtMs,
-    known: told !== undefined || runs.knows(last),
+    known: reported !== undefined || runs.knows(last),
   };
 }
 

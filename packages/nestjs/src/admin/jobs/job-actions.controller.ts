@@ -27,7 +27,7 @@ import { rejectMisspelledQueue } from '../queues/misspelled-queue.js';
 import { Redaction } from '../redaction/redaction.js';
 import { JobCloner } from './job-cloner.js';
 
-type Act = Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'>;
+type Action = Extract<JobEvent, 'redrive' | 'runNow' | 'cancel' | 'remove' | 'reprioritise' | 'transfer'>;
 
 /** Operator actions on a single job. If the job's state does not allow the action, the response is 409. */
 @ApiController('jobs/:id/acts')
@@ -35,7 +35,7 @@ export class JobActionsController {
   readonly #store: JobStore;
   readonly #access: AdminAccess;
   readonly #activity: ActivityLog;
-  readonly #copies: JobCloner;
+  readonly #cloner: JobCloner;
   readonly #reply: AdminReply;
   readonly #redaction: Redaction;
   readonly #options: HoldfastAdminOptions;
@@ -44,7 +44,7 @@ export class JobActionsController {
     @Inject(HOLDFAST_STORE) store: JobStore,
     access: AdminAccess,
     activity: ActivityLog,
-    copies: JobCloner,
+    cloner: JobCloner,
     reply: AdminReply,
     redaction: Redaction,
     @Inject(ADMIN_OPTIONS) options: HoldfastAdminOptions,
@@ -52,7 +52,7 @@ export class JobActionsController {
     this.#store = store;
     this.#access = access;
     this.#activity = activity;
-    this.#copies = copies;
+    this.#cloner = cloner;
     this.#reply = reply;
     this.#redaction = redaction;
     this.#options = options;
@@ -61,32 +61,32 @@ export class JobActionsController {
   @Post('redrive')
   @NeedsRole('operator')
   redrive(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#plain('redrive', request, response, (ids, by) => this.#store.redrive({ ids }, by));
+    return this.#performSimple('redrive', request, response, (ids, by) => this.#store.redrive({ ids }, by));
   }
 
   @Post('runNow')
   @NeedsRole('operator')
   runNow(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#plain('runNow', request, response, (ids, by) => this.#store.runNow({ ids }, by));
+    return this.#performSimple('runNow', request, response, (ids, by) => this.#store.runNow({ ids }, by));
   }
 
   @Post('cancel')
   @NeedsRole('operator')
   cancel(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#plain('cancel', request, response, (ids, by) => this.#store.cancel({ ids }, by));
+    return this.#performSimple('cancel', request, response, (ids, by) => this.#store.cancel({ ids }, by));
   }
 
   @Post('remove')
   @NeedsRole('admin')
   remove(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    return this.#plain('remove', request, response, (ids, by) => this.#store.remove({ ids }, by));
+    return this.#performSimple('remove', request, response, (ids, by) => this.#store.remove({ ids }, by));
   }
 
   @Post('reprioritise')
   @NeedsRole('operator')
   reprioritise(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const { priority, reason } = validate(REPRIORITISE_BODY, request.body, 'body');
-    return this.#act('reprioritise', request, response, reason, (ids, by) =>
+    return this.#perform('reprioritise', request, response, reason, (ids, by) =>
       this.#store.reprioritise({ ids }, priority, by),
     );
   }
@@ -100,7 +100,7 @@ export class JobActionsController {
     const store = this.#store;
     if (store.transfer === undefined) throw unsupported('moving jobs between queues');
     const call = store.transfer.bind(store);
-    await this.#act('transfer', request, response, reason, (ids, by) => call({ ids }, queue, by), {
+    await this.#perform('transfer', request, response, reason, (ids, by) => call({ ids }, queue, by), {
       toQueue: queue,
     });
   }
@@ -115,51 +115,51 @@ export class JobActionsController {
         'Cloning is disabled. Set allowClone: true in HoldfastAdminModule. Nothing was changed.',
       );
     }
-    const { reason, ...asked } = validate(CLONE_BODY, request.body, 'body');
-    const { id } = await this.#known(request);
+    const { reason, ...requested } = validate(CLONE_BODY, request.body, 'body');
+    const { id } = await this.#findJob(request);
     const by = actingPerson(this.#access.identityOf(request), reason);
-    const cloned = await this.#copies.copy({ id, ...asked }, by);
+    const cloned = await this.#cloner.copy({ id, ...requested }, by);
     if (cloned === undefined) throw noSuchJob();
     this.#reply.json<CloneResponse>(response, { id: cloned });
   }
 
-  #plain(
-    act: Act,
+  #performSimple(
+    action: Action,
     request: AdminRequest,
     response: unknown,
     run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
   ): Promise<void> {
     const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
-    return this.#act(act, request, response, reason, run);
+    return this.#perform(action, request, response, reason, run);
   }
 
-  async #act(
-    act: Act,
+  async #perform(
+    action: Action,
     request: AdminRequest,
     response: unknown,
     reason: string | undefined,
     run: (ids: readonly string[], by: ActionOrigin) => Promise<ActionOutcome>,
     target: ActivityEntry['target'] = {},
   ): Promise<void> {
-    const { id, state } = await this.#known(request);
-    if (LIFECYCLE[state][act] === 'refused') throw stateConflict(act, state);
+    const { id, state } = await this.#findJob(request);
+    if (LIFECYCLE[state][action] === 'refused') throw stateConflict(action, state);
     const by = actingPerson(this.#access.identityOf(request), reason);
     const outcome = await this.#activity.record(
       by,
-      act,
+      action,
       { ids: [id], ...target },
       () => run([id], actionOrigin(by)),
-      (answer) => answer,
+      (result) => result,
     );
     const after = await this.#store.job(id);
-    if (outcome.done === 0) throw after === undefined ? noSuchJob() : stateConflict(act, after.state);
+    if (outcome.done === 0) throw after === undefined ? noSuchJob() : stateConflict(action, after.state);
     this.#reply.json<JobActionResponse>(
       response,
       after === undefined ? {} : { job: this.#redaction.row(rowOf(after)) },
     );
   }
 
-  async #known(request: AdminRequest) {
+  async #findJob(request: AdminRequest) {
     const job = await this.#store.job(String(request.params.id));
     if (job === undefined) throw noSuchJob();
     rejectInternalQueue(job.queue, 'id');
@@ -167,11 +167,11 @@ export class JobActionsController {
   }
 }
 
-function stateConflict(act: Act, state: string): ApiError {
-  if (act === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
+function stateConflict(action: Action, state: string): ApiError {
+  if (action === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
     return new ApiError(409, 'JOB_STATE', 'The job is already in that queue. Nothing was changed.');
   }
-  return new ApiError(409, 'JOB_STATE', `The ${act} action is not allowed on a ${state} job. Nothing was changed.`);
+  return new ApiError(409, 'JOB_STATE', `The ${action} action is not allowed on a ${state} job. Nothing was changed.`);
 }
 
 /** Reduces a job to its list row, which has no payload, result or stack. */

@@ -23,7 +23,7 @@ export class JobCloner {
   readonly #store: JobStore;
   readonly #activity: ActivityLog;
   /** Clones in progress in this process. A repeated request waits for the same result. */
-  readonly #underWay = new Map<string, Promise<JobId | undefined>>();
+  readonly #inProgress = new Map<string, Promise<JobId | undefined>>();
 
   constructor(@Inject(HOLDFAST_STORE) store: JobStore, activity: ActivityLog) {
     this.#store = store;
@@ -33,9 +33,10 @@ export class JobCloner {
   /** @returns the id of the copy, or `undefined` if the job does not exist */
   copy(request: CloneRequest, by: ActingPerson): Promise<JobId | undefined> {
     const key = keyOf(request, by);
-    const underWay = this.#underWay.get(key) ?? this.#copy(request, by, key).finally(() => this.#underWay.delete(key));
-    this.#underWay.set(key, underWay);
-    return underWay;
+    const inProgress =
+      this.#inProgress.get(key) ?? this.#copy(request, by, key).finally(() => this.#inProgress.delete(key));
+    this.#inProgress.set(key, inProgress);
+    return inProgress;
   }
 
   async #copy({ id, payload }: CloneRequest, by: ActingPerson, key: string): Promise<JobId | undefined> {
@@ -46,7 +47,7 @@ export class JobCloner {
     const copy = await this.#activity.execute(
       begun,
       () => this.#store.clone(id, actionOrigin(by), changes),
-      (made) => (made === undefined ? {} : { cloned: made.id }),
+      (created) => (created === undefined ? {} : { cloned: created.id }),
     );
     return copy?.id;
   }
@@ -54,8 +55,8 @@ export class JobCloner {
 
 /** The key includes the payload and the reason, so that a corrected submission counts as a new request. */
 function keyOf({ id, payload, requestId }: CloneRequest, { actor, reason }: ActingPerson): string {
-  const asked = JSON.stringify({ id, payload, reason });
-  return requestId === undefined ? randomUUID() : requestKey(actor, requestId, 'clone', asked);
+  const requested = JSON.stringify({ id, payload, reason });
+  return requestId === undefined ? randomUUID() : requestKey(actor, requestId, 'clone', requested);
 }
 
 function mayHaveCopied({ status, uncertain }: StoredEntry): boolean {

@@ -63,7 +63,7 @@ export class JobsController {
 
   @Get(':id')
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const job = await this.#known(request);
+    const job = await this.#findJob(request);
     const redacted = this.#redaction.job(job);
     const why = whyNotRunning(redacted.job, await whyFacts(this.#store, job, this.#clock.now()));
     const cancelledRun = cancelledRunOf(this.#store, job, this.#redaction);
@@ -72,18 +72,18 @@ export class JobsController {
 
   @Get(':id/payload')
   async payload(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { job } = this.#redaction.job(await this.#known(request));
+    const { job } = this.#redaction.job(await this.#findJob(request));
     this.#download(response, `${job.id}-payload`, job.payload);
   }
 
   @Get(':id/result')
   async result(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { job } = this.#redaction.job(await this.#known(request));
+    const { job } = this.#redaction.job(await this.#findJob(request));
     if (job.result === undefined) throw new ApiError(404, 'NO_RESULT', 'The job has no result.');
     this.#download(response, `${job.id}-result`, job.result);
   }
 
-  async #known(request: AdminRequest): Promise<JobDetail> {
+  async #findJob(request: AdminRequest): Promise<JobDetail> {
     const job = await this.#store.job(String(request.params.id));
     if (job === undefined) throw noSuchJob();
     return job;

@@ -37,7 +37,7 @@ export class RedrivesController {
     const by = actingPerson(this.#access.identityOf(request), reason);
     const target = ids === undefined ? { filter: { state: 'dead' as const, ...allDead } } : listed(ids);
     const run = () => this.#store.redrive(selection, actionOrigin(by));
-    const outcome = await this.#activity.record(by, 'redrive', target, run, (answer) => answer);
+    const outcome = await this.#activity.record(by, 'redrive', target, run, (result) => result);
     this.#reply.json<RedrivesResponse>(response, { outcome });
   }
 }

@@ -35,7 +35,7 @@ export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
 }
 
 function ready(job: JobDetail, facts: WhyFacts): WhyReason[] {
-  const reasons = [...down(facts), ...paused(facts), ...nobody(job, facts)];
+  const reasons = [...down(facts), ...paused(facts), ...workerReasons(job, facts)];
   const { ahead } = job;
   if (ahead !== undefined && ahead.value > 0) reasons.push({ kind: 'behind', jobs: ahead });
   return reasons.length === 0 ? [{ kind: 'next' }] : reasons;
@@ -56,16 +56,16 @@ function waiting({ attempts, maxAttempts, runAtMs, lastError }: JobDetail): WhyR
   return { kind: 'retry', attempts, maxAttempts, dueAtMs: runAtMs, ...error };
 }
 
-function nobody({ queue, name }: JobDetail, { workers, nowMs }: WhyFacts): WhyReason[] {
+function workerReasons({ queue, name }: JobDetail, { workers, nowMs }: WhyFacts): WhyReason[] {
   if (workers === undefined) return [];
-  const there = workers.filter(
+  const present = workers.filter(
     (worker) =>
       worker.queues.includes(queue) && (worker.waiting || worker.busy > 0 || nowMs - worker.lastSeenAtMs < ABSENT_MS),
   );
-  const able = there.filter(({ names }) => names === undefined || names.includes(name));
-  if (able.length === 0) return [{ kind: 'noHandler', queueWorkers: there.length }];
-  if (able.some(({ waiting: waits }) => waits) || able.some(({ busy }) => busy === 0)) return [];
-  return [{ kind: 'workersBusy', workers: able.length, busy: able.reduce((sum, { busy }) => sum + busy, 0) }];
+  const capable = present.filter(({ names }) => names === undefined || names.includes(name));
+  if (capable.length === 0) return [{ kind: 'noHandler', queueWorkers: present.length }];
+  if (capable.some(({ waiting: waits }) => waits) || capable.some(({ busy }) => busy === 0)) return [];
+  return [{ kind: 'workersBusy', workers: capable.length, busy: capable.reduce((sum, { busy }) => sum + busy, 0) }];
 }
 
 function leased({ lease, attempts, maxAttempts }: JobDetail): WhyReason[] {

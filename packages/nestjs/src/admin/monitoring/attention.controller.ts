@@ -21,20 +21,20 @@ const ITEMS_PER_KIND_MAX = 50;
 @ApiController('attention')
 export class AttentionController {
   readonly #store: JobStore;
-  readonly #looks: QueueSnapshots;
+  readonly #snapshots: QueueSnapshots;
   readonly #redaction: Redaction;
   readonly #reply: AdminReply;
   readonly #clock: Pick<Clock, 'now'>;
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueSnapshots,
+    snapshots: QueueSnapshots,
     redaction: Redaction,
     reply: AdminReply,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
-    this.#looks = looks;
+    this.#snapshots = snapshots;
     this.#redaction = redaction;
     this.#reply = reply;
     this.#clock = clock;
@@ -45,7 +45,7 @@ export class AttentionController {
     const store = this.#store;
     const nowMs = this.#clock.now();
     const [{ shown }, expiries, workers = [], errors] = await Promise.all([
-      this.#looks.shared(SNAPSHOT_MAX_AGE_MS),
+      this.#snapshots.shared(SNAPSHOT_MAX_AGE_MS),
       store.leaseExpiries(),
       store.workers?.(),
       store.deadGroups?.({ firstDeadFromMs: Math.max(0, nowMs - NEW_ERROR_MS) }, { limit: ITEMS_PER_KIND_MAX }),

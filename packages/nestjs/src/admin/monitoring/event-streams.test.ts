@@ -26,19 +26,19 @@ class StuckResponse extends EventEmitter {
 }
 
 function streams(): EventStreams {
-  const looks = { fresh: async () => ({ shown: { queues: [] }, json: '[]' }) };
+  const snapshots = { fresh: async () => ({ shown: { queues: [] }, json: '[]' }) };
   const operations = { hasRuns: async () => false };
   const store = { health: () => ({ status: 'open' }) };
   type Parts = ConstructorParameters<typeof EventStreams>;
-  const parts: unknown = [store, looks, operations, { now: () => 0 }];
+  const parts: unknown = [store, snapshots, operations, { now: () => 0 }];
   return new EventStreams(...(parts as Parts));
 }
 
 it('lets go of a listener that takes nothing any more, and of all that it has not taken', async () => {
   const response = new StuckResponse();
-  const told = streams();
+  const reported = streams();
   const given: unknown = response;
-  told.open('ada', given as ServerResponse, undefined);
+  reported.open('ada', given as ServerResponse, undefined);
   response.writableLength = 1024 * 1024;
   await vi.advanceTimersByTimeAsync(1000);
   expect(response.calls).toEqual([]);
@@ -49,20 +49,20 @@ it('lets go of a listener that takes nothing any more, and of all that it has no
 });
 
 it('keeps no listener that left while it was asked who it is', () => {
-  const told = streams();
+  const reported = streams();
   const response = new StuckResponse();
   response.destroyed = true;
   const given: unknown = response;
-  told.open('ada', given as ServerResponse, undefined);
+  reported.open('ada', given as ServerResponse, undefined);
   expect(vi.getTimerCount()).toBe(0);
 });
 
 it('lets nobody stay who comes back while the process ends', () => {
-  const told = streams();
-  told.beforeApplicationShutdown();
+  const reported = streams();
+  reported.beforeApplicationShutdown();
   const response = new StuckResponse();
   const given: unknown = response;
-  told.open('ada', given as ServerResponse, undefined);
+  reported.open('ada', given as ServerResponse, undefined);
   expect(response.calls).toEqual(['end']);
   expect(vi.getTimerCount()).toBe(0);
 });

@@ -15,7 +15,7 @@ const STREAM_MS_MAX = 15 * 60_000;
 const STREAMS_MAX = 100;
 const STREAMS_PER_ACTOR_MAX = 10;
 /** The number of recent events that can be replayed to a reconnecting client. */
-const KEPT = 100;
+const HISTORY_MAX = 100;
 /** A client with more unsent data than this has stopped reading, and is disconnected. */
 const UNSENT_BYTES_MAX = 1024 * 1024;
 
@@ -26,7 +26,7 @@ interface Listener {
   pingAtMs: number;
 }
 
-type Told = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
+type BroadcastEvent = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 
 /**
  * Polls the store's counters once per second while any client is connected, and broadcasts the changes as server-sent
@@ -35,27 +35,27 @@ type Told = Exclude<ServerSentEvent['event'], 'hello' | 'resync'>;
 @Injectable()
 export class EventStreams implements BeforeApplicationShutdown {
   readonly #store: JobStore;
-  readonly #looks: QueueSnapshots;
+  readonly #snapshots: QueueSnapshots;
   readonly #operations: BulkOperations;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #run = randomBytes(4).toString('hex');
   readonly #listeners = new Set<Listener>();
-  readonly #told: { readonly number: number; readonly bytes: Buffer }[] = [];
+  readonly #history: { readonly number: number; readonly bytes: Buffer }[] = [];
   #number = 0;
   #lastCounts = '';
   readonly #lastOperations = new Map<string, string>();
   #timer: NodeJS.Timeout | undefined;
-  #isLooking = false;
-  #isEnding = false;
+  #isPolling = false;
+  #isShuttingDown = false;
 
   constructor(
     @Inject(HOLDFAST_STORE) store: JobStore,
-    looks: QueueSnapshots,
+    snapshots: QueueSnapshots,
     operations: BulkOperations,
     @Inject(ADMIN_CLOCK) clock: Pick<Clock, 'now'>,
   ) {
     this.#store = store;
-    this.#looks = looks;
+    this.#snapshots = snapshots;
     this.#operations = operations;
     this.#clock = clock;
   }
@@ -76,7 +76,7 @@ export class EventStreams implements BeforeApplicationShutdown {
     // The client left during `authorize`. Its 'close' event has already fired, so its slot would never be freed.
     if (response.destroyed) return;
     // Shutdown can take minutes and clients reconnect within seconds. A new stream would keep the server open.
-    if (this.#isEnding) return void response.end();
+    if (this.#isShuttingDown) return void response.end();
     const nowMs = performance.now();
     const listener = { actor, response, untilMs: nowMs + STREAM_MS_MAX, pingAtMs: nowMs + PING_MS };
     this.#listeners.add(listener);
@@ -93,34 +93,34 @@ export class EventStreams implements BeforeApplicationShutdown {
   }
 
   beforeApplicationShutdown(): void {
-    this.#isEnding = true;
+    this.#isShuttingDown = true;
     for (const listener of [...this.#listeners]) this.#drop(listener);
   }
 
   #missed(lastEventId: string | undefined): { readonly bytes: Buffer }[] | undefined {
     const [run, number] = lastEventId?.split('-') ?? [];
     const last = Number(number);
-    const first = this.#told[0]?.number ?? this.#number + 1;
+    const first = this.#history[0]?.number ?? this.#number + 1;
     if (run !== this.#run || !Number.isInteger(last) || last < first - 1 || last > this.#number) return undefined;
-    return this.#told.filter((told) => told.number > last);
+    return this.#history.filter((event) => event.number > last);
   }
 
   async #tick(): Promise<void> {
     const nowMs = performance.now();
     for (const listener of [...this.#listeners]) this.#keepAlive(listener, nowMs);
-    if (this.#isLooking || this.#listeners.size === 0) return;
-    this.#isLooking = true;
+    if (this.#isPolling || this.#listeners.size === 0) return;
+    this.#isPolling = true;
     try {
-      await this.#look();
+      await this.#poll();
     } catch {
       // A store failure shows up in the health status of the next poll or request.
     } finally {
-      this.#isLooking = false;
+      this.#isPolling = false;
     }
   }
 
-  async #look(): Promise<void> {
-    const { shown, json } = await this.#looks.fresh();
+  async #poll(): Promise<void> {
+    const { shown, json } = await this.#snapshots.fresh();
     const health = this.#store.health();
     const serverTimeMs = this.#clock.now();
     const counts = JSON.stringify([
@@ -129,25 +129,25 @@ export class EventStreams implements BeforeApplicationShutdown {
     ]);
     if (counts !== this.#lastCounts) {
       this.#lastCounts = counts;
-      this.#tell('counts', overviewText(serverTimeMs, health, json));
+      this.#broadcast('counts', overviewText(serverTimeMs, health, json));
     }
     if (!(await this.#operations.hasRuns()) && this.#lastOperations.size === 0) return;
     for (const operation of await this.#operations.list()) {
       const text = JSON.stringify(operation);
-      const isNews = this.#lastOperations.get(operation.id) !== text;
-      if (isNews && (!isOver(operation) || this.#lastOperations.has(operation.id))) {
-        this.#tell('operation', JSON.stringify({ serverTimeMs, operation } satisfies BulkOperationResponse));
+      const hasChanged = this.#lastOperations.get(operation.id) !== text;
+      if (hasChanged && (!isOver(operation) || this.#lastOperations.has(operation.id))) {
+        this.#broadcast('operation', JSON.stringify({ serverTimeMs, operation } satisfies BulkOperationResponse));
       }
       if (isOver(operation)) this.#lastOperations.delete(operation.id);
       else this.#lastOperations.set(operation.id, text);
     }
   }
 
-  #tell(event: Told, data: string): void {
+  #broadcast(event: BroadcastEvent, data: string): void {
     // Encoded once here, because writing a string would encode it again for each client.
     const bytes = Buffer.from(this.#text(event, data, ++this.#number));
-    this.#told.push({ number: this.#number, bytes });
-    if (this.#told.length > KEPT) this.#told.shift();
+    this.#history.push({ number: this.#number, bytes });
+    if (this.#history.length > HISTORY_MAX) this.#history.shift();
     for (const { response } of this.#listeners) response.write(bytes);
   }
 

@@ -30,25 +30,25 @@ export interface ApiRoute {
   readonly query?: z.ZodObject;
   readonly body?: z.ZodType;
   /** The name of the response type in `@holdfast/contract`. It must be a key of `REST_SCHEMAS`. */
-  readonly answer?: string;
+  readonly responseType?: string;
   /** For a response without such a type: the schema of each media type. */
   readonly content?: Readonly<Record<string, { readonly schema: object }>>;
   readonly status?: number;
 }
 
-const act = (
+const action = (
   name: string,
   summary: string,
   role: AdminRole,
   body: z.ZodType = JOB_ACTION_BODY,
-  answer = 'JobActionResponse',
+  responseType = 'JobActionResponse',
 ): ApiRoute => ({
   method: 'post',
   path: `jobs/:id/acts/${name}`,
   role,
   summary,
   body,
-  answer,
+  responseType,
 });
 
 const control = (name: string, summary: string): ApiRoute => ({
@@ -56,7 +56,7 @@ const control = (name: string, summary: string): ApiRoute => ({
   path: `bulk/operations/:id/${name}`,
   role: 'operator',
   summary,
-  answer: 'BulkOperationResponse',
+  responseType: 'BulkOperationResponse',
 });
 
 const TEXT = { schema: { type: 'string' } };
@@ -71,36 +71,36 @@ const download = (path: string, summary: string, content: NonNullable<ApiRoute['
   content,
 });
 
-const look = (path: string, summary: string, answer: string, query?: z.ZodObject): ApiRoute => ({
+const get = (path: string, summary: string, responseType: string, query?: z.ZodObject): ApiRoute => ({
   method: 'get',
   path,
   role: 'viewer',
   summary,
-  answer,
+  responseType,
   ...(query === undefined ? {} : { query }),
 });
 
 /** All routes under `api/v1`. The OpenAPI document is generated from this list. */
 export const API_ROUTES: readonly ApiRoute[] = [
-  look('meta', 'Get the current user and the available features', 'MetaResponse'),
-  look('overview', 'List queues with their counts and rates', 'OverviewResponse'),
-  look('jobs', 'List jobs that match a filter, newest first', 'JobsResponse', JOBS_QUERY),
-  look('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
+  get('meta', 'Get the current user and the available features', 'MetaResponse'),
+  get('overview', 'List queues with their counts and rates', 'OverviewResponse'),
+  get('jobs', 'List jobs that match a filter, newest first', 'JobsResponse', JOBS_QUERY),
+  get('jobs/:id', 'Get a job and the reasons why it is not running', 'JobResponse'),
   download('jobs/:id/payload', "Download a job's payload", FILE),
   download('jobs/:id/result', "Download a job's result", FILE),
-  look('dead/groups', 'List dead jobs grouped by error', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
-  look('attention', 'List problems that need attention, most severe first', 'AttentionResponse'),
-  look(
+  get('dead/groups', 'List dead jobs grouped by error', 'DeadGroupsResponse', DEAD_GROUPS_QUERY),
+  get('attention', 'List problems that need attention, most severe first', 'AttentionResponse'),
+  get(
     'queues/statistics',
     "Get a queue's timings, job names and errors",
     'QueueStatisticsResponse',
     QUEUE_STATISTICS_QUERY,
   ),
-  look('leases', 'List current and recently expired leases', 'LeasesResponse'),
-  look('workers', 'List recently active workers', 'WorkersResponse'),
-  look('storage', 'Get storage usage and metrics', 'StorageResponse'),
-  look('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_QUERY),
-  look('activity', 'List the audit trail, newest first', 'ActivityResponse', PAGE_QUERY),
+  get('leases', 'List current and recently expired leases', 'LeasesResponse'),
+  get('workers', 'List recently active workers', 'WorkersResponse'),
+  get('storage', 'Get storage usage and metrics', 'StorageResponse'),
+  get('latency', 'Get histograms of one measure over time', 'LatencyResponse', LATENCY_QUERY),
+  get('activity', 'List the audit trail, newest first', 'ActivityResponse', PAGE_QUERY),
   download('events', 'Stream changes; each event is a ServerSentEvent', { 'text/event-stream': TEXT }),
   download('openapi.json', 'Get this document', { 'application/json': { schema: { type: 'object' } } }),
   {
@@ -109,23 +109,23 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'operator',
     summary: 'Retry dead jobs',
     body: REDRIVES_BODY,
-    answer: 'RedrivesResponse',
+    responseType: 'RedrivesResponse',
   },
-  act('redrive', 'Retry a dead job', 'operator'),
-  act('runNow', 'Run a scheduled job now', 'operator'),
-  act('cancel', 'Cancel a job', 'operator'),
-  act('remove', 'Delete a job', 'admin'),
-  act('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
-  act('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
-  act('clone', 'Enqueue a copy of a job', 'admin', CLONE_BODY, 'CloneResponse'),
-  look('enqueue/queues', 'List the queues and job names that can be enqueued', 'EnqueueQueuesResponse'),
+  action('redrive', 'Retry a dead job', 'operator'),
+  action('runNow', 'Run a scheduled job now', 'operator'),
+  action('cancel', 'Cancel a job', 'operator'),
+  action('remove', 'Delete a job', 'admin'),
+  action('reprioritise', "Change a job's priority", 'operator', REPRIORITISE_BODY),
+  action('transfer', 'Move a job to another queue', 'operator', TRANSFER_BODY),
+  action('clone', 'Enqueue a copy of a job', 'admin', CLONE_BODY, 'CloneResponse'),
+  get('enqueue/queues', 'List the queues and job names that can be enqueued', 'EnqueueQueuesResponse'),
   {
     method: 'post',
     path: 'enqueue',
     role: 'admin',
     summary: 'Enqueue a job',
     body: ENQUEUE_BODY,
-    answer: 'EnqueueResponse',
+    responseType: 'EnqueueResponse',
   },
   {
     method: 'post',
@@ -133,7 +133,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'operator',
     summary: 'Pause a queue',
     body: QUEUE_PAUSE_BODY,
-    answer: 'QueuePauseResponse',
+    responseType: 'QueuePauseResponse',
   },
   {
     method: 'post',
@@ -141,7 +141,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'operator',
     summary: 'Resume a queue',
     body: QUEUE_RESUME_BODY,
-    answer: 'QueueResumeResponse',
+    responseType: 'QueueResumeResponse',
   },
   {
     method: 'post',
@@ -149,7 +149,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'viewer',
     summary: 'Count the jobs that a bulk action would affect',
     body: BULK_PLAN_BODY,
-    answer: 'BulkPlanResponse',
+    responseType: 'BulkPlanResponse',
   },
   {
     method: 'post',
@@ -157,11 +157,11 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'operator',
     summary: 'Start a planned bulk operation; deleting needs the admin role',
     body: BULK_OPERATION_BODY,
-    answer: 'BulkOperationResponse',
+    responseType: 'BulkOperationResponse',
     status: 202,
   },
-  look('bulk/operations', 'List recent and unfinished bulk operations', 'BulkOperationsResponse'),
-  look('bulk/operations/:id', 'Get a bulk operation', 'BulkOperationResponse'),
+  get('bulk/operations', 'List recent and unfinished bulk operations', 'BulkOperationsResponse'),
+  get('bulk/operations/:id', 'Get a bulk operation', 'BulkOperationResponse'),
   control('pause', 'Pause a bulk operation'),
   control('resume', 'Resume a bulk operation'),
   control('abort', 'Abort a bulk operation'),
@@ -179,6 +179,6 @@ export const API_ROUTES: readonly ApiRoute[] = [
     role: 'admin',
     summary: `Preview or import a JSON Lines file, sent as ${UPLOAD_TYPE}`,
     query: IMPORT_QUERY,
-    answer: 'ImportResponse',
+    responseType: 'ImportResponse',
   },
 ];

@@ -46,7 +46,17 @@ export function openApiDocument(): object {
   };
 }
 
-function operationOf({ method, path, role, summary, query, body, answer, content, status = 200 }: ApiRoute): object {
+function operationOf({
+  method,
+  path,
+  role,
+  summary,
+  query,
+  body,
+  responseType,
+  content,
+  status = 200,
+}: ApiRoute): object {
   return {
     operationId: `${method} ${path}`.replace(/[^a-z]+(.)/gi, (_, next: string) => next.toUpperCase()),
     summary,
@@ -57,8 +67,8 @@ function operationOf({ method, path, role, summary, query, body, answer, content
       : { requestBody: { required: true, content: { 'application/json': { schema: schemaOf(body) } } } }),
     responses: {
       [status]: {
-        description: answer ?? summary,
-        content: answer === undefined ? content : { 'application/json': { schema: reference(answer) } },
+        description: responseType ?? summary,
+        content: responseType === undefined ? content : { 'application/json': { schema: reference(responseType) } },
       },
       default: {
         description: 'RFC 9457 problem details',

@@ -14,15 +14,15 @@ export async function rejectInternalTarget(store: JobStore, { act, selection }: 
 }
 
 export function rejectInternalQueue(queue: string, field: string): void {
-  if (isInternalQueue(queue)) throw own(field);
+  if (isInternalQueue(queue)) throw internalQueueError(field);
 }
 
 export async function rejectInternalJobs(store: JobStore, ids: readonly JobId[]): Promise<void> {
   const plan = await store.plan?.({ ids });
   const names = plan?.queues.map(({ queue }) => queue);
-  const isWhole = names !== undefined && names.length < STORE_LIMITS.planQueuesMax;
-  const queues = isWhole ? names : await queuesOf(store, ids);
-  if (queues.some(isInternalQueue)) throw own('ids');
+  const isComplete = names !== undefined && names.length < STORE_LIMITS.planQueuesMax;
+  const queues = isComplete ? names : await queuesOf(store, ids);
+  if (queues.some(isInternalQueue)) throw internalQueueError('ids');
 }
 
 async function queuesOf(store: JobStore, ids: readonly JobId[]): Promise<string[]> {
@@ -30,7 +30,7 @@ async function queuesOf(store: JobStore, ids: readonly JobId[]): Promise<string[
   return jobs.flatMap((job) => (job === undefined ? [] : [job.queue]));
 }
 
-function own(field: string): ApiError {
+function internalQueueError(field: string): ApiError {
   const detail = `${field} refers to an internal Holdfast queue, which cannot be modified. Nothing was changed.`;
   return new ApiError(403, 'OWN_QUEUE', detail, field);
 }

@@ -8,18 +8,18 @@ import { QueueSnapshots } from './queue-snapshots.js';
 @ApiController('overview')
 export class OverviewController {
   readonly #store: JobStore;
-  readonly #looks: QueueSnapshots;
+  readonly #snapshots: QueueSnapshots;
   readonly #reply: AdminReply;
 
-  constructor(@Inject(HOLDFAST_STORE) store: JobStore, looks: QueueSnapshots, reply: AdminReply) {
+  constructor(@Inject(HOLDFAST_STORE) store: JobStore, snapshots: QueueSnapshots, reply: AdminReply) {
     this.#store = store;
-    this.#looks = looks;
+    this.#snapshots = snapshots;
     this.#reply = reply;
   }
 
   @Get()
   async show(@Res() response: unknown): Promise<void> {
-    const { json } = await this.#looks.shared();
+    const { json } = await this.#snapshots.shared();
     this.#reply.overview(response, this.#store.health(), json);
   }
 }

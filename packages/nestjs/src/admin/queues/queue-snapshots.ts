@@ -19,7 +19,7 @@ export function overviewText(serverTimeMs: number, health: StoreHealth, queues: 
 }
 
 interface CachedSnapshot {
-  readonly look: Promise<QueueSnapshot>;
+  readonly snapshot: Promise<QueueSnapshot>;
   /** Infinity while the query is in progress. */
   endedAtMs: number;
 }
@@ -40,36 +40,36 @@ export class QueueSnapshots {
   }
 
   /** Returns the cached snapshot if it is recent enough, and otherwise takes a new one. */
-  shared(sharedMs: number = SNAPSHOT_MAX_AGE_MS): Promise<QueueSnapshot> {
+  shared(maxAgeMs: number = SNAPSHOT_MAX_AGE_MS): Promise<QueueSnapshot> {
     const last = this.#last;
-    const isYoung = last !== undefined && this.#clock.monotonicMs() - last.endedAtMs < sharedMs;
-    return isYoung ? last.look : this.fresh();
+    const isRecent = last !== undefined && this.#clock.monotonicMs() - last.endedAtMs < maxAgeMs;
+    return isRecent ? last.snapshot : this.fresh();
   }
 
   /** Takes a new snapshot and caches it. */
   fresh(): Promise<QueueSnapshot> {
-    const next: CachedSnapshot = { look: this.#look(), endedAtMs: Number.POSITIVE_INFINITY };
+    const next: CachedSnapshot = { snapshot: this.#query(), endedAtMs: Number.POSITIVE_INFINITY };
     this.#last = next;
-    next.look.then(
+    next.snapshot.then(
       () => {
         next.endedAtMs = this.#clock.monotonicMs();
       },
       // Failures are not cached.
-      () => this.#forget(next),
+      () => this.#discard(next),
     );
-    return next.look;
+    return next.snapshot;
   }
 
   /** Drops the cached snapshot. Call it after any change to the store. */
-  forget(): void {
+  invalidate(): void {
     this.#last = undefined;
   }
 
-  #forget(look: CachedSnapshot): void {
-    if (this.#last === look) this.#last = undefined;
+  #discard(snapshot: CachedSnapshot): void {
+    if (this.#last === snapshot) this.#last = undefined;
   }
 
-  async #look(): Promise<QueueSnapshot> {
+  async #query(): Promise<QueueSnapshot> {
     const shown = visibleQueues(await this.#store.queues());
     return { shown, json: JSON.stringify(shown) };
   }

@@ -15,15 +15,15 @@ export function redactFlat(text: string, isSecret: (name: string) => boolean): s
   if (values === undefined) return text;
   const hidden = new Set<unknown>(isSecret('') ? [0] : []);
   for (const value of values) {
-    for (const [name, place] of namedIndexes(value, values)) if (isSecret(name)) hidden.add(place);
+    for (const [name, index] of namedIndexes(value, values)) if (isSecret(name)) hidden.add(index);
   }
   if (hidden.size === 0) return text;
   // Iterating a Set also visits items added meanwhile, each only once, so cyclic values are safe.
-  for (const place of hidden) {
-    const value = valueAt(values, place);
+  for (const index of hidden) {
+    const value = valueAt(values, index);
     if (isContainer(value)) for (const part of Object.values(value)) hidden.add(part);
   }
-  return JSON.stringify(values.map((value, place) => (hidden.has(place) ? REDACTED : value)));
+  return JSON.stringify(values.map((value, index) => (hidden.has(index) ? REDACTED : value)));
 }
 
 function flatValues(text: string): readonly unknown[] | undefined {
@@ -34,10 +34,10 @@ function flatValues(text: string): readonly unknown[] | undefined {
   } catch {
     return undefined;
   }
-  const isPlace = (part: unknown) =>
+  const isIndex = (part: unknown) =>
     Number.isInteger(part) && Number(part) >= INDEX_MIN && Number(part) < values.length;
   const isFlat = (value: object) =>
-    Array.isArray(value) ? !value.some(isContainer) : Object.values(value).every(isPlace);
+    Array.isArray(value) ? !value.some(isContainer) : Object.values(value).every(isIndex);
   return values.filter(isContainer).every(isFlat) ? values : undefined;
 }
 
@@ -45,7 +45,7 @@ function flatValues(text: string): readonly unknown[] | undefined {
  * Yields the keys and value indexes of an object, a null-prototype object (`["null", key, index, …]`) or a Map
  * (`["Map", keyIndex, index, …]`).
  */
-function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[name: string, place: unknown]> {
+function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[name: string, index: unknown]> {
   if (!isContainer(value)) return;
   if (!Array.isArray(value)) return yield* Object.entries(value);
   if (value[0] !== 'null' && value[0] !== 'Map') return;
@@ -55,8 +55,8 @@ function* namedIndexes(value: unknown, values: readonly unknown[]): Iterable<[na
   }
 }
 
-function valueAt(values: readonly unknown[], place: unknown): unknown {
-  return typeof place === 'number' ? values[place] : undefined;
+function valueAt(values: readonly unknown[], index: unknown): unknown {
+  return typeof index === 'number' ? values[index] : undefined;
 }
 
 function isContainer(value: unknown): value is object {

@@ -39,9 +39,9 @@ export class RedactedSearch {
       rows.push(...(withPayload ? visible : visible.map(({ payload: _payload, ...row }) => row)));
       scanned += batch.scan?.scanned ?? batch.rows.length;
       if (last !== undefined || batch.next === undefined || batch.rows.length < limit || scanned >= scanMax) {
-        const isWhole = page.cursor === undefined && batch.next === undefined;
+        const isComplete = page.cursor === undefined && batch.next === undefined;
         const scan = { ...batch.scan, scanned, exhausted: batch.next === undefined };
-        return { ...batch, rows, total: { value: rows.length, relation: isWhole ? 'exact' : 'atLeast' }, scan };
+        return { ...batch, rows, total: { value: rows.length, relation: isComplete ? 'exact' : 'atLeast' }, scan };
       }
       cursor = batch.next;
       limit = pageRowsMax;
