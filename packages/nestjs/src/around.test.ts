@@ -66,7 +66,7 @@ class ScopedHooks {
 
 const registerMail = () => HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 1 } });
 
-it('what is entered around a job is there in its handler and all its hooks, apart from that of others', async () => {
+it('context entered in around reaches the handler and hooks of that job only', async () => {
   const metadata = { imports: [registerMail()], providers: [Mailer, ScopedHooks, PerJob, Deep] };
   const { app, log } = await startApp(metadata, { around });
   const mail = app.get(getQueueToken('mail'));
@@ -77,7 +77,7 @@ it('what is entered around a job is there in its handler and all its hooks, apar
   expect(log.entries).toHaveLength(expected.length + 2);
 });
 
-it('what around answers is the result, and what it throws fails the attempt without the handler', async () => {
+it('the return value of around is the result, and its error fails the attempt without running the handler', async () => {
   const metadata = { imports: [registerMail()], providers: [Mailer, Deep] };
   const { app, log } = await startApp(metadata, {
     around: async ({ name }, _, work) => {

@@ -78,7 +78,7 @@ class Uncountable {
 @Processor('mail', { isolation: 'thread', file: new URL(import.meta.url), names: ['fax', 'send'] })
 class InThread {}
 
-/** For boots that end while the store opens: a directory would be made when the test is over. */
+/** For boots that fail while the store is opening: a log store would create its directory after the test ends. */
 const rootInMemory = () =>
   HoldfastModule.forRoot({
     store: { open: async () => memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) }) },
@@ -86,7 +86,7 @@ const rootInMemory = () =>
 
 type ProviderClass = new (...args: never[]) => unknown;
 
-describe('the boot fails, saying what to change, when', () => {
+describe('the boot fails with an actionable error when', () => {
   const mistakes: [string, ProviderClass[], string, RegExp][] = [
     [
       'two methods handle one name',
@@ -95,29 +95,29 @@ describe('the boot fails, saying what to change, when', () => {
       /Mailer\.send and OtherMailer\.dispatch both/,
     ],
     [
-      'two classes want another concurrency',
+      'two processors set different concurrency',
       [Mailer, BusyMailer],
       'INVALID_ARGUMENT',
       /2 in Mailer but 3 in BusyMailer/,
     ],
     [
-      'the concurrency of a class is no number',
+      'concurrency is not a number',
       [Uncountable, Host],
       'INVALID_ARGUMENT',
       /"mail".*processors: Uncountable\. concurrency is NaN.*whole number from 1/,
     ],
     [
-      'a method wants jobs that a file handles',
+      'a method and a file handle the same name',
       [InThread, Mailer],
       'DUPLICATE_HANDLER',
       /Mailer\.send and the file of InThread both handle "send"/,
     ],
     ['a processor has no methods', [Idle], 'NO_HANDLER', /Idle.*@Process/],
-    ['a class has handlers, no @Processor', [Undecorated], 'NO_HANDLER', /^Undecorated .*method fax.*@Processor/],
-    ['a class has hooks, no @Processor', [Listening], 'NO_HANDLER', /^Listening .*method onDead.*@Processor/],
-    ['a host has no @Processor', [Homeless], 'NO_HANDLER', /^Homeless .*WorkerHost.*@Processor/],
+    ['a class has handlers but no @Processor', [Undecorated], 'NO_HANDLER', /^Undecorated .*method fax.*@Processor/],
+    ['a class has hooks but no @Processor', [Listening], 'NO_HANDLER', /^Listening .*method onDead.*@Processor/],
+    ['a WorkerHost has no @Processor', [Homeless], 'NO_HANDLER', /^Homeless .*WorkerHost.*@Processor/],
     [
-      'two hosts want all jobs',
+      'two WorkerHosts process one queue',
       [Host, OtherHost],
       'DUPLICATE_HANDLER',
       /Host\.process and OtherHost\.process both.*all other/,
@@ -128,7 +128,7 @@ describe('the boot fails, saying what to change, when', () => {
     const directory = temporaryDirectory();
     const boot = startApp({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers }, { directory });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code, message: expect.stringMatching(message) }));
-    // The store was closed again: the directory is free.
+    // The failed boot closed the store, so the directory is free.
     await (await openLogStore({ directory })).close();
   });
 
@@ -145,7 +145,7 @@ describe('the boot fails, saying what to change, when', () => {
     await expect(boot).rejects.toThrow(/MailController.*controllers.*List it under providers/);
   });
 
-  it('a processor names a queue that nobody registers', async () => {
+  it('a processor names an unregistered queue', async () => {
     const boot = startApp({ imports: [HoldfastModule.registerQueue({ name: 'male' })], providers: [Mailer] });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'QUEUE_NOT_REGISTERED', queue: 'mail' }));
     await expect(boot).rejects.toThrow(/Mailer.*registered: "male".*registerQueue\({ name: 'mail' }\)/);
@@ -164,27 +164,27 @@ describe('the boot fails, saying what to change, when', () => {
     await (await openLogStore({ directory })).close();
   });
 
-  it('a queue is injected that its module does not register', async () => {
+  it('a module injects a queue that it does not register', async () => {
     const queue = HoldfastModule.registerQueue({ name: 'fax' });
     const boot = startAppWith(rootInMemory(), { imports: [queue], providers: [Producer] }, '');
     await expect(boot).rejects.toThrow(/Producer \(\?\).*"HoldfastModule\.registerQueue\({ name: 'mail' }\)"/);
   });
 
-  it('nobody says where the jobs are kept', async () => {
+  it('forRoot is missing', async () => {
     const boot = startAppWith(HoldfastModule.registerQueue({ name: 'mail' }), {}, temporaryDirectory());
     await expect(boot).rejects.toThrow(/"HoldfastModule\.forRoot\({ store }\)"/);
   });
 
   it.each([
     ['options without a store', {}],
-    ['a directory for a store', { store: 'data/queue' }],
+    ['a path instead of a store', { store: 'data/queue' }],
   ])('forRoot is given %s', async (_, options) => {
-    // What a program in plain JavaScript can pass.
+    // Plain JavaScript can pass this.
     const root = HoldfastModule.forRoot(options as HoldfastOptions);
     await expect(startAppWith(root, {}, temporaryDirectory())).rejects.toThrow(/store of HoldfastModule.*logStore/);
   });
 
-  it('there are two roots, and leaves both directories alone', async () => {
+  it('forRoot is called twice, and neither directory is touched', async () => {
     const [first, second] = [temporaryDirectory(), temporaryDirectory()];
     const root = HoldfastModule.forRoot({ store: logStore({ directory: first }) });
     const other = HoldfastModule.forRoot({ store: logStore({ directory: second }) });
@@ -193,22 +193,22 @@ describe('the boot fails, saying what to change, when', () => {
     expect([readdirSync(first), readdirSync(second)]).toEqual([[], []]);
   });
 
-  it('two roots have one connection name', async () => {
+  it('forRoot is called twice with the same connection name', async () => {
     const named = () =>
       HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: temporaryDirectory() }) });
     const boot = startAppWith(rootInMemory(), { imports: [named(), named()] }, '');
     await expect(boot).rejects.toThrow(/2 times for the connection "reports"/);
   });
 
-  it('a processor works on a connection that nobody opens', async () => {
+  it('a processor uses an unknown connection', async () => {
     @Processor('mail', { connection: 'reports' })
     class ReportMailer extends Mailer {}
     const boot = startApp({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [ReportMailer] });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'CONNECTION_NOT_FOUND' }));
-    await expect(boot).rejects.toThrow(/ReportMailer.*"reports".*it has: "default".*connection: 'reports', store/);
+    await expect(boot).rejects.toThrow(/ReportMailer.*"reports".*configured: "default".*connection: 'reports', store/);
   });
 
-  it('the store does not open in time, naming where it should be; what opens later is closed', async () => {
+  it('the store does not open in time, and a store that opens later is closed', async () => {
     const directory = temporaryDirectory();
     let open = (_: JobStore) => {};
     const opening = new Promise<JobStore>((resolve) => {
@@ -222,24 +222,24 @@ describe('the boot fails, saying what to change, when', () => {
     await expect.poll(() => late.health().status).toBe('closed');
   });
 
-  it('openTimeoutMs is no time', async () => {
+  it('openTimeoutMs is out of range', async () => {
     const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), openTimeoutMs: 0 });
     await expect(startAppWith(root, {}, '')).rejects.toThrow(/openTimeoutMs is 0/);
   });
 
-  it('lockWaitMs is no time', async () => {
+  it('lockWaitMs is out of range', async () => {
     const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), lockWaitMs: -1 });
     await expect(startAppWith(root, {}, '')).rejects.toThrow(/lockWaitMs is -1/);
   });
 
-  it('graceMs is no time, also where nothing is worked off', async () => {
+  it('graceMs is invalid, even without processors', async () => {
     for (const graceMs of [-6000, Number.NaN, 24 * 3_600_000 + 1]) {
       const root = HoldfastModule.forRoot({ store: logStore({ directory: temporaryDirectory() }), graceMs });
       await expect(startAppWith(root, {}, '')).rejects.toThrow(new RegExp(`^graceMs is ${graceMs}`));
     }
   });
 
-  it('the directory is held by another store, naming directory and pid', async () => {
+  it('another store has locked the directory, naming the directory and the pid', async () => {
     const directory = temporaryDirectory();
     const holder = await openLogStore({ directory });
     onTestFinished(() => holder.close());
@@ -248,7 +248,7 @@ describe('the boot fails, saying what to change, when', () => {
     await expect(boot).rejects.toThrow(`${directory} is in use by process ${process.pid}`);
   });
 
-  it('another connection cannot be opened, before this one or after it: this one is closed again', async () => {
+  it('an earlier or later connection fails to open, and this one is closed again', async () => {
     const held = temporaryDirectory();
     const holder = await openLogStore({ directory: held });
     onTestFinished(() => holder.close());
@@ -274,7 +274,7 @@ describe('the boot fails, saying what to change, when', () => {
     }
   });
 
-  it('a queue of another connection is refused: all stores are closed again', async () => {
+  it('a queue of another connection is invalid, and all stores are closed again', async () => {
     const [directory, other] = [temporaryDirectory(), temporaryDirectory()];
     const reports = HoldfastModule.forRoot({ connection: 'reports', store: logStore({ directory: other }) });
     const queue = HoldfastModule.registerQueue({ name: 'sums', connection: 'reports', defaults: { maxAttempts: -1 } });
@@ -287,7 +287,7 @@ describe('the boot fails, saying what to change, when', () => {
     for (const free of [directory, other]) await (await openLogStore({ directory: free })).close();
   });
 
-  it('the directory cannot be made', async () => {
+  it('the directory cannot be created', async () => {
     const boot = startApp({}, { directory: '/dev/null/queue' });
     await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'STORE_OPEN_FAILED' }));
     await expect(boot).rejects.toThrow('/dev/null/queue');

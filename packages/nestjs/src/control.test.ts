@@ -12,7 +12,7 @@ import { HoldfastModule } from './holdfast.module.js';
 import { getQueueToken, HOLDFAST_STORE } from './holdfast.tokens.js';
 import { HoldfastWorkers } from './worker/holdfast-workers.js';
 
-/** Lets a handler that hears no signal end. */
+/** Lets the test finish a handler that ignores its signal. */
 @Injectable()
 class Wall {
   fall = () => {};
@@ -58,7 +58,7 @@ class Mailer {
 
 const registerMail = () => HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 1 } });
 
-it('an attempt ends in time though its handler does not: its slot is free, and the handler is listed', async () => {
+it('an attempt times out while its handler keeps running, which frees its slot and lists it as a runaway', async () => {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer, Basket, Wall] });
   const mail = app.get(getQueueToken('mail'));
   const { id } = await mail.enqueue('deaf', null);
@@ -74,7 +74,7 @@ it('an attempt ends in time though its handler does not: its slot is free, and t
   expect(app.get(HoldfastWorkers).list()).toMatchObject([{ runaways: [] }]);
 });
 
-it('an operator who cancels a job aborts its handler, which hears why', async () => {
+it('cancelling a running job aborts its signal with the reason', async () => {
   @Processor('mail', { leaseMs: 300 })
   class Attentive {
     constructor(private readonly log: EventLog) {}

@@ -129,26 +129,26 @@ async function run(
   return { job: await mail.job(id), log };
 }
 
-describe('on a handler or its class', () => {
-  it('a guard and an interceptor stand around it, and see class, method and job', async () => {
+describe('enhancers on a handler or its class', () => {
+  it('a guard and an interceptor run and see the class, the method and the job', async () => {
     const { job, log } = await run('send', { to: 'ada' }, [Mailer]);
     expect(job).toMatchObject({ state: 'completed', result: { wrapped: 'ada 1' } });
     expect(log.entries.slice(0, 3)).toEqual(['guard of Mailer.send for clerk', 'before send', 'after']);
   });
 
-  it('a guard that refuses fails the attempt before the handler', async () => {
+  it('a guard that denies access fails the attempt before the handler runs', async () => {
     const { job, log } = await run('refused', null, [Mailer]);
     expect(job).toMatchObject({ state: 'dead' });
     expect(job?.attemptLog[0]?.error?.class).toBe('ForbiddenException');
     expect(log.entries).not.toContain('ran all the same');
   });
 
-  it('a filter answers for what it catches', async () => {
+  it('the return value of a filter becomes the result', async () => {
     const { job } = await run('rescued', null, [Mailer]);
     expect(job).toMatchObject({ state: 'completed', result: { rescued: 'no such street', attempt: 1 } });
   });
 
-  it('a filter that answers nothing, or that catches something else, leaves the attempt failed', async () => {
+  it('the attempt fails if the filter returns nothing or does not match', async () => {
     @Catch(RangeError)
     class Silent implements ExceptionFilter {
       catch() {}
@@ -188,12 +188,12 @@ describe('on a handler or its class', () => {
   };
 
   it.each<[string, ExceptionFilter['catch']]>([
-    ['a promise of nothing', async () => {}],
+    ['a promise of undefined', async () => {}],
     ['null', () => null],
-    ['an Observable without a value', () => EMPTY],
+    ['an empty Observable', () => EMPTY],
     ['an Observable that fails', (error) => throwError(() => error)],
     ['a promise of an Observable that fails', async (error) => throwError(() => error)],
-  ])('a filter that answers %s leaves the attempt failed', async (_, filter) => {
+  ])('the attempt fails if a filter returns %s', async (_, filter) => {
     const { job } = await run('any', null, [failingUnder(filter)]);
     expect(job).toMatchObject({ state: 'dead', attemptLog: [{ error: { class: 'RangeError' } }] });
   });
@@ -202,18 +202,18 @@ describe('on a handler or its class', () => {
     ['false', () => false, false],
     ['a promise of a value', async () => 0, 0],
     ['an Observable of values', () => of(1, 2), 2],
-  ])('a filter that answers %s completes the job', async (_, filter, result) => {
+  ])('the job completes if a filter returns %s', async (_, filter, result) => {
     const { job } = await run('any', null, [failingUnder(filter)]);
     expect(job).toMatchObject({ state: 'completed', result });
   });
 
-  it('a filter that takes the job for a request does not hide why it failed', async () => {
+  it('a filter written for HTTP does not hide the original error', async () => {
     const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().getResponse().status(500);
     const { job } = await run('any', null, [failingUnder(forRequests)]);
     expect(job?.attemptLog[0]?.error?.message).toMatch(/status is not a function \(caused by no such street\)$/);
   });
 
-  it('a request-scoped guard is made for the job, with what the handler gets', async () => {
+  it("a request-scoped guard is created per job and shares the handler's scope", async () => {
     @Injectable({ scope: Scope.REQUEST })
     class PerJob implements CanActivate {
       constructor(
@@ -240,7 +240,7 @@ describe('on a handler or its class', () => {
   });
 });
 
-describe('parameters', () => {
+describe('handler parameters', () => {
   const Attempt = createParamDecorator((label: string, host) => `${label} ${jobArguments(host)?.context.attempt}`);
 
   @Injectable()
@@ -281,22 +281,22 @@ describe('parameters', () => {
     }
   }
 
-  it('are the payload, the job and its context, through the pipes', async () => {
+  it('receive the payload, the job and the context, through pipes', async () => {
     const { job, log } = await run('whole', { to: 'ada', pages: '3' }, [Decorated]);
     expect(job?.result).toEqual(['ada', 'whole', 1]);
     expect(log.entries).toContain('body Letter undefined');
   });
 
-  it('are properties of the payload, piped, or what decorators of your own make', async () => {
+  it('receive payload properties and the values of custom decorators', async () => {
     expect((await run('parts', { pages: '3' }, [Decorated])).job?.result).toEqual(['attempt 1', 3, 'absent']);
   });
 
-  it('that a pipe refuses fail the attempt', async () => {
+  it('fail the attempt if a pipe rejects them', async () => {
     const { job } = await run('parts', { pages: 'many' }, [Decorated]);
     expect([job?.state, job?.attemptLog[0]?.error?.class]).toEqual(['dead', 'BadRequestException']);
   });
 
-  it('that do not fit are recorded with all that a ValidationPipe says of them', async () => {
+  it('record all messages of a ValidationPipe in the error', async () => {
     const refusal = new BadRequestException(['to must be an email', 'pages must be positive']);
     @Processor('mail')
     class Validated {
@@ -310,13 +310,13 @@ describe('parameters', () => {
     expect(refusal.message).toBe('Bad Request Exception');
   });
 
-  it('of requests say what to use', async () => {
+  it('with an HTTP decorator fail with an error that names the alternatives', async () => {
     const { job } = await run('mistaken', null, [Decorated]);
     expect(job?.attemptLog[0]?.error?.message).toMatch(/decorated with @Payload/);
   });
 });
 
-describe('what is global in the application', () => {
+describe('a global enhancer', () => {
   @Injectable()
   class NeedsUser implements CanActivate {
     canActivate(context: ExecutionContext): boolean {
@@ -348,18 +348,18 @@ describe('what is global in the application', () => {
     { provide: APP_PIPE, useValue: { transform: () => 'piped' } },
   ];
 
-  it('does not stand around handlers, which are no requests', async () => {
+  it('does not apply to handlers by default', async () => {
     expect((await run('any', {}, [Plain, ...globals])).job?.result).toBe('handled');
   });
 
-  it('does not make Nest log a failure a second time', async () => {
+  it('does not make Nest log a failure twice', async () => {
     const logged = vi.spyOn(Logger.prototype, 'error');
     onTestFinished(() => logged.mockRestore());
     await run('any', { fail: true }, [Plain], { globalEnhancers: true });
     expect(logged).not.toHaveBeenCalledWith(expect.any(RangeError));
   });
 
-  it('does with globalEnhancers: true', async () => {
+  it('applies to handlers with globalEnhancers: true', async () => {
     const run1 = await run('any', { user: 'ada' }, [Plain, ...globals], { globalEnhancers: true });
     expect(run1.job?.result).toEqual({ wrapped: 'handled' });
     const run2 = await run('any', {}, [Plain, ...globals], { globalEnhancers: true });
@@ -370,7 +370,7 @@ describe('what is global in the application', () => {
 });
 
 it.each([Scope.REQUEST, Scope.TRANSIENT])(
-  'a global guard of scope %s does not fit globalEnhancers: it would stand there unconstructed',
+  'with the scope %s fails the boot under globalEnhancers, because Nest would not construct it',
   async (scope) => {
     @Injectable({ scope })
     class PerRequest implements CanActivate {
@@ -381,14 +381,14 @@ it.each([Scope.REQUEST, Scope.TRANSIENT])(
     }
     const providers = [Mailer, { provide: APP_GUARD, useClass: PerRequest }];
     await expect(run('send', { to: 'ada' }, providers, { globalEnhancers: true })).rejects.toThrow(
-      'globalEnhancers is true, but must be false beside PerRequest',
+      'globalEnhancers is true, but must be false while the global enhancer PerRequest',
     );
     expect((await run('send', { to: 'ada' }, providers)).job?.state).toBe('completed');
   },
 );
 
 it.each([false, true])(
-  'two classes of one name keep their own guards and parameters, globalEnhancers: %s',
+  'two classes with the same name keep their own guards and parameters (globalEnhancers: %s)',
   async (globalEnhancers) => {
     const guardOf = (name: string, token?: string) => {
       @Injectable()
@@ -440,7 +440,7 @@ describe('guards of a processor', () => {
     handle() {}
   }
 
-  it('stand around it though a module that Nest scans earlier knows it by another name', async () => {
+  it('run even if a module that Nest scans earlier has an alias for the processor', async () => {
     @Module({ imports: [registerMail()], providers: [Guarded], exports: [Guarded] })
     class Home {}
     const { app } = await startApp({
@@ -453,15 +453,15 @@ describe('guards of a processor', () => {
     expect((await mail.job(id))?.attemptLog[0]?.error?.class).toBe('ForbiddenException');
   });
 
-  it('of which Nest makes no instance fail the boot, instead of being left out', async () => {
+  it('fail the boot if Nest does not instantiate them', async () => {
     const providers = [{ provide: Guarded, useFactory: () => new Guarded() }];
     const boot = startApp({ imports: [registerMail()], providers });
     await expect(boot).rejects.toThrow(
-      /provider of Guarded .*Nest makes no Refusing, and Guarded\.handle would run without/,
+      /provider of Guarded .*Nest does not instantiate Refusing here, so Guarded\.handle would run without/,
     );
   });
 
-  it('and pipes that are given as instances need none', async () => {
+  it('work on a custom provider if they and the pipes are given as instances', async () => {
     @Processor('mail')
     @UseGuards(new Refusing())
     class GuardedByInstance {
@@ -473,14 +473,14 @@ describe('guards of a processor', () => {
     expect(job?.attemptLog[0]?.error?.class).toBe('ForbiddenException');
   });
 
-  it('count also where only a pipe of a parameter is a class', async () => {
+  it('fail the boot also if only a parameter pipe is not instantiated', async () => {
     @Processor('mail')
     class Piped {
       @Process()
       handle(@Payload('pages', ParseIntPipe) _pages: number) {}
     }
     const boot = startApp({ imports: [registerMail()], providers: [{ provide: 'PIPED', useValue: new Piped() }] });
-    await expect(boot).rejects.toThrow(/Nest makes no ParseIntPipe/);
+    await expect(boot).rejects.toThrow(/Nest does not instantiate ParseIntPipe/);
   });
 });
 
@@ -545,7 +545,7 @@ describe('an Observable', () => {
     ['promised', 'promised sent'],
     ['scoped', 'scoped sent'],
     ['intercepted', { wrapped: 'intercepted sent' }],
-  ])('that a handler returns is worked off, and its last value is the result: %s', async (name, result) => {
+  ])('returned by a handler is subscribed to, and its last value is the result: %s', async (name, result) => {
     const { job } = await run(name, null, [Sender, ScopedSender]);
     expect(job).toMatchObject({ state: 'completed', result });
     expect(subscribed).toContain(name);
@@ -557,7 +557,7 @@ describe('an Observable', () => {
     expect(job).not.toHaveProperty('result');
   });
 
-  it('that fails fails the attempt', async () => {
+  it('that errors fails the attempt', async () => {
     const { job } = await run('failing', null, [Sender]);
     expect(job).toMatchObject({ state: 'dead', attemptLog: [{ error: { class: 'RangeError' } }] });
   });

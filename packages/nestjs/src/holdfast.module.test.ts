@@ -77,7 +77,7 @@ class MailerModule {}
 class OfficeModule {}
 
 describe('a producer and a processor', () => {
-  it('share a queue that both their modules register: the job completes with what the method returns', async () => {
+  it("share a queue that both modules register, and the handler's return value is the result", async () => {
     const { app, log } = await startApp({ imports: [OfficeModule, MailerModule] });
     const { mail } = app.get(Office);
     const { id } = await mail.enqueue('send', { to: 'ada' });
@@ -88,7 +88,7 @@ describe('a producer and a processor', () => {
     expect((await app.get(Office).store.queues()).map(({ name }) => name)).toEqual(['mail']);
   });
 
-  it('that fails tries again and ends dead, with every error kept', async () => {
+  it('retry a failing job until it is dead, and keep every error', async () => {
     const { app, log } = await startApp({ imports: [OfficeModule, MailerModule] });
     const { mail } = app.get(Office);
     const { id } = await mail.enqueue('fail', { message: 'no such street' });
@@ -119,7 +119,7 @@ class Refuser {
 @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Refuser] })
 class RefuserModule {}
 
-it('classes in several modules become one worker, and UnrecoverableError makes a job dead at once', async () => {
+it('processors in several modules share one worker, and UnrecoverableError skips retries', async () => {
   const { app, log } = await startApp({ imports: [RefuserModule, OfficeModule, MailerModule] });
   const { mail } = app.get(Office);
   await mail.enqueue('refuse', null);
@@ -144,14 +144,14 @@ class Sorter {
   }
 }
 
-it('a method may handle several names, and one all the others', async () => {
+it('a method can handle several names, and a catch-all handles the rest', async () => {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Sorter] });
   const mail: Queue = app.get(getQueueToken('mail'));
   for (const name of ['send', 'resend', 'fax']) await mail.enqueue(name, null);
   await Promise.all([log.seen('sorted send'), log.seen('sorted resend'), log.seen('rest fax')]);
 });
 
-it('a method may hear of several events', async () => {
+it('a method can listen to several events', async () => {
   @Processor('mail')
   class Chronicler {
     constructor(private readonly log: EventLog) {}
@@ -168,7 +168,7 @@ it('a method may hear of several events', async () => {
   expect(log.entries.filter((entry) => entry.startsWith('failure'))).toEqual(['failure 1', 'failure 2']);
 });
 
-it('jobs of names that nobody handles wait', async () => {
+it('jobs without a handler stay in the queue', async () => {
   const { app, log } = await startApp({ imports: [OfficeModule, MailerModule] });
   const mail: Queue = app.get(getQueueToken('mail'));
   await mail.enqueue('fax', null);

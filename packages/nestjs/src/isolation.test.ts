@@ -64,7 +64,7 @@ it.each(['thread', 'process'] as const)(
   },
 );
 
-it('a file for some names stands beside methods for others', { timeout: 60_000 }, async () => {
+it('a file handles some names while methods handle others', { timeout: 60_000 }, async () => {
   @Processor('mail', { isolation: 'thread', file: FILE, names: ['double'] })
   class Mailer {
     @Process('here')
@@ -82,7 +82,7 @@ it('a file for some names stands beside methods for others', { timeout: 60_000 }
   expect(app.get(HoldfastWorkers).list()).toMatchObject([{ names: ['here', 'double'] }]);
 });
 
-describe('around the handlers of a file', () => {
+describe('handlers in a file', () => {
   const inThread = { isolation: 'thread', file: FILE } as const;
 
   @Injectable()
@@ -98,7 +98,7 @@ describe('around the handlers of a file', () => {
     return { log, double: async (payload: number) => mail.waitFor((await mail.enqueue('double', payload)).id) };
   }
 
-  it('stand `around` and the scope of the job, which its hooks share', async () => {
+  it("run inside `around` and the job's scope, which the hooks share", async () => {
     const storage = new AsyncLocalStorage<unknown>();
     @Processor('mail', { ...inThread, scope: Scope.REQUEST })
     class Mailer {
@@ -120,7 +120,7 @@ describe('around the handlers of a file', () => {
     await expect.poll(() => log.entries).toEqual(['4 within 4']);
   });
 
-  it('stand the guards, interceptors and filters of the class that names it', async () => {
+  it('get the guards, interceptors and filters of their processor', async () => {
     @Processor('mail')
     class Listening {
       @OnJobEvent('dead')
@@ -135,7 +135,7 @@ describe('around the handlers of a file', () => {
     expect([await double(4), await double(13)]).toEqual([[8], 'ForbiddenException']);
   });
 
-  it('stand the global ones with globalEnhancers: true', async () => {
+  it('get global enhancers with globalEnhancers: true', async () => {
     @Processor('mail', inThread)
     class Mailer {}
     const providers = [Mailer, { provide: APP_GUARD, useClass: NoThirteen }];
@@ -143,7 +143,7 @@ describe('around the handlers of a file', () => {
     await expect(double(13)).rejects.toThrow('ForbiddenException');
   });
 
-  it('what outlasts the attempt does not hand its job on', async () => {
+  it('do not start if an enhancer outlasts the attempt', async () => {
     @Processor('mail', { ...inThread, timeoutMs: 1 })
     class Mailer {}
     const { double } = await start(
@@ -153,14 +153,14 @@ describe('around the handlers of a file', () => {
     await expect(double(4)).rejects.toThrow('JobTimeoutError');
   });
 
-  it('no pipe can stand, so the boot fails', async () => {
+  it('fail the boot if their processor has pipes', async () => {
     @Processor('mail', inThread)
     @UsePipes(ParseIntPipe)
     class Mailer {}
     await expect(start({ providers: [Mailer] })).rejects.toThrow(/Mailer .*pipes.*schemas/);
   });
 
-  it('only one class can stand, so the boot fails for two that name it', async () => {
+  it('fail the boot if two processors name the file', async () => {
     @Processor('mail', inThread)
     class Mailer {}
     @Processor('mail', inThread)

@@ -9,10 +9,10 @@ import { Process } from './decorators/process.decorator.js';
 import { Processor } from './decorators/processor.decorator.js';
 import { HoldfastModule } from './holdfast.module.js';
 
-/** What a program in plain JavaScript can write. */
+/** Untyped options, as plain JavaScript can pass them. */
 type Given = Readonly<Record<string, unknown>>;
 
-/** An application that is given all that, none of which may be wrong but one. */
+/** Starts an application with these options added to a valid configuration. */
 function start({ root = {}, log = {}, queue = {}, processor = {} }: Readonly<Record<string, Given>>) {
   const directory = join(temporaryDirectory(), 'queue');
   class Mailer {
@@ -32,7 +32,7 @@ const NONE_OF_THEM = ['5', Number.NaN, -1, 1.5, Number.POSITIVE_INFINITY, null, 
 const each = (options: readonly string[], values: readonly unknown[]) =>
   options.flatMap((option) => values.map((value) => [option, value] as const));
 
-describe('before anything is opened or written the boot fails, naming option and value, for', () => {
+describe('the boot fails before opening the store, naming the option and its value, for', () => {
   it.each([
     ...each(['graceMs', 'openTimeoutMs', 'lockWaitMs'], NONE_OF_THEM),
     ...each(['workers', 'globalEnhancers', 'tracing', 'around'], ['yes', 1, null, {}, Number.NaN]),
@@ -88,14 +88,14 @@ describe('before anything is opened or written the boot fails, naming option and
   });
 });
 
-describe('what a factory makes is looked at in the same way', () => {
+describe('options from a factory are validated too', () => {
   const registered = HoldfastModule.registerQueue({ name: 'mail' });
 
   it.each([
-    ['answers nothing', undefined, /store of HoldfastModule is undefined/],
+    ['returns nothing', undefined, /store of HoldfastModule is undefined/],
     ['misspells', { gracems: 5 }, /options of HoldfastModule is "gracems".*graceMs/],
-    ['names the connection, which stands beside it', { connection: 'reports' }, /"connection"/],
-  ])('forRootAsync: it %s', async (_, created, message) => {
+    ['returns a connection name, which belongs next to the factory', { connection: 'reports' }, /"connection"/],
+  ])('forRootAsync: the factory %s', async (_, made, message) => {
     const directory = join(temporaryDirectory(), 'queue');
     const useFactory = () =>
       (created === undefined ? created : { store: logStore({ directory }), ...created }) as never;
@@ -105,11 +105,11 @@ describe('what a factory makes is looked at in the same way', () => {
   });
 
   it.each([
-    ['answers nothing', undefined, /settings of the queue "mail" is undefined, but must be an object/],
-    ['answers a text', 'mail', /settings of the queue "mail" is "mail"/],
+    ['returns nothing', undefined, /settings of the queue "mail" is undefined, but must be an object/],
+    ['returns a string', 'mail', /settings of the queue "mail" is "mail"/],
     ['misspells', { default: {} }, /"default".*defaults/],
-    ['has another name', { name: 'post' }, /"name".*queueName/],
-  ])('registerQueueAsync: it %s, and the store is closed again', async (_, created, message) => {
+    ['returns a name', { name: 'post' }, /"name".*queueName/],
+  ])('registerQueueAsync: the factory %s, and the store is closed again', async (_, made, message) => {
     const directory = temporaryDirectory();
     const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
     const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => created as never });
@@ -117,7 +117,7 @@ describe('what a factory makes is looked at in the same way', () => {
     await (await openLogStore({ directory })).close();
   });
 
-  it('@Processor: it misspells', async () => {
+  it('@Processor: the factory misspells an option', async () => {
     @Processor('mail', { useFactory: () => ({ concurency: 3 }) as never })
     class Mailer {
       @Process('send')
@@ -128,7 +128,7 @@ describe('what a factory makes is looked at in the same way', () => {
     await expect(boot).rejects.toThrow(/@Processor on Mailer is "concurency".*concurrency/);
   });
 
-  it('a class has no method that makes them', async () => {
+  it('the useClass class lacks the factory method', async () => {
     class Nothing {}
     const root = HoldfastModule.forRootAsync({ useClass: Nothing as never });
     await expect(startAppWith(root, { imports: [registered] }, '')).rejects.toThrow(
@@ -137,34 +137,48 @@ describe('what a factory makes is looked at in the same way', () => {
   });
 });
 
-describe('a call says what it is missing, where it stands', () => {
+describe('an invalid call throws immediately', () => {
   const { forRootAsync, registerQueueAsync, forRoot, registerQueue } = HoldfastModule;
   const useFactory = () => ({}) as never;
 
   it.each([
-    ['no way to the options', () => forRootAsync({} as never), /forRootAsync is "absent".*exactly one of useFactory/],
-    ['a class of a circle of imports', () => forRootAsync({ useClass: undefined } as never), /circle of imports/],
-    ['two ways', () => forRootAsync({ useFactory, useClass: class {} as never }), /"useFactory and useClass"/],
-    ['a factory that is none', () => forRootAsync({ useFactory: 5 } as never), /useFactory of .*forRootAsync is 5/],
-    ['a misspelt name', () => forRootAsync({ useFactory, imports: [], injects: [] } as never), /"injects".*inject/],
+    ['no options source', () => forRootAsync({} as never), /forRootAsync is "absent".*exactly one of useFactory/],
+    [
+      'a class that is undefined because of a circular import',
+      () => forRootAsync({ useClass: undefined } as never),
+      /circular import/,
+    ],
+    [
+      'two options sources',
+      () => forRootAsync({ useFactory, useClass: class {} as never }),
+      /"useFactory and useClass"/,
+    ],
+    [
+      'a factory that is not a function',
+      () => forRootAsync({ useFactory: 5 } as never),
+      /useFactory of .*forRootAsync is 5/,
+    ],
+    ['a misspelled option', () => forRootAsync({ useFactory, imports: [], injects: [] } as never), /"injects".*inject/],
     ['nothing', () => forRootAsync(undefined as never), /forRootAsync is undefined/],
     ['nothing', () => forRoot(undefined as never), /forRoot is undefined/],
     ['nothing', () => registerQueue(undefined as never), /registerQueue is undefined/],
     ['a text', () => registerQueue('mail' as never), /registerQueue is "mail", but must be an object/],
     [
-      'a setting beside its factory',
+      'a setting next to the factory',
       () => registerQueueAsync({ name: 'mail', useFactory, defaults: {} } as never),
       /"defaults"/,
     ],
-    ['no way to the settings', () => registerQueueAsync({ name: 'mail' } as never), /registerQueueAsync is "absent"/],
-    ['nothing', () => Processor(null as never), /@Processor is given is null/],
+    ['no settings source', () => registerQueueAsync({ name: 'mail' } as never), /registerQueueAsync is "absent"/],
+    ['nothing', () => Processor(null as never), /options of @Processor is null/],
   ])('%s: %s', (_, call: () => unknown, message) => {
     expect(call).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));
     expect(call).toThrow(message);
   });
 
-  it.each([[undefined], [null], [{}]])('a source opens %s', async (opened) => {
+  it.each([[undefined], [null], [{}]])('rejects a store source that opens %s', async (opened) => {
     const root = HoldfastModule.forRoot({ store: { open: async () => opened as never } });
-    await expect(startAppWith(root, {}, '')).rejects.toThrow(/store of HoldfastModule opens is .*open JobStore/);
+    await expect(startAppWith(root, {}, '')).rejects.toThrow(
+      /result of store\.open\(\) in HoldfastModule .*open JobStore/,
+    );
   });
 });

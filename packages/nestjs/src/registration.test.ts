@@ -30,7 +30,7 @@ class Mailer {
   }
 }
 
-/** What an application reads from its environment. */
+/** Stands in for the application's configuration service. */
 @Injectable()
 class Config {
   readonly mailQueue = 'eu-mail';
@@ -43,7 +43,7 @@ class Config {
 class ConfigModule {}
 
 describe('several stores', () => {
-  it('are connections with names: each queue is kept in its own, and worked off there', async () => {
+  it('are named connections, and each stores and processes its own queues', async () => {
     @Processor('mail', { connection: 'reports' })
     class ReportMailer {
       constructor(private readonly log: EventLog) {}
@@ -131,7 +131,7 @@ describe('registerQueueAsync', () => {
     expect(await mail.job(id)).toMatchObject({ maxAttempts: 7 });
   });
 
-  it('that disagrees with another registration fails the boot, naming both modules', async () => {
+  it('fails the boot if it conflicts with another registration, naming both modules', async () => {
     @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 2 } })] })
     class Orders {}
     @Module({ imports: [ways.useFactory()] })
@@ -145,7 +145,7 @@ describe('registerQueueAsync', () => {
   });
 });
 
-it('a queue that three modules register, one of them imported twice, is one queue with one worker', async () => {
+it('a queue registered by three modules, one of them imported twice, has one instance and one worker', async () => {
   const registration = () => HoldfastModule.registerQueue({ name: 'mail', defaults: { priority: 1, maxAttempts: 2 } });
   @Module({ imports: [registration()], providers: [Mailer] })
   class One {}
@@ -161,8 +161,8 @@ it('a queue that three modules register, one of them imported twice, is one queu
   await log.seen('mail to ada');
 });
 
-describe('a module that is loaded later', () => {
-  it('may register queues that are known, and others', async () => {
+describe('a lazily loaded module', () => {
+  it('can register existing and new queues', async () => {
     @Module({
       imports: [
         HoldfastModule.registerQueue({ name: 'mail' }, { name: 'fax', defaults: { maxAttempts: 9 } }),
@@ -188,8 +188,8 @@ describe('a module that is loaded later', () => {
 
   it.each([
     ['contradicts', { defaults: { maxAttempts: 2 } }],
-    ['adds what the queue cannot take up any more', {}],
-  ])('and %s is refused, and the others go on', async (_, settings) => {
+    ['adds a setting to an existing queue', {}],
+  ])('that %s fails to load without affecting the other modules', async (_, settings) => {
     @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail', ...settings })] })
     class Early {}
     @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 3 } })] })
@@ -201,7 +201,7 @@ describe('a module that is loaded later', () => {
   });
 });
 
-it('a global queue is injectable where nobody registers it, beside one that is not', async () => {
+it('a global queue is injectable everywhere, also when registered together with a local one', async () => {
   @Injectable()
   class Office {
     constructor(@InjectQueue('mail') readonly mail: Queue) {}
@@ -215,7 +215,7 @@ it('a global queue is injectable where nobody registers it, beside one that is n
   expect(app.select(Queues).get(getQueueToken('fax'))).toBeInstanceOf(Queue);
 });
 
-it('a global queue that disagrees with another registration names the two modules, not all that see it', async () => {
+it('a conflict with a global queue names only the two registering modules', async () => {
   @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail', isGlobal: true, defaults: { maxAttempts: 3 } })] })
   class Queues {}
   @Module({ imports: [HoldfastModule.registerQueue({ name: 'mail', defaults: { maxAttempts: 2 } })] })
@@ -224,7 +224,7 @@ it('a global queue that disagrees with another registration names the two module
   await expect(boot).rejects.toThrow(expect.objectContaining({ code: 'QUEUE_CONFLICT', places: ['Queues', 'Orders'] }));
 });
 
-it('two names for one queue of the store fail the boot', async () => {
+it('two registered names with the same queueName fail the boot', async () => {
   const boot = startApp({
     imports: [HoldfastModule.registerQueue({ name: 'mail' }, { name: 'post', queueName: 'mail' })],
     providers: [Mailer],
@@ -232,7 +232,7 @@ it('two names for one queue of the store fail the boot', async () => {
   await expect(boot).rejects.toThrow(/queueName of the queue "mail".*"post"/);
 });
 
-it('forRootAsync gives its factory what extraProviders bring', async () => {
+it('the factory of forRootAsync can inject extraProviders', async () => {
   const directory = temporaryDirectory();
   const root = HoldfastModule.forRootAsync({
     extraProviders: [{ provide: 'DIRECTORY', useValue: directory }],
@@ -243,7 +243,7 @@ it('forRootAsync gives its factory what extraProviders bring', async () => {
   expect((await app.get<JobStore>(getStoreToken()).storage()).location).toBe(directory);
 });
 
-it('what forRoot was given can be injected everywhere, by forRoot and by forRootAsync', async () => {
+it('the options of forRoot and forRootAsync are injectable in every module', async () => {
   @Injectable()
   class Office {
     constructor(@Inject(HOLDFAST_OPTIONS) readonly options: HoldfastOptions) {}
@@ -258,7 +258,7 @@ it('what forRoot was given can be injected everywhere, by forRoot and by forRoot
 });
 
 describe('a processor', () => {
-  it('gets queue, concurrency and whether it starts from what its module imports', async () => {
+  it('gets its queue, concurrency and autoStart from a provider that its module imports', async () => {
     @Processor({
       inject: [Config, { token: 'ABSENT', optional: true }],
       useFactory: async (config: Config, absent?: unknown) => ({
@@ -288,7 +288,7 @@ describe('a processor', () => {
     expect(workers.list()).toMatchObject([{ state: 'closed' }]);
   });
 
-  it('that is kept back can be started before the application is up, and all at once', async () => {
+  it('with autoStart: false can be started during the boot, or together with all others', async () => {
     @Processor('mail', { autoStart: false })
     class PatientMailer extends Mailer {}
     @Injectable()
@@ -306,7 +306,7 @@ describe('a processor', () => {
     expect(() => app.get(HoldfastWorkers).start('male')).toThrow(/queue to start is "male".*"mail"/);
   });
 
-  it('that is kept back for good lets the application end', async () => {
+  it('that is never started does not block shutdown', async () => {
     @Processor('mail', { autoStart: false })
     class PatientMailer extends Mailer {}
     const { app } = await startApp({
@@ -336,7 +336,7 @@ describe('a processor', () => {
   });
 });
 
-it('a class may say for itself what it injects, under @Processor too', async () => {
+it('a class can use explicit injection decorators under @Processor', async () => {
   @Processor('mail')
   @Injectable()
   class TokenMailer extends Mailer {
@@ -361,7 +361,7 @@ it('a class may say for itself what it injects, under @Processor too', async () 
   await log.seen('dear ada');
 });
 
-it('a queue that a test overrides is worked off with the codec and under the name that its factory gives', async () => {
+it('the worker of an overridden queue still uses the codec and queueName from the factory', async () => {
   const codec: PayloadCodec = {
     encode: (value) => `x${JSON.stringify(value)}`,
     decode: (kept) => JSON.parse(String(kept).slice(1)),

@@ -39,7 +39,7 @@ function compile({ imports = [], providers = [] }: ModuleMetadata) {
   return Test.createTestingModule({ imports, providers }).compile();
 }
 
-/** An application that takes the directory and works there. */
+/** Boots an application on the directory and checks that it runs a job. */
 async function expectToWork(directory: string): Promise<void> {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer] }, { directory, lockWaitMs: 0 });
   await app.get(getQueueToken('mail')).enqueue('send', null);
@@ -47,7 +47,7 @@ async function expectToWork(directory: string): Promise<void> {
   await app.close();
 }
 
-/** Opens when it is told to, for boots that fail before and after that. */
+/** A store source that opens on command, so that a boot can fail before or after it opens. */
 function heldBack(directory: string) {
   let open = () => {};
   const wait = new Promise<void>((resolve) => {
@@ -64,8 +64,8 @@ function heldBack(directory: string) {
   return { store, open, opened: async () => opened };
 }
 
-describe('an application can be started again in a process where', () => {
-  it('Nest failed to make it after its stores were open', async () => {
+describe('an application can start in a process where', () => {
+  it('an earlier boot failed after its stores had opened', async () => {
     const [directory, other] = [temporaryDirectory(), temporaryDirectory()];
     const reports = rootIn(other, { connection: 'reports' });
     const boot = compile({
@@ -80,7 +80,7 @@ describe('an application can be started again in a process where', () => {
     await expectToWork(other);
   });
 
-  it('Nest failed to make it while its store opened', async () => {
+  it('an earlier boot failed while its store was opening', async () => {
     const directory = temporaryDirectory();
     const { store, open, opened } = heldBack(directory);
     await expect(compile({ imports: [HoldfastModule.forRoot({ store })], providers: [Lacking] })).rejects.toThrow(
@@ -91,7 +91,7 @@ describe('an application can be started again in a process where', () => {
     await expectToWork(directory);
   });
 
-  it('a hook of the application threw, and nobody has it to close it', async () => {
+  it('a hook of an earlier application threw, so it was never closed', async () => {
     const directory = temporaryDirectory();
     @Injectable()
     class Unreachable implements OnModuleInit {
@@ -106,7 +106,7 @@ describe('an application can be started again in a process where', () => {
     await expectToWork(directory);
   });
 
-  it('the last one still ends, as with hot reload', async () => {
+  it('the previous application is still shutting down, as with hot reload', async () => {
     const directory = temporaryDirectory();
     const log = new EventLog();
     @Injectable()
@@ -131,7 +131,7 @@ describe('an application can be started again in a process where', () => {
   });
 });
 
-it('an application that is up keeps its directory', async () => {
+it('a running application keeps its directory', async () => {
   const directory = temporaryDirectory();
   const { app } = await startApp({ imports: [registerMail()] }, { directory });
   const boot = startApp({}, { directory, lockWaitMs: 150 });
@@ -151,10 +151,10 @@ it('an application that opens one directory for two connections does not wait fo
   await expectToWork(directory);
 });
 
-it('an application whose directory was taken over while it booted fails to boot, and says why', async () => {
+it('the boot fails with an explanation if another application took over the directory', async () => {
   const directory = temporaryDirectory();
   const module = await compile({ imports: [rootIn(directory)] });
-  // Nest 11 answers `close` with the error of a boot that failed.
+  // In Nest 11, `close` rejects with the error of a failed boot.
   onTestFinished(() => module.close().catch(() => undefined));
   await expectToWork(directory);
   await expect(module.init()).rejects.toThrow(expect.objectContaining({ code: 'STORE_TAKEN_OVER', directory }));

@@ -24,7 +24,7 @@ class Mailer {
     private readonly log: EventLog,
   ) {}
 
-  /** Works until the application ends, then until its lease was extended once more, and enqueues what follows from it. */
+  /** Runs until shutdown begins and its lease has been extended once more, then enqueues a follow-up job. */
   @Process('long')
   async long({ id }: Job) {
     this.log.add('long began');
@@ -65,7 +65,7 @@ class LastWords implements OnApplicationShutdown {
 
 const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Mailer, LastWords] };
 
-it('lets jobs end, with leases extended, and takes new ones until the last hook', async () => {
+it('lets running jobs finish, extends their leases, and accepts enqueues until the last hook', async () => {
   const { app, log, directory } = await startApp(metadata);
   const mail: Queue = app.get(getQueueToken('mail'));
   const { id } = await mail.enqueue('long', null);
@@ -83,7 +83,7 @@ it('lets jobs end, with leases extended, and takes new ones until the last hook'
   await store.close();
 });
 
-it('hands back what does not end in time, uncounted and claimable at once', async () => {
+it('releases unfinished jobs without counting the attempt, so they are immediately claimable', async () => {
   const { app, log, directory } = await startApp(metadata, { graceMs: 50 });
   const mail: Queue = app.get(getQueueToken('mail'));
   const deaf = await mail.enqueue('deaf', null);
@@ -93,7 +93,7 @@ it('hands back what does not end in time, uncounted and claimable at once', asyn
   const ignore = () => undefined;
   app.useLogger({ log: (...words) => lines.push(words), warn: ignore, error: ignore });
   await app.close();
-  expect(lines).toContainEqual(['The store is closed. Jobs that were handed back unfinished: 2.', 'Holdfast']);
+  expect(lines).toContainEqual(['Closed the job store. Unfinished jobs returned to their queues: 2.', 'Holdfast']);
   expect(log.entries).toContain('attentive heard shutdown');
   const store = await openLogStore({ directory });
   for (const { id } of [deaf, attentive]) expect(await store.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
@@ -102,7 +102,7 @@ it('hands back what does not end in time, uncounted and claimable at once', asyn
 });
 
 it('can be closed twice', async () => {
-  // Without `LastWords`: Nest calls its hook each time, also when the store is long closed.
+  // Without `LastWords`, whose hook Nest would call again after the store has closed.
   const { app, log, directory } = await startApp({ ...metadata, providers: [Mailer] });
   const { id } = await app.get(getQueueToken('mail')).enqueue('long', null);
   await log.seen('long began');
@@ -115,7 +115,7 @@ it('can be closed twice', async () => {
   await store.close();
 });
 
-it('can be closed before it is up, and starts no worker after that', async () => {
+it('can be closed before it has started, and starts no worker afterwards', async () => {
   const directory = temporaryDirectory();
   const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
   const builder = Test.createTestingModule({ imports: [root, ...metadata.imports] });
@@ -124,7 +124,7 @@ it('can be closed before it is up, and starts no worker after that', async () =>
   await (await openLogStore({ directory })).close();
 });
 
-it('is over for a worker that somebody starts too late', async () => {
+it('rejects starting a worker after shutdown', async () => {
   const { app } = await startApp(metadata);
   const workers = app.get(HoldfastWorkers);
   await app.close();
@@ -155,7 +155,7 @@ it('closes the stores of all connections after the last hook', async () => {
   await store.close();
 });
 
-it('tells the hooks of a job that is handed back, in the scope of that job', async () => {
+it("calls the hooks of a released job in that job's scope", async () => {
   @Injectable({ scope: Scope.REQUEST })
   class Basket {
     things = 'nothing';
@@ -186,7 +186,7 @@ it('tells the hooks of a job that is handed back, in the scope of that job', asy
   expect(log.entries).toContain('released with letters');
 });
 
-it('lets the hook of a job that ends during the shutdown do its work before the store closes', async () => {
+it('waits for the hook of a job that ends during shutdown before closing the store', async () => {
   @Processor('mail')
   class Mourner {
     constructor(
@@ -217,10 +217,10 @@ it('lets the hook of a job that ends during the shutdown do its work before the 
 });
 
 describe('waitFor', () => {
-  /** All that happens here before Nest waits for open requests. */
+  /** Runs the part of the shutdown that precedes Nest's wait for open requests. */
   const endWorkers = (app: TestApp['app']) => app.get(HoldfastWorkers).beforeApplicationShutdown();
 
-  it('ends with the workers, so that no request holds the application, which still takes jobs', async () => {
+  it('rejects when the workers close, so that no request blocks shutdown, while enqueue still works', async () => {
     const { app, log } = await startApp(metadata, { graceMs: 0 });
     const mail: Queue = app.get(getQueueToken('mail'));
     const { id } = await mail.enqueue('attentive', null);
@@ -232,14 +232,14 @@ describe('waitFor', () => {
     await expect(mail.waitFor(later.id)).rejects.toThrow(/application is shutting down/);
   });
 
-  it('refuses an option that it does not know, as every queue does', async () => {
+  it('rejects an unknown option, like any queue', async () => {
     const { app } = await startApp(metadata);
     const mail: Queue = app.get(getQueueToken('mail'));
     // @ts-expect-error: as JavaScript may call it
     await expect(mail.waitFor('any', { timeoutMs: 100 })).rejects.toThrow('"timeoutMs", but must be one of signal');
   });
 
-  it('still tells how a job ended, and heeds the signal of its caller', async () => {
+  it("still returns the outcome of a finished job, and respects the caller's signal", async () => {
     const { app } = await startApp(metadata);
     const mail: Queue = app.get(getQueueToken('mail'));
     const { id } = await mail.enqueue('later', null);
@@ -252,7 +252,7 @@ describe('waitFor', () => {
     await expect(mail.waitFor(id)).rejects.toMatchObject({ state: 'cancelled' });
   });
 
-  it('goes on for graceMs where other processes may work on the job', async () => {
+  it('keeps waiting for graceMs if another process could run the job', async () => {
     const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
     Object.assign(store.capabilities, { kind: 'postgres' });
     const { app } = await startApp({ imports: metadata.imports }, { store: { open: async () => store } });

@@ -36,7 +36,7 @@ beforeAll(async () => {
   };
 }, 300_000);
 
-/** A process with the dashboard's API over the store in the directory. */
+/** A child process that serves the admin API on the store in a directory. */
 class Server {
   readonly program: ChildProgram;
   readonly #api: Promise<string>;
@@ -60,7 +60,7 @@ class Server {
     return (await this.get<BulkOperationResponse>(`bulk/operations/${id}`)).operation;
   }
 
-  /** Starts what the target says, at the rate of these tests. */
+  /** Plans and starts a bulk operation at this file's fixed rate. */
   async operate(target: BulkTarget): Promise<BulkOperation> {
     const { planId } = await this.post<BulkPlanResponse>('bulk/plans', target);
     const started = { planId, ratePerSecond: RATE, reason: 'a test' };
@@ -86,7 +86,7 @@ async function inStore<Value>(directory: string, use: (store: JobStore) => Promi
   }
 }
 
-/** Jobs that nobody works on. */
+/** Enqueues jobs that no worker processes. */
 async function enqueue(directory: string, count: number): Promise<JobId[]> {
   const jobs = Array.from({ length: count }, () => ({ queue: 'mail', name: 'send', payload: '{}' }));
   return inStore(directory, async (store) => (await store.enqueue(jobs)).map(({ id }) => id));
@@ -99,7 +99,7 @@ async function everyJob(directory: string, ids: readonly JobId[]): Promise<JobDe
   });
 }
 
-/** Kills the server again and again while the operation is under way, then lets it come to its end. */
+/** Kills the server repeatedly while the operation runs, then lets it finish. */
 async function throughKills(
   directory: string,
   target: BulkTarget,
@@ -125,13 +125,13 @@ async function throughKills(
   return operation;
 }
 
-describe(`an operation on many jobs whose server is killed ${KILLS} times`, () => {
-  it('does each job of the plan once and no other, and counts every one', async () => {
+describe(`a bulk operation whose server is killed ${KILLS} times`, () => {
+  it('changes and counts each planned job exactly once, and no other job', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
     const act: BulkAction = { kind: 'cancel' };
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
-    // The newest are done first: those at the other end are still as they were.
+    // The newest jobs are processed first, so the oldest are still untouched.
     const gone = ids.slice(0, 5);
     const operation = await throughKills(directory, target, ids.toReversed(), async (server) => {
       for (const id of gone) await server.post(`jobs/${id}/acts/reprioritise`, { priority: 9 });
@@ -143,7 +143,7 @@ describe(`an operation on many jobs whose server is killed ${KILLS} times`, () =
     expect(operation).toMatchObject({ done: touched.length, skipped: { changed: gone.length } });
   }, 300_000);
 
-  it('does each of the jobs that were named once, also where its state stays the same', async () => {
+  it('changes each job selected by id once, even if the action does not change its state', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
     const act: BulkAction = { kind: 'reprioritise', priority: 7 };
@@ -153,7 +153,7 @@ describe(`an operation on many jobs whose server is killed ${KILLS} times`, () =
     expect(jobs.every(({ priority, acts }) => priority === 7 && acts.length === 1)).toBe(true);
   }, 300_000);
 
-  it('leaves alone what came after the plan', async () => {
+  it('skips jobs enqueued after the plan', async () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
     const target: BulkTarget = { act: { kind: 'cancel' }, selection: { filter: { queue: 'mail', state: 'ready' } } };

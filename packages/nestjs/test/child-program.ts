@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
 
-/** A Node process of its own, and what it says. Killed when the test ends, if it still runs. */
+/** A Node child process and its output. It is killed when the test ends. */
 export class ChildProgram {
   readonly lines: string[] = [];
-  /** Resolves with `code` or the signal's name. */
+  /** Resolves with the exit code or the signal name. */
   readonly ended: Promise<number | string>;
   readonly #child: ChildProcess;
   #looks: (() => void)[] = [];
@@ -37,12 +37,12 @@ export class ChildProgram {
     this.#child.kill(name);
   }
 
-  /** The first line that matches; rejects when the program ended without one. */
+  /** Resolves with the first matching output line. Rejects if the program exits without one. */
   async said(pattern: RegExp): Promise<string> {
     for (;;) {
       const line = this.lines.find((heard) => pattern.test(heard));
       if (line !== undefined) return line;
-      if (this.#over) throw new Error(`The program ended without saying ${pattern}:\n${this.lines.join('\n')}`);
+      if (this.#over) throw new Error(`The program exited without printing ${pattern}:\n${this.lines.join('\n')}`);
       await new Promise<void>((look) => this.#looks.push(look));
     }
   }

@@ -8,7 +8,7 @@ import { onTestFinished } from 'vitest';
 const PACKAGE = fileURLToPath(new URL('..', import.meta.url));
 const COMPILER = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
 
-/** As strict as an application may be; what an application needs for Nest's decorators. */
+/** Strict options, plus those that Nest's decorators need. */
 const COMPILER_OPTIONS = {
   target: 'es2023',
   module: 'nodenext',
@@ -25,9 +25,9 @@ const COMPILER_OPTIONS = {
 };
 
 /**
- * Compiles sources (`src/…` → text) as an application that has this package installed, and answers where the JavaScript
- * of `src` is. Rejects with the compiler's messages. The place is inside the package, where Nest resolves, and is removed
- * when the test ends, or whenever `removeLater` calls.
+ * Compiles sources (`src/…` → text) as an application that depends on this package, and returns the output directory.
+ * Rejects with the compiler's messages. The directory is inside the package, so that Nest resolves, and is deleted when
+ * the test ends or when `removeLater` calls back.
  */
 export async function compileProgram(
   sources: ReadonlyMap<string, string>,

@@ -12,7 +12,7 @@ interface Started {
   readonly again: (environment: Record<string, string>) => ChildProgram;
 }
 
-/** The application of `programs/draining-app.ts`, at work on the jobs that are named. */
+/** Starts `programs/draining-app.ts` and waits until the named jobs are running. */
 async function start(environment: { JOBS: string; GRACE_MS?: string; PLATFORM?: string }): Promise<Started> {
   const source = readFileSync(new URL('programs/draining-app.ts', import.meta.url), 'utf8');
   const script = join(await compileProgram(new Map([['src/main.ts', source]])), 'main.js');
@@ -34,7 +34,7 @@ async function jobsIn(directory: string, name: string) {
 }
 
 describe('SIGTERM', () => {
-  it('T12, T15: lets a job work on for longer than its lease and enqueue 100 others; all are kept', async () => {
+  it('lets a job run past its lease duration and enqueue 100 more, which are all stored', async () => {
     const { program, directory } = await start({ JOBS: 'long' });
     program.signal('SIGTERM');
     expect(await program.ended).toBe('SIGTERM');
@@ -44,7 +44,7 @@ describe('SIGTERM', () => {
     expect(kind).toBe('clean');
   }, 60_000);
 
-  it('T16: twice, changes nothing: what hears no signal is handed back, and the next process gets it at once', async () => {
+  it('sent twice still releases a job that ignores its signal, and the next process claims it immediately', async () => {
     const { program, directory, again } = await start({ JOBS: 'deaf,failing', GRACE_MS: '100' });
     program.signal('SIGTERM');
     program.signal('SIGTERM');
@@ -63,7 +63,7 @@ describe('SIGTERM', () => {
 });
 
 it.each(['express', 'fastify'])(
-  'app.close() leaves nothing open that holds the process: %s',
+  'app.close() lets the process exit: %s',
   async (PLATFORM) => {
     const { program } = await start({ JOBS: 'deaf,failing', GRACE_MS: '100', PLATFORM });
     program.signal('SIGUSR2');

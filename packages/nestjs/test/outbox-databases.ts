@@ -6,23 +6,23 @@ import { onTestFinished } from 'vitest';
 const POSTGRES = process.env.HOLDFAST_TEST_POSTGRES_URL ?? 'postgres://postgres@127.0.0.1:5432/test';
 const MYSQL = process.env.HOLDFAST_TEST_MYSQL_URL ?? 'mysql://root@127.0.0.1:3306/';
 
-/** An outbox in a schema of its own, which is dropped when the test ends, and what a test does to its database. */
+/** An outbox in a temporary schema, and the database operations that the tests need. */
 export interface OutboxDatabase {
   readonly outbox: Outbox;
-  /** Writes jobs in a transaction of their own. */
+  /** Writes jobs in a new transaction. */
   place(
     jobs: readonly { name: string; payload: unknown; options?: object }[],
     end: 'COMMIT' | 'ROLLBACK',
   ): Promise<void>;
-  /** SQL in which the table is called `outbox`. */
+  /** Runs SQL in which the table is named `outbox`. */
   ask(text: string): Promise<readonly Record<string, unknown>[]>;
-  /** Ends each connection that has a transaction open. */
+  /** Terminates every connection that has an open transaction. */
   cutOff(): Promise<void>;
 }
 
 const schemaName = () => `outbox_${Date.now()}_${process.pid}_${Math.random().toString(36).slice(2, 8)}`;
 
-/** @param isolation of all transactions that say nothing else */
+/** @param isolation the default transaction isolation level */
 export async function postgresOutbox(isolation = 'read\\ committed'): Promise<OutboxDatabase | string> {
   const schema = schemaName();
   const options = `-c search_path=${schema} -c default_transaction_isolation=${isolation}`;
@@ -35,7 +35,7 @@ export async function postgresOutbox(isolation = 'read\\ committed'): Promise<Ou
   pool.on('error', () => {});
   const missing = await pool.query(`CREATE SCHEMA ${schema}`).then(
     () => undefined,
-    (error: unknown) => `no PostgreSQL answers at ${POSTGRES}: ${error}`,
+    (error: unknown) => `PostgreSQL is not reachable at ${POSTGRES}: ${error}`,
   );
   if (missing !== undefined) return missing;
   onTestFinished(async () => {
@@ -62,14 +62,14 @@ export async function postgresOutbox(isolation = 'read\\ committed'): Promise<Ou
 }
 
 export interface MysqlOutboxDatabase extends OutboxDatabase {
-  /** The same, over connections that have chosen no database. */
+  /** The same outbox, on connections without a default database. */
   readonly unchosen: Outbox;
 }
 
 export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | string> {
   const schema = schemaName();
   const admin = await mysql.createConnection({ uri: MYSQL, connectTimeout: 3000 }).catch(String);
-  if (typeof admin === 'string') return `no MySQL or MariaDB answers at ${MYSQL}: ${admin}`;
+  if (typeof admin === 'string') return `MySQL or MariaDB is not reachable at ${MYSQL}: ${admin}`;
   await admin.query(`CREATE DATABASE ${schema}`);
   const url = new URL(MYSQL);
   url.pathname = `/${schema}`;

@@ -1,4 +1,4 @@
-// The outbox of @holdfast/core on real databases; here, since this package has their drivers for its tests.
+// Tests the outbox of @holdfast/core on real databases. It is here because this package has the drivers.
 import {
   type OutboxFailedError,
   type OutboxQueue,
@@ -12,7 +12,7 @@ import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vite
 import { mysqlOutboxDatabase, type OutboxDatabase, postgresOutbox } from './outbox-databases.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
-/** What waits for `opened` goes on when the test opens it. */
+/** Blocks whatever awaits `opened` until the test opens it. */
 class Gate {
   open!: () => void;
   readonly opened = new Promise<void>((resolve) => {
@@ -20,11 +20,11 @@ class Gate {
   });
 }
 
-/** A queue in a log, and what relays asked of it. */
+/** A queue on a log store that records the calls of relays. */
 class WatchedQueue implements OutboxQueue {
   readonly name = 'receipts';
   readonly requests: string[] = [];
-  /** Called for each job when it is stored and not yet answered. */
+  /** Called after each job is stored, before the enqueue resolves. */
   hold: () => Promise<void> = () => Promise.resolve();
   readonly #queue: Queue;
 
@@ -65,7 +65,7 @@ const send = (count: number) => Array.from({ length: count }, (_, number) => ({ 
 
 describe.each([
   ['PostgreSQL', () => postgresOutbox()],
-  ['PostgreSQL with another level of isolation', () => postgresOutbox('serializable')],
+  ['PostgreSQL with another isolation level', () => postgresOutbox('serializable')],
   ['MySQL or MariaDB', mysqlOutboxDatabase],
 ])('an outbox in %s', (kind, open) => {
   async function opened(context: TestContext): Promise<OutboxDatabase> {
@@ -73,7 +73,7 @@ describe.each([
     return typeof database === 'string' ? context.skip(database) : database;
   }
 
-  it('has a job for what was committed, exactly as it was given, and none for what was rolled back', async (context) => {
+  it('enqueues committed rows unchanged, and no rolled-back rows', async (context) => {
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
     const payload = { z: 'ä 😀 \0 \ud800 \' " \\', a: [1e21, 0.1, -1.5, 2 ** 53 - 1], nothing: null };
@@ -87,7 +87,7 @@ describe.each([
     expect(told).toEqual([]);
   });
 
-  it('is carried by two relays beside each other, each row by one of them; writers wait for neither', async (context) => {
+  it('lets two relays run concurrently, forwards each row once and does not block writers', async (context) => {
     const database = await opened(context);
     const { jobs, watched } = await openQueue();
     await database.place(send(130), 'COMMIT');
@@ -99,7 +99,7 @@ describe.each([
     await vi.waitUntil(() => one.requests.length === 50, PATIENCE_MS);
     const second = relayOf(database, other, { rowsMax: 50 });
     await vi.waitUntil(() => other.requests.length === 80, PATIENCE_MS);
-    // The second one stands at the end of the table, where it would lock the gap for all rows to come.
+    // The second relay is at the end of the table, where a gap lock would block all inserts.
     await database.place(send(5), 'COMMIT');
     gate.open();
     otherGate.open();
@@ -110,7 +110,7 @@ describe.each([
     expect([first.told, second.told]).toEqual([[], []]);
   });
 
-  it('survives that its connection is lost between enqueue and delete: told once, and nothing is stored twice', async (context) => {
+  it('reports a connection lost between enqueue and delete once, and stores no duplicates', async (context) => {
     const database = await opened(context);
     const { jobs, watched } = await openQueue();
     await database.place(send(3), 'COMMIT');
@@ -126,7 +126,7 @@ describe.each([
     expect([queue.requests.length, new Set(queue.requests).size, (await jobs()).length]).toEqual([6, 3, 3]);
   });
 
-  it('keeps a row that the queue does not take, with the reason, and carries it when it is mended', async (context) => {
+  it('keeps a rejected row with the reason, and forwards it once it is fixed', async (context) => {
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
     await database.ask(`INSERT INTO outbox (name, payload) VALUES ('send', 'no JSON')`);
@@ -146,11 +146,11 @@ describe.each([
     expect(told).toHaveLength(1);
   });
 
-  it('tells rows apart whose ids are too large for a number', async (context) => {
+  it('distinguishes row ids that exceed the safe integer range', async (context) => {
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
     const own = kind.startsWith('PostgreSQL') ? 'OVERRIDING SYSTEM VALUE' : '';
-    // A number makes 2^60 of each. The first row was refused before, and the second one is now.
+    // As numbers, all these ids round to 2^60. The first row is already rejected, and the second will be.
     const rows = ["'0', 'before'", "'no JSON', NULL", "'2', NULL", "'3', NULL"].map(
       (rest, index) => `(${2n ** 60n + 3n - BigInt(index)}, 'send', ${rest})`,
     );
@@ -162,7 +162,7 @@ describe.each([
     expect([kept, told.length]).toEqual([[{ payload: 'no JSON' }], 1]);
   });
 
-  it('says which table it did not find, and carries on when it is there', async (context) => {
+  it('names a missing table, and resumes once it exists', async (context) => {
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
     await database.place(send(1), 'COMMIT');
@@ -176,7 +176,7 @@ describe.each([
   });
 });
 
-it('an outbox in MySQL or MariaDB is carried over connections that have chosen no database', async (context) => {
+it('a MySQL or MariaDB outbox works on connections without a default database', async (context) => {
   const database = await mysqlOutboxDatabase();
   if (typeof database === 'string') return context.skip(database);
   const { queue, jobs } = await openQueue();

@@ -1,4 +1,4 @@
-/** What users of other queues reported, as tests: each begins with the name under which the case is known here. */
+/** Regression tests for problems that users of other job queues have reported. */
 import 'reflect-metadata';
 import { type JobStore, StoreFailedError } from '@holdfast/contract';
 import { type Job, type JobContext, jsonCodec, Queue, richCodec, type WorkerEvents } from '@holdfast/core';
@@ -24,7 +24,7 @@ import { temporaryDirectory } from './temporary-directory.js';
 const SECOND_MS = 1000;
 const HOUR_MS = 3600 * SECOND_MS;
 const LEASE_MS = 60 * SECOND_MS;
-/** How long the tests let a handler wait for its signal before they let time pass. */
+/** How long `advance` waits for a running handler before it moves the clock. */
 const BRIEFLY = { patienceMs: 20 };
 
 const registerMail = () => HoldfastModule.registerQueue({ name: 'mail' });
@@ -61,7 +61,7 @@ async function start(
 class Mailer {
   constructor(private readonly log: EventLog) {}
 
-  /** Hears its signal, says why, and gives up. */
+  /** Waits for its signal, logs the reason and throws. */
   @Process('attentive')
   async attentive(_job: Job, { signal }: JobContext) {
     this.log.add('attentive began');
@@ -76,7 +76,7 @@ class Mailer {
     throw new RangeError('at the very end');
   }
 
-  /** Hears nothing, and answers when the test lets it. */
+  /** Ignores its signal, and returns when the test allows it. */
   @Process('deaf')
   async deaf({ attempt }: Job) {
     this.log.add(`deaf began attempt ${attempt}`);
@@ -93,8 +93,8 @@ class Mailer {
 
 const work = { providers: [Mailer] };
 
-describe('T1: a handler that blocks the event loop', () => {
-  it('for four leases, beside an idle slot, starts once, completes, and is told of', async () => {
+describe('a handler that blocks the event loop', () => {
+  it('for four lease durations starts once despite a free slot, completes and is reported', async () => {
     const leaseMs = 200;
     @Processor('mail', { leaseMs, concurrency: 2 })
     class Blocking {
@@ -109,7 +109,7 @@ describe('T1: a handler that blocks the event loop', () => {
 
       @OnJobEvent('blocked')
       blocked({ blockedMs }: WorkerEvents['blocked']) {
-        this.log.add(blockedMs >= 3 * leaseMs ? 'told that it was blocked' : `blocked for ${blockedMs} ms`);
+        this.log.add(blockedMs >= 3 * leaseMs ? 'blocked event' : `blocked for ${blockedMs} ms`);
       }
     }
     const { app, log } = await startApp({ imports: [registerMail()], providers: [Blocking] });
@@ -122,12 +122,12 @@ describe('T1: a handler that blocks the event loop', () => {
       attemptLog: [{ outcome: 'completed' }],
     });
     expect(await app.get<JobStore>(getStoreToken()).leaseExpiries()).toEqual([]);
-    await vi.waitFor(() => expect(log.entries).toEqual(['spun', 'told that it was blocked']));
+    await vi.waitFor(() => expect(log.entries).toEqual(['spun', 'blocked event']));
   });
 });
 
-describe('T11: close while a job later throws', () => {
-  it('the attempt has failed and waits for its retry: it is not left as running', async () => {
+describe('a job that throws during shutdown', () => {
+  it('is scheduled for a retry instead of staying leased', async () => {
     const { module, mail, jobs, store } = await start(work);
     const { id } = await mail.enqueue('failing', null);
     await jobs.advance(0, BRIEFLY);
@@ -138,8 +138,8 @@ describe('T11: close while a job later throws', () => {
   });
 });
 
-describe('T12: the drain lasts longer than the lease', () => {
-  it('the lease is extended until the grace is over, and the job starts once', async () => {
+describe('a shutdown that lasts longer than the lease', () => {
+  it('extends the lease until the grace period ends, and the job starts once', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 3 * LEASE_MS });
     const { id } = await mail.enqueue('attentive', null);
     await jobs.advance(0, BRIEFLY);
@@ -153,8 +153,8 @@ describe('T12: the drain lasts longer than the lease', () => {
   });
 });
 
-describe('T14: odd lifecycles', () => {
-  it('an empty queue, twice at a time and once more, before the start, and at once after it: each close resolves', async () => {
+describe('unusual lifecycles', () => {
+  it('close resolves on an empty queue, when repeated or concurrent, before the start and right after it', async () => {
     const { module } = await start(work);
     await Promise.all([module.close(), module.close()]);
     await module.close();
@@ -168,8 +168,8 @@ describe('T14: odd lifecycles', () => {
   });
 });
 
-describe('T16: a handler that hears no signal', () => {
-  it('keeps close no longer than the grace; its job is claimable at once, and its late result is not kept', async () => {
+describe('a handler that ignores its signal', () => {
+  it('delays close only by the grace period; its job is immediately claimable and its late result is discarded', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 5 * SECOND_MS });
     const { id } = await mail.enqueue('deaf', null, { timeoutMs: 6 * HOUR_MS });
     await jobs.advance(0, BRIEFLY);
@@ -184,8 +184,8 @@ describe('T16: a handler that hears no signal', () => {
   });
 });
 
-describe('T17: a promise that never settles, with a timeout', () => {
-  it('the attempt fails in time, the slot goes to the next job, and no second copy runs while the first has the lease', async () => {
+describe('a handler that never settles, with a timeout', () => {
+  it('fails on time and frees its slot, and no second attempt starts while the first holds the lease', async () => {
     const { mail, jobs, log, store, module } = await start(work);
     const backoff = { kind: 'fixed', baseMs: SECOND_MS, jitter: 'none' } as const;
     const { id } = await mail.enqueue('deaf', null, { timeoutMs: 2 * SECOND_MS, maxAttempts: 2, backoff });
@@ -209,8 +209,8 @@ describe('T17: a promise that never settles, with a timeout', () => {
   });
 });
 
-describe('T18: cancel from outside', () => {
-  it('a running job hears it, is cancelled and not retried; waiting ones never run; a finished one says that it is', async () => {
+describe('cancelling a job', () => {
+  it('aborts a running job without a retry, keeps waiting jobs from running, and reports a finished job as such', async () => {
     const { mail, jobs, log, store } = await start(work);
     const by = { actor: 'ada', reason: 'sold out' };
     const running = await mail.enqueue('attentive', null);
@@ -230,8 +230,8 @@ describe('T18: cancel from outside', () => {
   });
 });
 
-describe('T19: a delay of six hours, with leases of a minute', () => {
-  it('reaches a handler once, and at its time', async () => {
+describe('a six-hour delay with one-minute leases', () => {
+  it('runs the job once, when it is due', async () => {
     const { mail, jobs, log } = await start(work);
     const { id } = await mail.enqueue('send', 'at six', { delayMs: 6 * HOUR_MS });
     const dueAtMs = jobs.now + 6 * HOUR_MS;
@@ -245,16 +245,16 @@ class Money {
   readonly cents = 5;
 }
 
-describe('T29: values that JSON would change', () => {
+describe('values that JSON would change', () => {
   const values: [string, unknown][] = [
     ['10n', 10n],
     ['a date', new Date(0)],
-    ['undefined in a list', [undefined]],
+    ['undefined in an array', [undefined]],
     ['NaN', Number.NaN],
     ['a map', new Map([[1, 2]])],
     ['a set', new Set([1])],
     ['bytes', new Uint8Array([1])],
-    ['an instance', new Money()],
+    ['a class instance', new Money()],
   ];
 
   it.each(values)('%s is rejected with its path by the strict JSON codec, and nothing is stored', async (_, value) => {
@@ -263,14 +263,14 @@ describe('T29: values that JSON would change', () => {
     expect(await mail.counts()).toMatchObject({ ready: 0 });
   });
 
-  it.each(values.slice(0, -1))('%s comes back as it was where the queue has the rich codec', async (_, value) => {
+  it.each(values.slice(0, -1))('%s round-trips with the rich codec', async (_, value) => {
     const imports = [HoldfastModule.registerQueue({ name: 'mail', codec: richCodec })];
     const { mail } = await start({ imports });
     const { id } = await mail.enqueue('send', { value });
     expect((await mail.job(id))?.payload).toEqual({ value });
   });
 
-  it('the largest whole number that JSON keeps, and the next, come back as they were', async () => {
+  it('the largest safe integer and the next integer round-trip', async () => {
     const { mail } = await start({});
     const payload = [Number.MAX_SAFE_INTEGER, 2 ** 53 + 2];
     const { id } = await mail.enqueue('send', payload);
@@ -278,10 +278,10 @@ describe('T29: values that JSON would change', () => {
   });
 });
 
-describe('T30: the answer to a second enqueue under one key', () => {
+describe('the result of a second enqueue with the same dedupe key', () => {
   const dedupe = { key: 'order-1' };
 
-  it('names the job that is there and its state, while that is scheduled, ready or leased', async () => {
+  it('names the existing job and its state while it is scheduled, ready or leased', async () => {
     const { mail, jobs } = await start(work);
     const scheduled = await mail.enqueue('attentive', null, { dedupe, delayMs: SECOND_MS });
     expect(scheduled).toMatchObject({ outcome: 'created', state: 'scheduled' });
@@ -297,7 +297,7 @@ describe('T30: the answer to a second enqueue under one key', () => {
     jobs.expectEnqueued({ name: 'attentive' }, { times: 1 });
   });
 
-  it('is a new job where the other one is over, though it is kept', async () => {
+  it('is a new job if the first has finished, even while it is retained', async () => {
     const { mail, jobs } = await start(work);
     const first = await mail.enqueue('send', 'a', { dedupe });
     await jobs.drain();
@@ -309,7 +309,7 @@ describe('T30: the answer to a second enqueue under one key', () => {
     expect(await mail.job(first.id)).toMatchObject({ state: 'completed' });
   });
 
-  it('says that it replaced a job that waits, which keeps its id', async () => {
+  it('reports that it replaced a waiting job, which keeps its id', async () => {
     const { mail, jobs } = await start(work);
     const { id } = await mail.enqueue('send', 'old', { dedupe, delayMs: HOUR_MS });
     const replacing = { dedupe: { ...dedupe, onConflict: 'replace' } } as const;
@@ -319,8 +319,8 @@ describe('T30: the answer to a second enqueue under one key', () => {
   });
 });
 
-describe('X4: a job name that this process does not know', () => {
-  it('a thousand wait without a failure, a warning tells of them, and a process that knows the name does them all', async () => {
+describe('a job name without a handler in this process', () => {
+  it('leaves 1,000 jobs waiting with one warning and no failures, until a process with the handler runs them', async () => {
     const old = await start(work);
     await old.mail.enqueueMany(Array.from({ length: 1000 }, (_, index) => ({ name: 'new', payload: index })));
     expect(await old.jobs.drain()).toMatchObject({ runs: [] });
@@ -338,7 +338,7 @@ describe('X4: a job name that this process does not know', () => {
   });
 });
 
-describe('X5: registration', () => {
+describe('registration', () => {
   const handlersIn = (names: readonly string[]) =>
     names.map((name) => {
       @Processor('mail')
@@ -353,7 +353,7 @@ describe('X5: registration', () => {
       return Part;
     });
 
-  it('a queue that three modules register, with handlers in five classes, has one worker that calls each once', async () => {
+  it('a queue registered by three modules, with handlers in five classes, has one worker that calls each once', async () => {
     const names = ['one', 'two', 'three', 'four', 'five'];
     const classes = handlersIn(names);
     @Module({ imports: [registerMail()], providers: [classes[0]!, classes[1]!] })
@@ -368,7 +368,7 @@ describe('X5: registration', () => {
     expect(log.entries.toSorted()).toEqual(names.toSorted());
   });
 
-  it('two handlers for one name fail the boot, which names both', async () => {
+  it('two handlers for one name fail the boot with an error that names both', async () => {
     @Processor('mail')
     class Twin {
       @Process('send')
@@ -380,8 +380,8 @@ describe('X5: registration', () => {
   });
 });
 
-describe('X7: a store that cannot be had', () => {
-  it('ends the boot in the time that is set, naming the host', async () => {
+describe('an unreachable store', () => {
+  it('fails the boot after openTimeoutMs, naming the host', async () => {
     const root = HoldfastModule.forRoot({
       store: { location: 'postgres://db.example:5432', open: () => new Promise<JobStore>(() => {}) },
       openTimeoutMs: 50,
@@ -390,7 +390,7 @@ describe('X7: a store that cannot be had', () => {
     await expect(boot).rejects.toThrow(/db\.example:5432.*50 ms/);
   });
 
-  it('lets a route that enqueues answer an error instead of waiting for it', async () => {
+  it('makes a route that enqueues return an error instead of hanging', async () => {
     @Controller('orders')
     @Injectable()
     class OrdersController {

@@ -24,7 +24,7 @@ let made = 0;
 let collected = 0;
 const instances = new FinalizationRegistry(() => collected++);
 
-/** Large enough to be missed: 10,000 that stay are 160 MB. */
+/** Large enough that a leak shows: 10,000 instances take 160 MB. */
 @Injectable({ scope: Scope.REQUEST })
 class Ballast {
   readonly bytes = Buffer.alloc(16_384);
@@ -53,12 +53,12 @@ class Mailer {
   }
 }
 
-it('what is made for a job is gone after it: 10,000 jobs leave no instance behind', async () => {
+it('request-scoped instances are garbage collected after 10,000 jobs', async () => {
   const { app, log } = await startApp({
     imports: [HoldfastModule.registerQueue({ name: 'mail' })],
     providers: [Mailer, Ballast],
   });
-  // A test before may have left a strategy in Nest, which keeps one for the whole process.
+  // An earlier test may have set a strategy, which Nest keeps for the whole process.
   ContextIdFactory.apply({ attach: () => undefined });
   const mail = app.get(getQueueToken('mail'));
   for (let from = 0; from < JOBS; from += 1000) {
@@ -78,7 +78,7 @@ it('what is made for a job is gone after it: 10,000 jobs leave no instance behin
   expect(made).toBe(JOBS);
 }, 120_000);
 
-it('tells tools that keep something for each asynchronous resource when that of a job is gone', async () => {
+it("emits the async_hooks destroy event for each job's async resource", async () => {
   const kept = new Set<number>();
   const tool = createHook({
     init: (id, type) => type === 'HoldfastJob' && kept.add(id),

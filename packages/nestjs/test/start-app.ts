@@ -14,7 +14,7 @@ export interface TestApp {
   readonly directory: string;
 }
 
-/** An application on a log store of its own, closed when the test ends. `EventLog` is there to be injected. */
+/** Starts an application on a temporary log store and closes it when the test ends. `EventLog` is injectable. */
 export async function startApp(
   metadata: ModuleMetadata,
   { directory = temporaryDirectory(), ...options }: { directory?: string } & Partial<HoldfastOptions> = {},
@@ -43,7 +43,7 @@ export async function startAppWith(
   };
   const builder = Test.createTestingModule({ imports: [root, logModule, ...imports], providers });
   const app = (await builder.compile()).createNestApplication({ logger: false });
-  // Each `close` calls all hooks again, and one that enqueues then throws: Nest 12 logs that, Nest 11 rejects.
+  // A second `close` calls all hooks again, and one that enqueues then throws. Nest 12 logs that; Nest 11 rejects.
   onTestFinished(() => (isClosed ? undefined : app.close()));
   await app.init();
   return { app, log, directory };

@@ -16,19 +16,19 @@ it.each([
   expect(mountPath(path)).toBe(mount);
 });
 
-it.each(['/admin queues', '/../etc', '/:id', '/a//b'])('refuses %s', (path) => {
+it.each(['/admin queues', '/../etc', '/:id', '/a//b'])('rejects the path %s', (path) => {
   expect(() => mountPath(path)).toThrow(InvalidArgumentError);
 });
 
-it.each([null, 'admin', { role: 'admin' }])('refuses %j in place of a function that authorizes', (authorize) => {
+it.each([null, 'admin', { role: 'admin' }])('rejects %j as authorize', (authorize) => {
   const given: unknown = authorize;
   const options = { path: '/admin', authorize: given as NonNullable<HoldfastAdminOptions['authorize']> };
   const access = new AdminAccess(options, new PasswordLogin(options, new HttpAdapterHost(), adminClock));
   expect(() => access.onModuleInit()).toThrow(/^authorize of HoldfastAdminModule is .* must be a function/);
 });
 
-it('refuses options without a path, which would mount the dashboard at /undefined', () => {
-  // What a program in plain JavaScript can pass.
+it('rejects a missing path instead of mounting at /undefined', () => {
+  // Plain JavaScript can pass this.
   const options = {} as HoldfastAdminOptions;
   expect(() => HoldfastAdminModule.forRoot(options)).toThrow(
     'path of HoldfastAdminModule is undefined, but must be a path',
@@ -39,7 +39,7 @@ it.each<[string, object]>([
   ['redactPath', { redactPath: ['user.email'] }],
   ['allowClone of', { allowClone: 'false' }],
   ['undoWindowMs of', { undoWindowMs: Number.NaN }],
-])('names %s where the options are %j, also from a factory', async (words, settings) => {
+])('names %s in the error for the options %j, also from a factory', async (words, settings) => {
   expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(words);
   const imports = [HoldfastAdminModule.forRootAsync({ path: '/admin', useFactory: () => settings })];
   await expect(
@@ -49,7 +49,7 @@ it.each<[string, object]>([
   ).rejects.toThrow(words);
 });
 
-it('refuses a setting beside the factory, where nobody would read it', () => {
+it('rejects a setting passed next to the factory, where it would be ignored', () => {
   const options = { path: '/admin', useFactory: () => ({}), redactPaths: ['user.email'] };
   expect(() => HoldfastAdminModule.forRootAsync(options)).toThrow('redactPaths');
 });

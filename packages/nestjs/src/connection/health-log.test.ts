@@ -10,7 +10,7 @@ const OPEN: StoreHealth = { status: 'open', reopened: 0 };
 const FULL: StoreHealth = { status: 'full', detail: 'Free some space.', reopened: 0 };
 const FAILED: StoreHealth = { status: 'failed', detail: 'A sync failed.', reopened: 0 };
 
-/** What an application logs about a store that has the first health at boot, and then the others. */
+/** The log lines for a store that boots with `atBoot` and then changes to each of `later`. */
 async function linesFor(atBoot: StoreHealth, ...later: StoreHealth[]): Promise<string[]> {
   const lines: string[] = [];
   for (const level of ['log', 'error'] as const) {
@@ -25,21 +25,21 @@ async function linesFor(atBoot: StoreHealth, ...later: StoreHealth[]): Promise<s
   return lines.filter((line) => line.includes('The store '));
 }
 
-it('says once that the store is full, and when it takes jobs again', async () => {
+it('logs once that the store is full, and again when it recovers', async () => {
   expect(await linesFor(OPEN, FULL, FULL, OPEN, OPEN)).toEqual([
-    'error: The store is full, and takes no new jobs. Free some space.',
-    'log: The store takes jobs again.',
+    'error: The store is full and is rejecting new jobs. Free some space.',
+    'log: The store is accepting jobs again.',
   ]);
 });
 
-it('says so of a store that is full at boot, and again when it gets worse', async () => {
+it('logs a store that is full at boot, and again when it gets worse', async () => {
   expect(await linesFor(FULL, { ...FULL, detail: 'No jobs are started.' })).toEqual([
-    'error: The store is full, and takes no new jobs. Free some space.',
-    'error: The store is full, and takes no new jobs. No jobs are started.',
+    'error: The store is full and is rejecting new jobs. Free some space.',
+    'error: The store is full and is rejecting new jobs. No jobs are started.',
   ]);
 });
 
-it('tells of each cause of a failure once, however often the store tries to open itself', async () => {
+it('logs each cause of failure once, however often the store tries to reopen', async () => {
   const tries = [200, 400, 800].map((ms) => ({ ...FAILED, detail: `No disk. This is tried again in ${ms} ms.` }));
   expect(await linesFor(OPEN, FAILED, ...tries)).toEqual([
     'error: The store has failed. A sync failed.',
@@ -47,6 +47,6 @@ it('tells of each cause of a failure once, however often the store tries to open
   ]);
 });
 
-it('says nothing of a store that is well until it is closed', async () => {
+it('logs nothing for a store that stays healthy until it closes', async () => {
   expect(await linesFor(OPEN, { ...OPEN, status: 'closed' })).toEqual([]);
 });

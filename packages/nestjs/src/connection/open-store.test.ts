@@ -5,7 +5,7 @@ import { BootStores } from './boot-stores.js';
 import { openStore } from './open-store.js';
 import { StoreLocation } from './store-location.js';
 
-it('takes the longest grace that a worker takes, whatever it waits for the end of another process', async () => {
+it('accepts the maximum graceMs, although the default lockWaitMs is derived from it', async () => {
   const opened = { enqueue: async () => [], close: async () => {} } as unknown as JobStore;
   const store = { open: async () => opened };
   const location = new StoreLocation(undefined, BootStores.of({}));

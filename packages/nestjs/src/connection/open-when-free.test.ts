@@ -18,18 +18,18 @@ function quietLogger() {
   return { logger, warn: vi.spyOn(logger, 'warn').mockReturnValue() };
 }
 
-it('opens when the other process has ended, and tells once for whom it waits', async () => {
+it('opens after the other process exits, and logs the wait once', async () => {
   const { logger, warn } = quietLogger();
   const open = vi.fn<() => Promise<JobStore>>().mockResolvedValue(store);
   open.mockRejectedValueOnce(heldBy(other)).mockRejectedValueOnce(heldBy(other));
   expect(await openWhenFree(open, location, 60_000, logger)).toBe(store);
   expect(open).toHaveBeenCalledTimes(3);
   expect(warn.mock.calls).toEqual([
-    [`/data/queue is in use by process ${other}. Waiting up to 60000 ms for it to end.`],
+    [`/data/queue is in use by process ${other}. Waiting up to 60000 ms for it to be released.`],
   ]);
 });
 
-it('repeats a lasting wait as a process warning, which the logger of a testing module cannot drop', async () => {
+it('repeats a long wait as a process warning, which the testing logger cannot drop', async () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => emitWarning.mockRestore());
   const open = async () => (emitWarning.mock.calls.length > 0 ? store : Promise.reject(heldBy(other)));
@@ -39,17 +39,17 @@ it('repeats a lasting wait as a process warning, which the logger of a testing m
   ]);
 });
 
-it('gives up after the wait with the error of the store', async () => {
+it("throws the store's error when the wait times out", async () => {
   const open = vi.fn<() => Promise<JobStore>>().mockRejectedValue(heldBy(other));
   await expect(openWhenFree(open, location, 150, quietLogger().logger)).rejects.toThrow(StoreLockedError);
   expect(open.mock.calls.length).toBeGreaterThan(1);
 });
 
 it.each([
-  ['no wait is wanted', heldBy(other), 0],
-  ["a store of this process holds it that is no application's", heldBy(process.pid), 60_000],
-  ['something else is wrong', new Error('no such disk'), 60_000],
-])('fails at once when %s', async (_case, error, lockWaitMs) => {
+  ['lockWaitMs is 0', heldBy(other), 0],
+  ['a store outside any application holds the lock in this process', heldBy(process.pid), 60_000],
+  ['the error is not a lock conflict', new Error('no such disk'), 60_000],
+])('fails immediately when %s', async (_case, error, lockWaitMs) => {
   const { logger, warn } = quietLogger();
   const open = vi.fn<() => Promise<JobStore>>().mockRejectedValue(error);
   await expect(openWhenFree(open, location, lockWaitMs, logger)).rejects.toBe(error);

@@ -21,29 +21,29 @@ function reportOf(recovery: RecoveryReport): StorageReport {
   return { kind: 'log', location: '/data/queue', storeId: 's', segments: [], bytes: 0, durableSeq: '1', recovery };
 }
 
-it('tells a new directory', () => {
-  expect(describeOpening(reportOf({ ...clean, kind: 'new' }))).toBe('Jobs are kept in /data/queue, which is new.');
+it('reports a new store', () => {
+  expect(describeOpening(reportOf({ ...clean, kind: 'new' }))).toBe('Created a new job store in /data/queue.');
 });
 
-it('tells what was read', () => {
-  expect(describeOpening(reportOf(clean))).toBe('Jobs are kept in /data/queue: 34 records read in 5 ms.');
+it('reports the number of records read', () => {
+  expect(describeOpening(reportOf(clean))).toBe('Opened the job store in /data/queue: 34 records read in 5 ms.');
 });
 
-it('says nothing of reading where nothing was read, as over a database', () => {
-  expect(describeOpening(reportOf({ ...clean, recordsReplayed: 0 }))).toBe('Jobs are kept in /data/queue.');
+it('omits the record count if nothing was read, as with a database', () => {
+  expect(describeOpening(reportOf({ ...clean, recordsReplayed: 0 }))).toBe('Opened the job store in /data/queue.');
 });
 
-it('does not say that jobs are kept where they are only shown', () => {
+it('reports a read-only store', () => {
   expect(describeOpening(reportOf({ ...clean, kind: 'read' }))).toBe(
-    'Jobs in /data/queue are shown as they are: 34 records read in 5 ms.',
+    'Opened the job store in /data/queue read-only: 34 records read in 5 ms.',
   );
 });
 
-it('tells after a crash what became of the jobs under way, and of bytes that were no commit', () => {
+it('reports interrupted jobs and a torn commit after a crash', () => {
   const cutOff: RecoveryReport = { ...clean, kind: 'unclean', leasesEnded: { retried: 2, dead: 1 } };
   expect(describeOpening(reportOf(cutOff))).toBe(
-    'Jobs are kept in /data/queue, whose last owner was cut off: 34 records read in 5 ms. ' +
-      'Of the jobs it was at, 2 will be tried again and 1 are dead.',
+    'Recovered the job store in /data/queue after an unclean shutdown: 34 records read in 5 ms. ' +
+      'Interrupted jobs: 2 to be retried, 1 dead.',
   );
   expect(describeOpening(reportOf({ ...clean, kind: 'unclean' }))).toMatch(/read in 5 ms\.$/);
   const tornTail = { file: '1.segment', offset: 96, bytes: 12, keptAs: 'quarantine/1.torn' };
@@ -52,7 +52,7 @@ it('tells after a crash what became of the jobs under way, and of bytes that wer
   );
   expect(describeOpening(reportOf({ ...cutOff, tornTail }))).not.toContain('damaged');
   expect(describeOpening(reportOf({ ...cutOff, tornTail, ambiguousTail: true }))).toContain(
-    'Nobody was told that it was stored, unless the disk damaged it afterwards.',
+    'That commit was never acknowledged, unless the disk corrupted it later.',
   );
 });
 

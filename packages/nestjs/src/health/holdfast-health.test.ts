@@ -22,7 +22,7 @@ class Mailer {
 
 const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Mailer] };
 
-/** A log store that a test makes look failed, or fail its claims. */
+/** A log store whose health and claims the test can make fail. */
 async function faultyStore() {
   const store = await openLogStore({ directory: temporaryDirectory() });
   const faults: { health?: StoreHealth; claim?: Error } = {};
@@ -47,7 +47,7 @@ it('is up while stores are open and workers claim', async () => {
   });
 });
 
-it('is down while a store is not open, saying what the store says', async () => {
+it("is down while a store is not open, and includes the store's detail", async () => {
   const { faults, root } = await faultyStore();
   const { app } = await startAppWith(root, metadata, '');
   faults.health = { status: 'failed', detail: 'the disk is gone', reopened: 0 };
@@ -59,7 +59,7 @@ it('is down while a store is not open, saying what the store says', async () => 
   expect(await app.get(HoldfastHealth).check()).toMatchObject({ status: 'up' });
 });
 
-it('is down when a worker cannot claim, though the store looks open', async () => {
+it('is down when a worker cannot claim, even if the store reports open', async () => {
   const { faults, root } = await faultyStore();
   faults.claim = new Error('refused');
   const { app } = await startAppWith(root, metadata, '');
@@ -76,13 +76,13 @@ it('is down when a job waits for too long, unless its queue is paused', async ()
   await expect.poll(() => health.check({ oldestReadyMsMax: 0 })).toMatchObject({ status: 'down' });
   const { problems } = await health.check({ oldestReadyMsMax: 0 });
   expect(problems).toEqual([
-    expect.stringMatching(/^a job of the queue "mail" has waited for \d+ ms, longer than 0 ms$/),
+    expect.stringMatching(/^a job in the queue "mail" has waited \d+ ms, which exceeds the limit of 0 ms$/),
   ]);
   await store.pause('mail', { actor: 'test' });
   expect(await health.check({ oldestReadyMsMax: 0 })).toMatchObject({ status: 'up' });
 });
 
-it('answers through Terminus: 200, or 503 with the problems', async () => {
+it('responds through Terminus with 200, or with 503 and the problems', async () => {
   @Controller('health')
   class HealthController {
     constructor(

@@ -111,7 +111,7 @@ describe.each<[string, (root: DynamicModule) => Promise<INestApplicationContext>
 });
 
 describe.each(['onApplicationBootstrap', 'onModuleDestroy', 'beforeApplicationShutdown'])('%s', (name) => {
-  /** What happened from the start of the hook to its end, in an application with a backlog. */
+  /** The events between the start and the end of the hook, in an application with a backlog. */
   async function duringHook(run: (mail: Queue, log: EventLog) => Promise<unknown>): Promise<string[]> {
     let during: string[] = [];
     const waiting = hook(name, async (mail, log) => {

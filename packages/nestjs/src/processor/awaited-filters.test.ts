@@ -10,7 +10,7 @@ import { getQueueToken, getStoreToken } from '../holdfast.tokens.js';
 
 const HOUR_MS = 3_600_000;
 
-/** The job after one attempt that throws under a global filter. */
+/** The job after one attempt that throws `thrown` under a global filter. */
 async function jobAfter(thrown: Error, filter: ExceptionFilter['catch']) {
   @Processor('mail')
   class Mailer {
@@ -32,22 +32,22 @@ async function jobAfter(thrown: Error, filter: ExceptionFilter['catch']) {
 
 const forRequests = (_: unknown, host: ArgumentsHost) => host.switchToHttp().getResponse().status(500);
 
-describe('what a handler says about its job', () => {
+describe('a control error thrown by a handler', () => {
   it.each([
     ['Snooze', new Snooze(HOUR_MS), { state: 'scheduled', attempts: 0 }],
     ['RetryAfter', new RetryAfter(HOUR_MS), { state: 'scheduled', lastError: { class: 'RetryAfter' } }],
     ['CancelJob', new CancelJob('not wanted'), { state: 'cancelled' }],
     ['UnrecoverableError', new UnrecoverableError('no such street'), { state: 'dead', attempts: 1 }],
-  ])('holds under a filter that takes the job for a request: %s', async (_, thrown, expected) => {
+  ])('takes effect despite a filter written for HTTP: %s', async (_, thrown, expected) => {
     expect(await jobAfter(thrown, forRequests)).toMatchObject(expected);
   });
 
-  it('holds under a filter that makes an HTTP error of everything', async () => {
+  it('takes effect despite a filter that converts everything to an HTTP error', async () => {
     const job = await jobAfter(new Snooze(HOUR_MS), () => Promise.reject(new InternalServerErrorException()));
     expect(job).toMatchObject({ state: 'scheduled', attempts: 0 });
   });
 
-  it('gives way to a filter that says something else about the job', async () => {
+  it('is overridden by a control error from the filter', async () => {
     const job = await jobAfter(new Snooze(HOUR_MS), () => Promise.reject(new UnrecoverableError('too late')));
     expect(job).toMatchObject({ state: 'dead' });
   });

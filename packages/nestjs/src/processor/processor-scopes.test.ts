@@ -59,7 +59,7 @@ class Mailer {
   }
 }
 
-/** Another class, another module, hooks alone. */
+/** A second processor in another module, with only hooks. */
 @Processor('mail')
 class Observer {
   constructor(
@@ -97,7 +97,7 @@ async function startMail(...modules: (new () => unknown)[]) {
 }
 
 describe('request-scoped classes', () => {
-  it('are made once an attempt, by constructor, and shared by its handler and its hooks in every module', async () => {
+  it('are instantiated once per attempt and shared by its handler and hooks across modules', async () => {
     const { log, mail } = await startMail(ObserverModule);
     await mail.enqueue('send', { tenant: 'ada' });
     await Promise.all([log.seen('send: true ada 1'), log.seen('observed true ada 1')]);
@@ -108,7 +108,7 @@ describe('request-scoped classes', () => {
     expect(Basket.made).toBe(3);
   });
 
-  it('of jobs that run at the same time are kept apart', async () => {
+  it('are separate for concurrent jobs', async () => {
     const { log, mail } = await startMail(ObserverModule);
     const tenants = Array.from({ length: 50 }, (_, index) => `tenant ${index}`);
     await mail.enqueueMany(tenants.map((tenant) => ({ name: 'send', payload: { tenant } })));
@@ -116,7 +116,7 @@ describe('request-scoped classes', () => {
     expect(Basket.made).toBe(50);
   });
 
-  it('make hooks work for a job whose payload nobody can read, and for events without a job', async () => {
+  it('are available to hooks for an unreadable payload and for events without a job', async () => {
     @Processor('mail')
     class Undertaker {
       constructor(
@@ -148,7 +148,7 @@ describe('request-scoped classes', () => {
     await log.seen('dead letter undefined true undefined');
   });
 
-  it('that cannot be made fail the attempt, and the next one tries again', async () => {
+  it('fail the attempt if their constructor throws, and are created again for the retry', async () => {
     @Injectable({ scope: Scope.REQUEST })
     class Flaky {
       static tries = 0;
@@ -176,7 +176,7 @@ describe('request-scoped classes', () => {
   it.each<[string, (type: new (log: EventLog) => object) => Provider]>([
     ['by class', (type) => type],
     ['under a token of its own', (type) => ({ provide: 'MAILER', useClass: type })],
-  ])('may be a processor itself, by its options, provided %s', async (_, provide) => {
+  ])('include a processor with the scope option, provided %s', async (_, provide) => {
     const seen = new Set<object>();
     @Processor('mail', { scope: Scope.REQUEST })
     class Own extends WorkerHost {
@@ -198,7 +198,7 @@ describe('request-scoped classes', () => {
   });
 });
 
-it('a transient processor is made for each attempt', async () => {
+it('a transient processor is instantiated for each attempt', async () => {
   const seen = new Set<object>();
   @Processor('mail')
   @Injectable({ scope: Scope.TRANSIENT })
@@ -227,7 +227,7 @@ describe('durable classes', () => {
     ContextIdFactory.apply({ attach: () => undefined });
   });
 
-  it('are shared by the jobs that the strategy puts together', async () => {
+  it('are shared by the jobs that the strategy groups together', async () => {
     @Injectable({ scope: Scope.REQUEST, durable: true })
     class TenantPool {
       static made = 0;

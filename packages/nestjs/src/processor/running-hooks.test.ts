@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RunningHooks } from './running-hooks.js';
 
-it('ends the wait though one hook fails and another never ends', async () => {
+it('stops waiting although one hook rejects and another never settles', async () => {
   const hooks = new RunningHooks();
   hooks.watch(new Promise(() => {}));
   const failing = hooks.watch(Promise.reject(new Error('no pager')));

@@ -30,7 +30,7 @@ function validate(value: unknown, options?: Parameters<typeof classSchema>[1]) {
 }
 
 describe('classSchema', () => {
-  it('makes instances, also of what is inside', async () => {
+  it('creates class instances, including nested ones', async () => {
     const result = await validate({ id: 'o-1', lines: [{ product: 'tea', count: 2 }] });
     expect(result).toEqual({ value: expect.any(Order) });
     const order = 'value' in result ? result.value : expect.unreachable();
@@ -38,7 +38,7 @@ describe('classSchema', () => {
     expect(order.lines[0]).toBeInstanceOf(Line);
   });
 
-  it('names the path of every issue', async () => {
+  it('reports the path of every issue', async () => {
     const { issues } = await validate({ id: 7, lines: [{ product: 'tea', count: 0 }] });
     expect(issues).toMatchObject([
       { path: ['id'], message: 'id must be a string' },
@@ -46,11 +46,11 @@ describe('classSchema', () => {
     ]);
   });
 
-  it.each([null, 'text', 7, [], undefined])('refuses %j, which is no object', async (value) => {
-    expect((await validate(value)).issues).toMatchObject([{ message: 'must be an object of Order' }]);
+  it.each([null, 'text', 7, [], undefined])('rejects %j, which is not an object', async (value) => {
+    expect((await validate(value)).issues).toMatchObject([{ message: 'must be an object matching Order' }]);
   });
 
-  it('drops or refuses properties that nobody declared, if asked to', async () => {
+  it('strips or rejects undeclared properties if configured to', async () => {
     const value = { id: 'o-1', lines: [], extra: 1 };
     expect(await validate(value, { whitelist: true })).toEqual({ value: { id: 'o-1', lines: [] } });
     const { issues } = await validate(value, { whitelist: true, forbidNonWhitelisted: true });

@@ -80,7 +80,7 @@ function samplesIn(text: string): Map<string, number> {
   );
 }
 
-it('counts jobs by state, attempts by outcome, and how long they took', async () => {
+it('counts jobs by state and attempts by outcome, and records durations', async () => {
   const { log, mail, metrics } = await startMail();
   await metrics.text();
   await mail.enqueue('send', null);
@@ -162,7 +162,7 @@ it('adds up the separate log stores of cluster workers, and reports a store as d
 it.each([
   ['text', (metrics: HoldfastMetrics) => void metrics.text()],
   ['registerIn', (metrics: HoldfastMetrics) => metrics.registerIn(new Registry())],
-])('counts from the start where a constructor calls %s, before there are workers', async (_, begin) => {
+])('counts from the start if a constructor calls %s before any worker exists', async (_, begin) => {
   @Injectable()
   class Early {
     constructor(metrics: HoldfastMetrics) {
@@ -177,7 +177,7 @@ it.each([
   expect(samples.get(`holdfast_job_attempts_total{${labels}}`)).toBe(1);
 });
 
-it('are the same in a registry of prom-client, in both of its formats, and can be read as JSON', async () => {
+it('exposes the same metrics through a prom-client registry, in both text formats and as JSON', async () => {
   const { log, mail, metrics } = await startMail();
   const register = new Registry();
   metrics.registerIn(register);
@@ -194,7 +194,7 @@ it('are the same in a registry of prom-client, in both of its formats, and can b
   register.resetMetrics();
 
   const open = new Registry();
-  // Its type is fixed to the format of a new registry.
+  // The registry's type parameter is fixed to its initial format.
   open.setContentType(Registry.OPENMETRICS_CONTENT_TYPE as never);
   metrics.registerIn(open);
   const text = await open.metrics();
@@ -203,7 +203,7 @@ it('are the same in a registry of prom-client, in both of its formats, and can b
   expect(text).toContain('holdfast_job_run_seconds_bucket{');
 });
 
-it('say that a store is down, and nothing of what it cannot tell', async () => {
+it('reports an unavailable store as down and omits its other metrics', async () => {
   const { app, metrics } = await startMail();
   await app.close();
   const samples = samplesIn(await metrics.text());
@@ -211,7 +211,7 @@ it('say that a store is down, and nothing of what it cannot tell', async () => {
   expect([...samples.keys()].filter((key) => key.startsWith('holdfast_jobs{'))).toEqual([]);
 });
 
-it('say of a full disk that no jobs are taken, and go on with all else', async () => {
+it('reports a full store as down and keeps its other metrics', async () => {
   const { app, mail, metrics } = await startMail();
   await mail.enqueue('fax', null);
   vi.spyOn(app.get<JobStore>(HOLDFAST_STORE), 'health').mockReturnValue({ status: 'full', reopened: 0 });
@@ -220,7 +220,7 @@ it('say of a full disk that no jobs are taken, and go on with all else', async (
   expect(samples.get('holdfast_jobs{connection="default",queue="mail",state="ready"}')).toBe(1);
 });
 
-it('bound the job names that they tell apart', async () => {
+it('limits the number of distinct job names', async () => {
   @Processor('mail')
   class Anything {
     constructor(private readonly log: EventLog) {}
@@ -244,7 +244,7 @@ it('bound the job names that they tell apart', async () => {
   expect(attempts.find(([key]) => key.includes('job_name="other"'))?.[1]).toBe(50);
 });
 
-it('stand in docs/operations/monitoring.md with type, labels and meaning', () => {
+it('documents the type, labels and meaning of every metric', () => {
   const page = readFileSync(new URL('../../../../docs/operations/monitoring.md', import.meta.url), 'utf8');
   const rows = [...page.matchAll(/^\| `(holdfast_\w+)` \| (\w+) \| (.*?) \| (.*?) \|$/gm)].map((row) => row.slice(1));
   expect(rows).toEqual(
@@ -252,7 +252,7 @@ it('stand in docs/operations/monitoring.md with type, labels and meaning', () =>
   );
 });
 
-it('are those that docs/operations/deployment.md alarms by', () => {
+it('uses only existing metrics in the documented alert rules', () => {
   const page = readFileSync(new URL('../../../../docs/operations/deployment.md', import.meta.url), 'utf8');
   const named = new Set(page.match(/\bholdfast_\w*[a-z]\b/g)?.map((name) => name.replace(/_bucket$/, '')));
   expect(named.size).toBeGreaterThan(8);

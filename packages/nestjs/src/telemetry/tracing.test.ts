@@ -110,7 +110,7 @@ async function startMail(options: Partial<HoldfastOptions> = {}) {
   return { app, log, mail: app.get(getQueueToken('mail')) };
 }
 
-/** What the caller's own span is called, and its trace. */
+/** Runs `work` inside a span that stands in for an HTTP request, and passes it the trace id. */
 async function inRequest<Result>(work: (traceId: string) => Promise<Result>): Promise<Result> {
   return tracer.startActiveSpan('POST /orders', async (span) => {
     try {
@@ -125,7 +125,7 @@ function spanOf(kind: SpanKind): ReadableSpan {
   return exporter.getFinishedSpans().find((span) => span.kind === kind)!;
 }
 
-it('a request, what it enqueues and the attempt are one trace; handler and hooks stand in it', async () => {
+it('a request, its enqueue, the attempt and its hooks share one trace', async () => {
   const { log, mail } = await startMail();
   const { id, traceId } = await inRequest(async (traceId) => ({ ...(await mail.enqueue('send', null)), traceId }));
   await Promise.all([log.seen(`sent in ${traceId}`), log.seen(`completed in ${traceId}`)]);
@@ -181,7 +181,7 @@ it.each(['shutdown', 'cancellation'])('does not mark an attempt that stops for a
   expect(spanOf(SpanKind.CONSUMER).attributes['error.type']).toBeUndefined();
 });
 
-it('an attempt that fails is a span with the error, and so is a call that enqueues nothing', async () => {
+it('a failed attempt and a failed enqueue record the error on their spans', async () => {
   const { log, mail } = await startMail();
   const traceId = await inRequest(async (traceId) => {
     await mail.enqueue('fail', null);
@@ -199,7 +199,7 @@ it('an attempt that fails is a span with the error, and so is a call that enqueu
   expect(spanOf(SpanKind.PRODUCER).attributes['error.type']).toBe('InvalidJobError');
 });
 
-it('a handler that snoozes, or cancels its job, has not failed, and neither has its span', async () => {
+it('a handler that snoozes or cancels its job does not fail the span', async () => {
   const { log, mail } = await startMail();
   await mail.enqueue('later', null);
   await mail.enqueue('needless', null);
@@ -208,7 +208,7 @@ it('a handler that snoozes, or cancels its job, has not failed, and neither has 
   expect(attempts.map(({ status }) => status.code)).toEqual([SpanStatusCode.UNSET, SpanStatusCode.UNSET]);
 });
 
-it('what around throws before it has made a promise ends the span of the attempt, as an error', async () => {
+it("a synchronous throw in around ends the attempt's span with an error", async () => {
   const { log, mail } = await startMail({
     around: ({ payload }, _context, work) => {
       (payload as { tenant: string }).tenant.toUpperCase();
@@ -220,7 +220,7 @@ it('what around throws before it has made a promise ends the span of the attempt
   expect(spanOf(SpanKind.CONSUMER)?.status.code).toBe(SpanStatusCode.ERROR);
 });
 
-it('a baggage that does not fit beside the headers of a job is left behind, and the job is stored', async () => {
+it('drops baggage that exceeds the header limit and still stores the job', async () => {
   const { log, mail } = await startMail();
   const entries = { one: { value: 'a'.repeat(4_000) }, other: { value: 'b'.repeat(4_000) } };
   const headers = { note: 'c'.repeat(500) };
@@ -231,7 +231,7 @@ it('a baggage that does not fit beside the headers of a job is left behind, and 
   expect((await mail.job(id))?.result).toEqual({ ...headers, traceparent: expect.stringContaining(traceId) });
 });
 
-it('headers of your own travel too, and a trace that they name is kept', async () => {
+it('keeps custom headers, including a trace context in them', async () => {
   const { log, mail } = await startMail();
   const theirs = '0af7651916cd43dd8448eb211c80319c';
   const headers = { tenant: 'ada', traceparent: `00-${theirs}-b7ad6b7169203331-01` };
@@ -248,13 +248,13 @@ it('headers of your own travel too, and a trace that they name is kept', async (
   expect(spanOf(SpanKind.CLIENT).links.map(({ context }) => context.traceId)).toEqual([theirs]);
 });
 
-it('a call that is repeated by its request id is the same call, whatever trace it is repeated in', async () => {
+it('a repeated request id is deduplicated even from another trace', async () => {
   const { mail } = await startMail();
   const enqueue = (queue: Queue) => inRequest(() => queue.enqueue('send', null, { requestId: 'order 7' }));
   expect((await enqueue(mail)).id).toBe((await enqueue(mail)).id);
 });
 
-it('surrounds what the application puts around its jobs', async () => {
+it("the attempt's span encloses the around option", async () => {
   const seen: unknown[] = [];
   const { log, mail } = await startMail({
     around: (_job, _context, work) => {
@@ -270,7 +270,7 @@ it('surrounds what the application puts around its jobs', async () => {
   expect(seen).toEqual([traceId]);
 });
 
-it('without tracing, nothing is added', async () => {
+it('adds no headers or spans without tracing', async () => {
   const { log, mail } = await startMail({ tracing: false });
   const { id } = await inRequest(() => mail.enqueue('send', null));
   await log.seen('completed in undefined');

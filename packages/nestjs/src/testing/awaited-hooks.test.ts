@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { getQueueToken, getStoreToken, HoldfastModule, logStore, OnJobEvent, Process, Processor } from '../index.js';
 import { HoldfastTesting, HoldfastTestingModule } from './index.js';
 
-/** With one job that dies before its handler runs. */
+/** Starts an application with one job that dies before its handler runs. */
 async function start(onDead: (mail: Queue) => Promise<unknown>, inline = false) {
   @Processor('mail')
   class Mailer {
@@ -39,7 +39,7 @@ async function apologize(mail: Queue): Promise<void> {
   await mail.enqueue('apologize', null);
 }
 
-it.each([false, true])('drain waits for a hook, and works on what it enqueues (inline: %s)', async (inline) => {
+it.each([false, true])('drain waits for a hook and runs the jobs that it enqueues (inline: %s)', async (inline) => {
   const jobs = await start(apologize, inline);
   expect(await jobs.drain()).toMatchObject({ dead: 1, completed: 1 });
 });
@@ -49,7 +49,7 @@ it('advance waits for a hook', async () => {
   expect(await jobs.advance(1, { patienceMs: 60_000 })).toMatchObject({ dead: 1, completed: 1 });
 });
 
-it('drain names a hook that does not end, and advance goes on without it', async () => {
+it('drain names a hook that hangs, and advance continues without it', async () => {
   let end = () => {};
   const jobs = await start(() => new Promise<void>((resolve) => (end = resolve)));
   onTestFinished(() => end());

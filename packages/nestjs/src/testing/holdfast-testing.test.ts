@@ -35,7 +35,7 @@ class Mailer {
   @Process('send')
   async send({ payload, attempt }: Job) {
     this.log.add(`sending ${payload}, attempt ${attempt}`);
-    // What a handler asks of the world outside.
+    // Simulates a call to an external service.
     await new Promise((result) => setTimeout(result, 5));
     if (this.server.downFor-- > 0) throw new Error('no answer');
     return `sent ${payload}`;
@@ -61,7 +61,7 @@ class Mailer {
 
 const registerMail = () => HoldfastModule.registerQueue({ name: 'mail' });
 
-/** An application that would keep its jobs in a directory, and the line that changes that. */
+/** An application configured with a log store, plus the testing module that replaces it. */
 async function startTested(
   line: NonNullable<ModuleMetadata['imports']>[number] = HoldfastTestingModule,
   { imports = [registerMail()], providers = [Mailer, Server] }: ModuleMetadata = {},
@@ -81,7 +81,7 @@ async function startTested(
 }
 
 describe('HoldfastTestingModule', () => {
-  it('opens no store of the application', async () => {
+  it('does not open the configured store', async () => {
     const { module, directory, mail } = await startTested();
     const { id } = await mail.enqueue('send', 'a');
     expect(await mail.job(id)).toMatchObject({ state: 'ready', payload: 'a' });
@@ -91,7 +91,7 @@ describe('HoldfastTestingModule', () => {
     expect(module.get<JobStore>(getStoreToken()).capabilities.kind).toBe('memory');
   });
 
-  it('stands for the stores of all connections', async () => {
+  it('replaces the stores of all connections', async () => {
     const reports = HoldfastModule.forRoot({
       connection: 'reports',
       store: logStore({ directory: '/nowhere/at/all' }),
@@ -110,7 +110,7 @@ describe('HoldfastTestingModule', () => {
     expect((await jobs.drain()).runs.map(({ queue }) => queue).toSorted()).toEqual(['mail', 'monthly']);
   });
 
-  it('keeps a job that is enqueued in a transaction of the application, whose database it does not know', async () => {
+  it('ignores the transaction option and stores the job', async () => {
     const { module, jobs, log } = await startTested();
     const mail = module.get<Queue<Record<string, unknown>, object>>(getQueueToken('mail'));
     await mail.enqueue('send', 'a', { transaction: { run: async () => [] } });
@@ -119,7 +119,7 @@ describe('HoldfastTestingModule', () => {
     expect(log.entries).toEqual(['sending a, attempt 1']);
   });
 
-  it('works on nothing by itself, and shows the time of its own clock', async () => {
+  it('runs no jobs automatically and exposes the virtual time', async () => {
     const { module, mail, log, jobs } = await startTested(
       HoldfastTestingModule.forRoot({ now: new Date('2030-01-01') }),
     );
@@ -130,7 +130,7 @@ describe('HoldfastTestingModule', () => {
     expect(await module.get(HoldfastHealth).check({ oldestReadyMsMax: MINUTE_MS })).toMatchObject({ status: 'up' });
   });
 
-  it('says what to do where the application was never started', async () => {
+  it('explains that the application must be initialized first', async () => {
     const module = await Test.createTestingModule({
       imports: [HoldfastModule.forRoot({ store: logStore({ directory: 'unused' }) }), HoldfastTestingModule],
     }).compile();
@@ -140,7 +140,7 @@ describe('HoldfastTestingModule', () => {
 });
 
 describe('drain', () => {
-  it('works on what is ready, and on what that enqueues, and tells what was done', async () => {
+  it('runs ready jobs and the jobs that they enqueue, and returns a summary', async () => {
     const { mail, jobs, log } = await startTested();
     await mail.enqueue('announce', ['a', 'b']);
     expect(await jobs.drain()).toMatchObject({
@@ -153,7 +153,7 @@ describe('drain', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 0, runs: [] });
   });
 
-  it('leaves what waits for its time, for a retry, for a resume, or for a handler', async () => {
+  it('skips delayed, retrying, paused and unhandled jobs', async () => {
     const { module, mail, jobs } = await startTested();
     module.get(Server).downFor = 1;
     await mail.enqueue('send', 'soon', { delayMs: 1 });
@@ -170,7 +170,7 @@ describe('drain', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
   });
 
-  it('leaves the jobs of workers that are not started', async () => {
+  it('skips the jobs of workers that are not started', async () => {
     @Processor('mail', { autoStart: false })
     class Later {
       @Process()
@@ -186,7 +186,7 @@ describe('drain', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
   });
 
-  it('names the jobs whose handlers do not end', async () => {
+  it('names the jobs whose handlers hang', async () => {
     const { mail, jobs } = await startTested();
     const { id } = await mail.enqueue('attentive', null);
     const error = await jobs.drain({ timeoutMs: 30 }).catch((thrown: unknown) => thrown);
@@ -195,7 +195,7 @@ describe('drain', () => {
     expect(String(error)).toMatch('advance(ms)');
   });
 
-  it('works while the test has other timers in place', async () => {
+  it('works with fake timers installed', async () => {
     const { mail, jobs } = await startTested();
     vi.useFakeTimers({ toFake: ['setImmediate', 'setTimeout', 'Date', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());
@@ -205,7 +205,7 @@ describe('drain', () => {
 });
 
 describe('advance', () => {
-  it('works on each job when it is due: a delay of six hours passes at once', async () => {
+  it('runs each job when it is due, and skips a six-hour delay instantly', async () => {
     const { mail, jobs, log } = await startTested();
     const { id } = await mail.enqueue('send', 'a', { delayMs: 360 * MINUTE_MS });
     expect(await jobs.advance(360 * MINUTE_MS - 1)).toMatchObject({ runs: [] });
@@ -229,7 +229,7 @@ describe('advance', () => {
     expect(jobs.runs.map(({ outcome }) => outcome)).toEqual(['failed', 'failed', 'dead']);
   });
 
-  it('takes no time for what handlers do outside', async () => {
+  it('does not advance virtual time while a handler waits for real I/O', async () => {
     const { mail, jobs } = await startTested();
     const { id } = await mail.enqueue('send', 'a', { timeoutMs: 1, delayMs: 10 });
     expect(await jobs.advance(MINUTE_MS)).toMatchObject({ completed: 1 });
@@ -237,7 +237,7 @@ describe('advance', () => {
     expect(attempt).toMatchObject({ outcome: 'completed', endedAtMs: attempt!.startedAtMs });
   });
 
-  it('lets handlers hear that their time is over', async () => {
+  it('aborts handlers that time out', async () => {
     const { mail, jobs, log } = await startTested();
     await mail.enqueue('attentive', null, { timeoutMs: 90 * MINUTE_MS });
     expect(await jobs.advance(89 * MINUTE_MS, { patienceMs: 10 })).toMatchObject({ runs: [] });
@@ -246,14 +246,14 @@ describe('advance', () => {
     expect(log.entries).toEqual(['heard timeout']);
   });
 
-  it('refuses a time that is none', async () => {
+  it('rejects an invalid duration', async () => {
     const { jobs } = await startTested();
     await expect(jobs.advance(-1)).rejects.toThrow('ms is -1');
   });
 });
 
 describe('expectEnqueued', () => {
-  it('finds jobs by what is said of them', async () => {
+  it('finds jobs that match the given fields', async () => {
     const { mail, jobs } = await startTested();
     const { id } = await mail.enqueue('send', { to: 'ada', lines: [1, 2], more: true }, { delayMs: 5, maxAttempts: 2 });
     await mail.enqueue('send', { to: 'bob' });
@@ -285,7 +285,7 @@ describe('expectEnqueued', () => {
     expect(() => jobs.expectNotEnqueued()).toThrow('No job like {} should have been enqueued, but 1 were.');
   });
 
-  it('knows names, codecs and duplicates of a queue', async () => {
+  it("respects a queue's name, codec and deduplication", async () => {
     const queue = HoldfastModule.registerQueue({ name: 'mail', queueName: 'mail-eu', codec: richCodec });
     const { mail, jobs } = await startTested(HoldfastTestingModule, { imports: [queue], providers: [] });
     const at = new Date(0);
@@ -304,7 +304,7 @@ describe('expectEnqueued', () => {
     jobs.expectEnqueued({ name: 'send' }, { times: 1 });
   });
 
-  it('knows no request of the test before a reset', async () => {
+  it('forgets request ids on reset', async () => {
     const { mail, jobs } = await startTested();
     await mail.enqueue('send', 'a', { requestId: 'order-1' });
     await jobs.reset();
@@ -312,7 +312,7 @@ describe('expectEnqueued', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
   });
 
-  it('knows no dedupe key of the test before a reset, though its job is forgotten', async () => {
+  it('forgets dedupe keys on reset, even if their job was already deleted', async () => {
     const dayMs = 86_400_000;
     const options = { dedupe: { key: 'ada', forMs: 7 * dayMs } };
     const { mail, jobs } = await startTested();
@@ -324,7 +324,7 @@ describe('expectEnqueued', () => {
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
   });
 
-  it('can begin anew', async () => {
+  it('clears everything on reset', async () => {
     const { mail, jobs } = await startTested();
     await mail.enqueue('send', 'a');
     await jobs.drain();
@@ -340,7 +340,7 @@ describe('expectEnqueued', () => {
 });
 
 describe('inline', () => {
-  it('has done a job, and what that enqueued, when enqueue resolves', async () => {
+  it('resolves enqueue after the job and its follow-up jobs have run', async () => {
     const { mail, log, jobs } = await startTested(HoldfastTestingModule.forRoot({ inline: true }));
     const { id } = await mail.enqueue('announce', ['a', 'b']);
     expect(log.entries).toEqual(['sending a, attempt 1', 'sending b, attempt 1']);
@@ -348,23 +348,23 @@ describe('inline', () => {
     expect(jobs.runs).toHaveLength(3);
   });
 
-  it('gives up after as many attempts as it is told', async () => {
+  it('stops after attemptsMax attempts', async () => {
     const { mail } = await startTested(HoldfastTestingModule.forRoot({ inline: true, attemptsMax: 2 }));
     await mail.enqueue('announce', ['a']);
     await expect(mail.enqueue('announce', ['a', 'b'])).rejects.toMatchObject({ attemptsMax: 2 });
   });
 
-  it('waits for handlers as long as it is told', async () => {
+  it('waits for handlers up to timeoutMs', async () => {
     const { mail } = await startTested(HoldfastTestingModule.forRoot({ inline: true, timeoutMs: 10 }));
     await expect(mail.enqueue('deaf', null)).rejects.toThrow(/\b10 ms/);
   });
 
-  it('refuses an option that it does not know', () => {
+  it('rejects an unknown option', () => {
     const options = { inline: true, maxAttempts: 2 };
     expect(() => HoldfastTestingModule.forRoot(options)).toThrow(/maxAttempts/);
   });
 
-  it('leaves delays and retries to advance, and failures to the test', async () => {
+  it('leaves delays and retries to advance, and records failures without throwing', async () => {
     const { module, mail, jobs } = await startTested(HoldfastTestingModule.forRoot({ inline: true }));
     module.get(Server).downFor = 1;
     await mail.enqueue('send', 'a');
@@ -373,8 +373,8 @@ describe('inline', () => {
   });
 });
 
-describe('the end of the application', () => {
-  it('does not wait for the grace in real time, though a handler hears nothing', async () => {
+describe('shutdown', () => {
+  it('skips the grace period in real time, even if a handler ignores its signal', async () => {
     const { module, mail, jobs } = await startTested();
     await mail.enqueue('deaf', null);
     await expect(jobs.drain({ timeoutMs: 10 })).rejects.toThrow(StillWorkingError);
@@ -382,7 +382,7 @@ describe('the end of the application', () => {
     expect(jobs.runs).toMatchObject([{ name: 'deaf', outcome: 'released' }]);
   });
 
-  it('works on nothing that still waits', async () => {
+  it('does not run waiting jobs', async () => {
     const { module, mail, log } = await startTested();
     await mail.enqueue('send', 'a');
     await module.close();

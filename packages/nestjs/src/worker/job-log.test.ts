@@ -16,20 +16,20 @@ const job: JobFacts = {
   leaseMs: 30_000,
 };
 
-it('says of an attempt that failed which job it was, why, and where in the handler', () => {
+it("logs the job, the error and the handler's stack frame for a failed attempt", () => {
   const error = new TypeError('email is undefined\nand more');
   error.stack = `TypeError: email is undefined\nand more\n    at Mailer.send (mailer.js:3:7)\n    at work (job-run.js:1:1)`;
   expect(retryLine({ job, durationMs: 2.4, error })).toBe(
-    'Job a-1 (mail/send), attempt 2 of 8, failed after 2 ms and will be tried again: ' +
+    'Job a-1 (mail/send), attempt 2 of 8, failed after 2 ms and will be retried: ' +
       'TypeError: email is undefined, at Mailer.send (mailer.js:3:7)',
   );
 });
 
-it('does without a place when what was thrown has none', () => {
-  expect(retryLine({ job, durationMs: 2, error: 'no luck' })).toMatch(/tried again: no luck$/);
+it('omits the stack frame if the thrown value has no stack', () => {
+  expect(retryLine({ job, durationMs: 2, error: 'no luck' })).toMatch(/will be retried: no luck$/);
 });
 
-it('says why a fetch failed, and from where in the handler', () => {
+it("logs the cause of a failed fetch and the handler's stack frame", () => {
   const cause = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:1'), { code: 'ECONNREFUSED' });
   const error = new TypeError('fetch failed', { cause });
   error.stack = [
@@ -43,25 +43,25 @@ it('says why a fetch failed, and from where in the handler', () => {
   );
 });
 
-it('says what a ValidationPipe refused, also where that is the cause of another error', () => {
+it('logs the messages of a ValidationPipe, also as the cause of another error', () => {
   const refusal = new BadRequestException(['to must be an email']);
   for (const error of [refusal, new Error('no letter', { cause: refusal })]) {
     expect(retryLine({ job, durationMs: 2, error })).toContain('(caused by to must be an email)');
   }
 });
 
-it('says of a result that is not kept that the work is done, without a stack that shows only Holdfast', () => {
+it("logs an unstored result without Holdfast's own stack", () => {
   const error = new ResultLostError(job.id);
   expect(errorEntry('tester', { error, during: 'result', job })).toEqual([
-    `Job a-1 (mail/send), attempt 2 of 8, has done its work, but its result is not kept: ${error}`,
+    `Job a-1 (mail/send), attempt 2 of 8, completed, but its result was not stored: ${error}`,
   ]);
 });
 
-it("keeps the stack of what the application's codec threw, and of errors that are not about a result", () => {
+it('keeps the stack of codec errors and of errors unrelated to a result', () => {
   const error = new RangeError('too deep');
   expect(errorEntry('tester', { error, during: 'result', job })[1]).toBe(error.stack);
   expect(errorEntry('tester', { error, during: 'claim' })).toEqual([
-    'Worker tester met an error during claim: RangeError: too deep',
+    'Worker tester encountered an error during claim: RangeError: too deep',
     error.stack,
   ]);
 });

@@ -44,7 +44,7 @@ function captureWarnings(): string[] {
   return warnings;
 }
 
-it('a name that nobody handles is left waiting and told of once, to hooks, the log and whoever asks', async () => {
+it('an unhandled job name stays queued and is reported once to hooks, the log and list()', async () => {
   const { app, log } = await startApp(metadata);
   const warnings = captureWarnings();
   const mail = app.get(getQueueToken('mail'));
@@ -53,13 +53,13 @@ it('a name that nobody handles is left waiting and told of once, to hooks, the l
   await mail.enqueue('fax', null);
   expect(log.entries.filter((entry) => entry.includes('fax'))).toEqual(['unhandled fax in mail, not send']);
   expect(warnings.filter((line) => line.includes('"fax"'))).toEqual([
-    'Jobs named "fax" wait in the queue "mail": no handler online here. Handled here: "send".',
+    'Jobs named "fax" are waiting in the queue "mail", but this application has no handler for them. It handles: "send".',
   ]);
   await expect.poll(() => mail.counts()).toMatchObject({ ready: 4, completed: 1, dead: 0 });
   expect(app.get(HoldfastWorkers).list()).toMatchObject([{ names: ['send'], unhandled: ['fax', 'telex'] }]);
 });
 
-it('a thousand jobs of a name that the last application knew wait through one that does not, and are done by the next', async () => {
+it('1,000 jobs stay queued under an application without their handler, and run under the next one', async () => {
   const directory = temporaryDirectory();
   const store = await openLogStore({ directory });
   const names = Array.from({ length: 1000 }, () => ({ name: 'fax', payload: null }));
@@ -86,7 +86,7 @@ it('a thousand jobs of a name that the last application knew wait through one th
   expect(next.app.get(HoldfastWorkers).list()).toMatchObject([{ names: ['send', 'fax'], unhandled: [] }]);
 });
 
-it('made-up names are told of up to a hundred, and a store that fails is asked again later', async () => {
+it('reports at most 100 names, and polls again after a store error', async () => {
   const reported: string[] = [];
   let fails = true;
   const browse = async () => {

@@ -21,7 +21,7 @@ class Worker {
     private readonly workers: HoldfastWorkers,
   ) {}
 
-  /** Works on for three leases after the signal, then enqueues what follows from it. */
+  /** Keeps running for three lease durations after the signal, then enqueues follow-up jobs. */
   @Process('long')
   async long() {
     console.log('long began');
@@ -37,7 +37,7 @@ class Worker {
     return new Promise(() => {});
   }
 
-  /** Fails when it is asked to stop, but not because of it: that counts. */
+  /** Fails with an unrelated error when it is aborted, so the attempt counts. */
   @Process('failing')
   async failing(_: Job, { signal }: JobContext) {
     console.log('failing began');
@@ -73,6 +73,6 @@ const app =
     : await NestFactory.create(AppModule);
 app.enableShutdownHooks(['SIGTERM']);
 await app.listen(0, '127.0.0.1');
-// After SIGTERM Nest ends the process itself; after this signal it has to end because nothing holds it.
+// After SIGTERM, Nest exits the process itself. After this signal, it only exits if no handle is left open.
 process.once('SIGUSR2', () => void app.close());
 console.log(`up at ${await app.getUrl()}`);

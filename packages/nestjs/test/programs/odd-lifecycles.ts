@@ -1,4 +1,4 @@
-// Tests that a test runner runs for itself: what they leave open would keep it from exiting.
+// Tests that run in a separate test runner process. Any handle that they leave open keeps it from exiting.
 import 'reflect-metadata';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,7 +29,7 @@ async function application() {
   return module.createNestApplication({ logger: false });
 }
 
-it('a job is done on a log store', async () => {
+it('a job completes on a log store', async () => {
   const app = await application();
   await app.init();
   const mail = app.get(getQueueToken('mail'));
@@ -55,7 +55,7 @@ it('an application closes before it is ready', async () => {
   await (await application()).close();
 });
 
-it('an application closes while it gets ready', async () => {
+it('an application closes while it is starting', async () => {
   const app = await application();
   const ready = app.init();
   await app.close();
@@ -63,7 +63,7 @@ it('an application closes while it gets ready', async () => {
   await app.close();
 });
 
-it('a worker closes in the turn in which it started', async () => {
+it('a worker closes in the same tick in which it started', async () => {
   const store = await openLogStore({ directory: newDirectory() });
   await startWorker({ store, queue: 'mail', handler: () => undefined }).close();
   await store.close();

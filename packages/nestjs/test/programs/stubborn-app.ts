@@ -3,7 +3,7 @@ import { HoldfastModule, InjectQueue, logStore, Process, Processor, Queue } from
 import { Injectable, Module, type OnApplicationBootstrap } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 
-/** Begins a job that never ends and hears no signal. */
+/** Runs a job that never finishes and ignores its signal. */
 @Processor('work')
 class Stubborn {
   @Process('endless')
@@ -37,6 +37,6 @@ class AppModule {}
 
 const app = await NestFactory.createApplicationContext(AppModule);
 app.enableShutdownHooks(['SIGTERM']);
-// After SIGTERM Nest ends the process itself; after this signal it has to end because nothing holds it.
+// After SIGTERM, Nest exits the process itself. After this signal, it only exits if no handle is left open.
 process.once('SIGUSR2', () => void app.close());
 console.log('up');

@@ -6,7 +6,7 @@ const POLL_MS = 30_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Of a process that has never worked on an operation. `wake` is counted, and starts nothing. */
+/** A runner that has not started its worker. `wake` is replaced with a spy. */
 function idleRunner(hasRuns: () => Promise<boolean>, capabilities: object = {}) {
   type Parts = ConstructorParameters<typeof BulkRunner>;
   const parts: unknown = [{ capabilities }, { hasRuns }, {}];
@@ -14,7 +14,7 @@ function idleRunner(hasRuns: () => Promise<boolean>, capabilities: object = {}) 
   return { runner, wake: vi.spyOn(runner, 'wake').mockImplementation(() => {}) };
 }
 
-it('goes on with what another process has left, though nobody asks for it here', async () => {
+it('picks up an operation that another process abandoned', async () => {
   let left = false;
   const { runner, wake } = idleRunner(async () => left);
   await runner.onApplicationBootstrap();
@@ -27,7 +27,7 @@ it('goes on with what another process has left, though nobody asks for it here',
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('looks again after a store has not answered', async () => {
+it('polls again after a store error', async () => {
   const answers = [() => Promise.reject(new Error('down')), () => Promise.reject(new Error('down'))];
   const { runner, wake } = idleRunner(async () => answers.shift()?.() ?? true);
   await runner.onApplicationBootstrap();
@@ -36,7 +36,7 @@ it('looks again after a store has not answered', async () => {
   await runner.onModuleDestroy();
 });
 
-it('looks for nothing in a store that only shows jobs', async () => {
+it('does not poll a read-only store', async () => {
   const hasRuns = vi.fn(async () => true);
   const { runner } = idleRunner(hasRuns, { readOnly: { because: 'another process has the log open' } });
   await runner.onApplicationBootstrap();

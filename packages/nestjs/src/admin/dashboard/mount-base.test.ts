@@ -19,7 +19,7 @@ describe('mountedPath', () => {
     expect(mountedPath(requestOf(url, pattern))).toEqual({ mount, tail });
   });
 
-  it('takes the pattern of Fastify where there is one, and the mount of an Express router', () => {
+  it("uses the route pattern in Fastify and the router's base URL in Express", () => {
     const fastify = { ...requestOf('/a/b/c', ''), routeOptions: { url: '/a/*' } };
     expect(mountedPath(fastify)).toEqual({ mount: '/a', tail: 'b/c' });
     const router = { ...requestOf('/outer/a/b', '/a/*path'), baseUrl: '/outer' };

@@ -4,7 +4,7 @@ import { PAYLOAD_BYTES_SHOWN_MAX, payloadText } from './payload-text.js';
 const MAX = PAYLOAD_BYTES_SHOWN_MAX;
 
 describe('payloadText', () => {
-  it.each(['', '{"a":1}', 'é漢🙂', 'x'.repeat(MAX)])('gives a text of at most 64 KiB as it is', (text) => {
+  it.each(['', '{"a":1}', 'é漢🙂', 'x'.repeat(MAX)])('returns text of up to 64 KiB unchanged', (text) => {
     expect(payloadText(text)).toEqual({ encoding: 'text', text, bytes: Buffer.byteLength(text), truncated: false });
   });
 
@@ -13,7 +13,7 @@ describe('payloadText', () => {
     ['é', 2],
     ['漢', 3],
     ['🙂', 4],
-  ])('never cuts through the character %s', (character, bytes) => {
+  ])('never truncates inside the character %s', (character, bytes) => {
     for (let ahead = 0; ahead < 4; ahead++) {
       const whole = 'a'.repeat(ahead) + character.repeat(MAX + 1);
       const { text, truncated, bytes: all } = payloadText(whole);
@@ -25,7 +25,7 @@ describe('payloadText', () => {
     }
   });
 
-  it('gives bytes as base64, cut at 64 KiB of bytes', () => {
+  it('encodes binary payloads as base64, truncated at 64 KiB', () => {
     const bytes = Uint8Array.from({ length: MAX + 1 }, (_, index) => index & 255);
     expect(payloadText(bytes.subarray(254, 257))).toEqual({
       encoding: 'base64',

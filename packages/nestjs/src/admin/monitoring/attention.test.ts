@@ -29,20 +29,20 @@ function worker(change: Partial<WorkerSummary>): WorkerSummary {
   };
 }
 
-it('has nothing to say where nothing is known to be wrong', () => {
+it('reports nothing when all is well', () => {
   const calm = queue('mail', { ready: 3, completed: 9 }, { oldestReadyAtMs: NOW - 59_000 });
   const busy = queue('print', { ready: 3, leased: 1 }, { oldestReadyAtMs: NOW - 90_000 });
   expect(attentionOf({ ...QUIET, queues: [calm, busy] })).toEqual([]);
 });
 
-it('names workers that are silent and hold jobs, not those that wait, were heard of or have stopped', () => {
+it('reports silent workers that hold jobs, but not waiting, recently seen or stopped ones', () => {
   const workers = [worker({}), worker({ waiting: true }), worker({ lastSeenAtMs: NOW - 5_000 }), worker({ busy: 0 })];
   expect(attentionOf({ ...QUIET, workers })).toEqual([
     { tone: 'danger', kind: 'silentWorker', worker: 'shop-a:4100', busy: 2, lastSeenAtMs: NOW - 120_000 },
   ]);
 });
 
-it('names the queue of the dead where it is one', () => {
+it('names the queue if only one has dead jobs', () => {
   const [mail, print] = [queue('mail', { dead: 2 }), queue('print', { dead: 1 })];
   expect(attentionOf({ ...QUIET, queues: [mail] })).toEqual([
     { tone: 'danger', kind: 'deadJobs', jobs: 2, queues: 1, queue: 'mail' },
@@ -52,15 +52,15 @@ it('names the queue of the dead where it is one', () => {
   ]);
 });
 
-it('says first that the store is not as it should be, a full disk included', () => {
-  const health = { status: 'full', detail: 'The disk of /data/queue has no room left.', reopened: 0 } as const;
+it('reports an unhealthy store first, including a full disk', () => {
+  const health = { status: 'full', detail: 'The disk at /data/queue is full.', reopened: 0 } as const;
   expect(attentionOf({ ...QUIET, health, queues: [queue('mail', { dead: 1 })] })).toEqual([
-    { tone: 'danger', kind: 'storeNotOpen', status: 'full', detail: 'The disk of /data/queue has no room left.' },
+    { tone: 'danger', kind: 'storeNotOpen', status: 'full', detail: 'The disk at /data/queue is full.' },
     expect.objectContaining({ kind: 'deadJobs' }),
   ]);
 });
 
-it('puts what is wrong before what should be known', () => {
+it('lists dangers before cautions', () => {
   const paused = { sinceMs: NOW - 1, actor: 'olga' };
   const group: DeadGroup = {
     ...{ fingerprint: '1-abc', errorClass: 'TypeError', message: 'x', count: 4, queues: [], names: [], samples: [] },
@@ -111,7 +111,7 @@ it('puts what is wrong before what should be known', () => {
   });
 });
 
-it('counts the expired leases of jobs, not those of what Holdfast itself has left undone', () => {
+it('ignores expired leases in internal queues', () => {
   const expiry = { id: 'abcde-1', name: 'run', worker: 'shop-a:4100', attempt: 1, atMs: NOW - 1000 };
   const own = { ...expiry, queue: 'holdfast.operation-runs' } as LeaseExpiry;
   expect(attentionOf({ ...QUIET, expiries: [own] })).toEqual([]);

@@ -6,7 +6,7 @@ import { EventStreams } from './event-streams.js';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Of a page that reads nothing any more. */
+/** The response to a client that has stopped reading. */
 class StuckResponse extends EventEmitter {
   writableLength = 0;
   destroyed = false;
@@ -34,7 +34,7 @@ function streams(): EventStreams {
   return new EventStreams(...(parts as Parts));
 }
 
-it('lets go of a listener that takes nothing any more, and of all that it has not taken', async () => {
+it('disconnects a client that has stopped reading, and frees its unsent data', async () => {
   const response = new StuckResponse();
   const reported = streams();
   const given: unknown = response;
@@ -48,7 +48,7 @@ it('lets go of a listener that takes nothing any more, and of all that it has no
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('keeps no listener that left while it was asked who it is', () => {
+it('does not keep a client that disconnected during authorization', () => {
   const reported = streams();
   const response = new StuckResponse();
   response.destroyed = true;
@@ -57,7 +57,7 @@ it('keeps no listener that left while it was asked who it is', () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('lets nobody stay who comes back while the process ends', () => {
+it('closes streams that are opened during shutdown', () => {
   const reported = streams();
   reported.beforeApplicationShutdown();
   const response = new StuckResponse();

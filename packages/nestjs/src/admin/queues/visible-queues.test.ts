@@ -17,17 +17,17 @@ function queueOf(name: string, enqueued: readonly number[]): QueueSummary {
 const rateOf = (enqueued: readonly number[]) =>
   visibleQueues([queueOf('mail', enqueued)]).totals?.rates.enqueuedPerSecond;
 
-it('counts a second over the last minute of whole intervals', () => {
+it('averages rates over the last minute of complete intervals', () => {
   expect(rateOf([900, 1, 2, 3, 4, 5, 6, 900])).toBe(21 / 60);
 });
 
-it('takes what whole intervals there are, and nothing where only one has begun', () => {
+it('uses the available complete intervals, and reports 0 if there are none', () => {
   expect(rateOf([10, 30, 900])).toBe(2);
   expect(rateOf([900])).toBe(0);
   expect(rateOf([])).toBe(0);
 });
 
-it('adds up all queues but its own', () => {
+it('excludes internal queues from the totals', () => {
   const { queues, totals } = visibleQueues([
     queueOf('mail', [10, 0]),
     queueOf('holdfast.operations', [50, 0]),

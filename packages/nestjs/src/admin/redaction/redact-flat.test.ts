@@ -17,38 +17,38 @@ function containingItself(): object {
   return { secret };
 }
 
-describe('a payload of richCodec', () => {
+describe('a richCodec payload', () => {
   it.each([
     ['under a key', { password: SECRET }, []],
-    ['deep under a key', { credentials: { list: [new Set([SECRET])] } }, []],
+    ['nested under a key', { credentials: { list: [new Set([SECRET])] } }, []],
     ['in a Map', { headers: new Map([['authorization', SECRET]]) }, []],
     ['in an object without a prototype', Object.assign(Object.create(null), { token: SECRET }), []],
     ['in a URL', { secret: new URL(`https://example.org/${SECRET}`) }, []],
-    ['in a value that contains itself', containingItself(), []],
+    ['in a cyclic value', containingItself(), []],
     ['at a path', { user: { email: SECRET } }, ['user.email']],
-    ['at a path that ends in a list', { cards: [SECRET] }, ['cards.*']],
-  ])('shows no secret %s, and all else', (_, value, paths) => {
+    ['at a path that ends in an array', { cards: [SECRET] }, ['cards.*']],
+  ])('hides a secret %s and keeps the rest', (_, value, paths) => {
     const { text, payloadRedacted } = shown(richCodec.encode({ note: 'kept', value }, 'payload') as string, paths);
     expect(text).not.toContain(SECRET);
     expect(text).toContain('kept');
     expect(payloadRedacted).toBe(true);
   });
 
-  it('is hidden whole by a path without a name', () => {
+  it('is hidden entirely by a path without a literal key', () => {
     expect(shown(richCodec.encode([SECRET], 'payload') as string, ['0']).text).not.toContain(SECRET);
   });
 
-  it('stays as it is without a secret', () => {
+  it('is unchanged if it has no secret', () => {
     const text = richCodec.encode({ at: new Date(0), cents: 5n }, 'payload') as string;
     expect(shown(text)).toEqual({ text, payloadRedacted: false });
   });
 
-  it('cannot be searched by the places of its list', () => {
+  it('cannot be searched by array index', () => {
     expect(new Redaction({ path: '/admin' }).hides('3')).toBe(true);
     expect(new Redaction({ path: '/admin', redactByDefault: false }).hides('3')).toBe(false);
   });
 });
 
-it('takes a list of JSON for what it is', () => {
+it('treats an ordinary JSON array as JSON', () => {
   expect(shown('[{"pin": "1"}, "kept"]').text).toBe('[{"pin": "[redacted]"}, "kept"]');
 });

@@ -11,31 +11,31 @@ it.each([
   ['JSON within JSON', `The receiver answered ${JSON.stringify({ body: inside })}`],
   ['JSON within JSON within JSON', `Sent ${JSON.stringify({ log: JSON.stringify({ body: inside }) })}`],
   ['a URL without a user', 'redis://:abc-secret@cache:6379 is wrong'],
-  ['JSON that is cut off', 'The receiver answered {"token":"abc-secret'],
-  ['a value that is cut off', "Sent { password: 'abc-secret"],
+  ['truncated JSON', 'The receiver answered {"token":"abc-secret'],
+  ['a truncated value', "Sent { password: 'abc-secret"],
   ['a value with a quote in it', JSON.stringify({ password: 'a"abc-secret', note: 'kept' })],
   ['the second of two cookies', 'cookie: theme=dark; sid=abc-secret, accept: json'],
   ['a header', 'authorization: Bearer abc-secret, accept: json'],
-  ['a header of another scheme', 'authorization: Token abc-secret, accept: json'],
-  ['a name that goes on after the word', 'SECRET_KEY=abc-secret is wrong'],
+  ['a header with another auth scheme', 'authorization: Token abc-secret, accept: json'],
+  ['a key with a suffix', 'SECRET_KEY=abc-secret is wrong'],
   ['a list', "{ 'set-cookie': [ 'theme=dark', 'sid=abc-secret' ], note: 'kept' }"],
   ['an object', JSON.stringify({ credentials: { user: 'ada', key: 'abc-secret' }, note: 'kept' })],
-  ['an object behind one within it', JSON.stringify({ secret: { user: { id: 7 }, key: 'abc-secret' }, note: 'kept' })],
-  ['an object with a bracket in a text', JSON.stringify({ secret: { key: 'a} abc-secret' }, note: 'kept' })],
-  ['a list of lists', JSON.stringify({ cookies: [['theme'], ['sid', 'abc-secret']], note: 'kept' })],
-  ['an object that is cut off', "credentials: {\n  user: { id: 7 },\n  key: 'abc-secret"],
-  ['an object that is cut off behind a stack', "secret: { cause: Error\n    at f (/a.js:1:2)\n  key: 'abc-secret"],
+  ['an object with a nested object', JSON.stringify({ secret: { user: { id: 7 }, key: 'abc-secret' }, note: 'kept' })],
+  ['an object with a bracket in a string', JSON.stringify({ secret: { key: 'a} abc-secret' }, note: 'kept' })],
+  ['nested arrays', JSON.stringify({ cookies: [['theme'], ['sid', 'abc-secret']], note: 'kept' })],
+  ['a truncated object', "credentials: {\n  user: { id: 7 },\n  key: 'abc-secret"],
+  ['an object truncated after a stack trace', "secret: { cause: Error\n    at f (/a.js:1:2)\n  key: 'abc-secret"],
   ['a URL whose password begins like a port', 'https://token:8080/abc-secret@example.org is wrong'],
   ['the query of a host with a port', 'http://auth:8080/login?token=abc-secret is wrong'],
   ['a URL whose host has a port', 'http://ada:abc-secret@auth:8080 is wrong'],
   ['a value that begins with brackets', 'password={noop}abc-secret is wrong'],
-  ['a key behind another', "Invalid credentials: db.password='abc-secret' is wrong"],
+  ['chained keys', "Invalid credentials: db.password='abc-secret' is wrong"],
   ['a Map', "Map(2) { 'x-api-key' => 'abc-secret', 'note' => 'kept' }"],
   ...['cardNumber', 'cvv', 'pwd', 'passcode', 'sessionId', 'passwordHash'].map((key) => [
     `JSON with the key ${key}`,
     JSON.stringify({ [key]: 'abc-secret', note: 'kept' }),
   ]),
-])('takes a secret out of %s in a running text, and nothing else', (_, text) => {
+])('hides only the secret in free text with %s', (_, text) => {
   const shown = redaction.text(text);
   expect(shown).not.toContain('abc-secret');
   expect(shown).toContain('[redacted]');
@@ -43,7 +43,7 @@ it.each([
 });
 
 it.each(['TokenExpiredError: jwt expired', 'at sign (/app/token-service.js:12:3)', 'bypass: on, author: Ada'])(
-  'leaves "%s" as it is',
+  'leaves "%s" unchanged',
   (text) => expect(redaction.text(text)).toBe(text),
 );
 
@@ -55,11 +55,11 @@ it.each([
 ])('leaves the port in "%s"', (text) => expect(redaction.text(text)).toBe(text));
 
 it.each(['pin:8080', 'refused auth:8080', '//pin:8080', 'http://auth:808080', 'http://auth:8080x'])(
-  'hides what need not be a port in "%s"',
+  'hides a number that may not be a port in "%s"',
   (text) => expect(redaction.text(text)).not.toContain('8080'),
 );
 
-it('leaves the frames of a stack behind a bracket that is never closed', () => {
+it('keeps the stack frames after an unclosed bracket', () => {
   const frames =
     '\n    at JSON.parse (<anonymous>)\n    at Reader.read [as next] (/app/read.js:12:3)\n    at /app/main.js:1:1';
   expect(redaction.text(`SyntaxError: Unexpected token: { in line 3${frames}`)).toBe(
@@ -74,19 +74,19 @@ function messageOfGroup(message: string): string {
 
 it.each([
   ['an apostrophe', "can't log in with password='abc-secret'"],
-  ['a number in it', 'refused Bearer x1abc-secret'],
+  ['a number', 'refused Bearer x1abc-secret'],
   ['JSON within JSON', `Sent ${JSON.stringify({ body: inside })}`],
-  ['a cut in it', JSON.stringify({ token: 'abc-secret'.repeat(60) })],
-])('shows no secret in the message of a group, where placeholders meet %s', (_, message) => {
+  ['truncation', JSON.stringify({ token: 'abc-secret'.repeat(60) })],
+])('hides the secret in a group message that has placeholders and %s', (_, message) => {
   expect(messageOfGroup(message)).not.toContain('abc-secret');
 });
 
-it('leaves the placeholders of a group alone', () => {
+it('keeps the placeholders in a group message', () => {
   const message = `no "a"."b" in ('c', 'd') of {"e":"f"} after 3 tries`;
   expect(messageOfGroup(message)).toBe('no <text>.<text> in (<text>, <text>) of {<text>:<text>} after <number> tries');
 });
 
-it('takes no long time over a text that almost holds secrets', () => {
+it('stays fast on text with many near matches', () => {
   const texts = [`token${'\\'.repeat(100_000)}`, 'token:"'.repeat(20_000), `token\\"${' '.repeat(100_000)}`];
   texts.push('token'.repeat(20_000), 'token:['.repeat(20_000), '://auth:1/'.repeat(20_000));
   texts.push(`token:{${'\n    at f (/token:{.js:1:1)'.repeat(10_000)}`);
