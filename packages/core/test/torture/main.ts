@@ -60,7 +60,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
     seed: values.seed === undefined ? chooseSeed() : Number(values.seed),
     fileSystems: values.fs.split(',').filter((name) => name !== ''),
     scratch,
-    say: (line) => console.log(`  ${line}`),
+    print: (line) => console.log(`  ${line}`),
   });
 }
 

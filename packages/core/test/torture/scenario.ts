@@ -5,7 +5,7 @@ export interface ScenarioSettings {
   /** The working directory, which is removed if the scenario passes. */
   readonly scratch: string;
   readonly fileSystems: readonly string[];
-  readonly say: (line: string) => void;
+  readonly print: (line: string) => void;
 }
 
 export interface ScenarioOutcome {

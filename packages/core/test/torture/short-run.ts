@@ -10,7 +10,7 @@ export async function shortRun(
   rounds: number,
 ): Promise<ScenarioOutcome> {
   const scratch = mkdtempSync(join(tmpdir(), `holdfast-${scenario.name}-`));
-  const outcome = await scenario.run({ rounds, seed, scratch, fileSystems: [], say: () => {} });
+  const outcome = await scenario.run({ rounds, seed, scratch, fileSystems: [], print: () => {} });
   if (outcome.problems.length === 0) rmSync(scratch, { recursive: true, force: true });
   else console.log(`The journal and the store are in ${scratch}. Set HOLDFAST_SEED=${seed} to repeat the same calls.`);
   return outcome;

@@ -34,7 +34,7 @@ function refusal(error) {
 }
 
 /** @param {unknown} answer */
-function say(answer) {
+function print(answer) {
   process.stdout.write(`${JSON.stringify(answer)}\n`);
 }
 
@@ -90,11 +90,11 @@ async function compete(untilMs) {
       await pause(Math.random() * 10);
       continue;
     }
-    say({ owner: 'from', atMs: monotonicMs() });
+    print({ owner: 'from', atMs: monotonicMs() });
     await store.enqueue([JOB]);
-    say({ owner: 'stored', atMs: monotonicMs() });
+    print({ owner: 'stored', atMs: monotonicMs() });
     await pause(Math.random() * 20);
-    say({ owner: 'to', atMs: monotonicMs() });
+    print({ owner: 'to', atMs: monotonicMs() });
     await close();
   }
   return { unexpected };
@@ -106,16 +106,16 @@ async function waitUntil(atMs) {
   while (monotonicMs() < atMs);
 }
 
-say({ ready: process.pid });
+print({ ready: process.pid });
 for await (const line of createInterface({ input: process.stdin })) {
   const [order, argument] = line.split(' ');
   const given = Number(argument);
   if (order === 'open') {
     await waitUntil(given);
-    say({ order, ...(await openOnce()) });
-  } else if (order === 'again') say({ order, ...(await openTwice()) });
-  else if (order === 'threads') say({ order, ...(await openInThreads(given)) });
-  else if (order === 'count') say({ order, ...(await countJobs()) });
-  else if (order === 'close') say({ order, ...(await close()) });
-  else if (order === 'compete') say({ order, ...(await compete(given)) });
+    print({ order, ...(await openOnce()) });
+  } else if (order === 'again') print({ order, ...(await openTwice()) });
+  else if (order === 'threads') print({ order, ...(await openInThreads(given)) });
+  else if (order === 'count') print({ order, ...(await countJobs()) });
+  else if (order === 'close') print({ order, ...(await close()) });
+  else if (order === 'compete') print({ order, ...(await compete(given)) });
 }

@@ -14,21 +14,21 @@ const journal = new Journal(plan.journal);
 const DEAD_KEPT = 50;
 
 /** @param {string} what */
-function say(what) {
+function print(what) {
   process.stdout.write(`${what}\n`);
 }
 
 journal.note({ event: 'started', pid: process.pid, atMs: monotonicMs() });
-say('opening');
+print('opening');
 const store = await RecordedStore.open(journal, plan);
-say('open');
-store.onHealth((status) => say(`health ${status}`));
+print('open');
+store.onHealth((status) => print(`health ${status}`));
 
 const consumers = [1, 2, 3].map(() => new Consumer(store, new Seeded(random.below(2 ** 32))));
 if (plan.what === 'work') await work();
 else if (plan.what === 'drain') await Promise.all(consumers.map((consumer) => consumer.drain()));
 await store.close();
-say('closed');
+print('closed');
 
 /** Runs until the process is killed. */
 async function work() {

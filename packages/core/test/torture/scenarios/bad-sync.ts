@@ -37,7 +37,7 @@ export const badSync: Scenario = {
   async run(settings) {
     const outcomes = [await failInjected(settings)];
     if (process.getuid?.() === 0) outcomes.push(await failForReal(settings));
-    else settings.say('skipping real EIO: mounting a file system needs root');
+    else settings.print('skipping real EIO: mounting a file system needs root');
     return mergeOutcomes(outcomes);
   },
 };
@@ -46,7 +46,7 @@ export async function failInjected({
   rounds = ROUNDS,
   seed,
   scratch,
-  say,
+  print,
 }: ScenarioSettings): Promise<ScenarioOutcome> {
   if (process.platform !== 'linux') throw new CannotRunError('LD_PRELOAD needs Linux');
   const random = new Seeded(seed);
@@ -68,7 +68,7 @@ export async function failInjected({
     };
     await runThroughFailure(runner, random, env, sums);
     if (existsSync(log)) problems.push(...touchedAgain(readFileSync(log, 'utf8'), runner.failedAtMs, sums));
-    if (round % 20 === 0) say(`${round} rounds, ${sums.failed} failed while open, ${sums.atOpen} at an open`);
+    if (round % 20 === 0) print(`${round} rounds, ${sums.failed} failed while open, ${sums.atOpen} at an open`);
   }
   if (runner.isPassing) await runner.finish(random.below(2 ** 32));
   return {
@@ -117,7 +117,7 @@ function touchedAgain(log: string, toldAtMs: number, sums: Sums): string[] {
 /**
  * Puts the disk image on a tmpfs and fills the tmpfs, so that the kernel itself reports EIO once and drops the pages.
  */
-async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
+async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, print }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const sums = { disks: 0, failed: 0, enqueued: 0, lost: 0, acksRolledBack: 0 };
   const problems: string[] = [];
@@ -151,7 +151,7 @@ async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, say }: Scenari
     sums.lost += lost;
     sums.acksRolledBack += acksRolledBack;
   }
-  say(`real EIO on ${sums.failed} of ${sums.disks} disks: ${sums.lost} of ${sums.enqueued} confirmed jobs lost`);
+  print(`real EIO on ${sums.failed} of ${sums.disks} disks: ${sums.lost} of ${sums.enqueued} confirmed jobs lost`);
   return { stats: { real: joined(sums) }, problems };
 }
 

@@ -16,7 +16,12 @@ const START_LATE_MS_MAX = 1000;
 const IDLE_LATE_MS_MAX = 62_000;
 
 /** Checks that leases ignore the wall clock and that delayed jobs follow it. */
-export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
+export async function jumpUnderLeases({
+  rounds = 10,
+  seed,
+  scratch,
+  print,
+}: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const clock = new FakeClock(scratch, 'jumps');
   const jobs = await HeldJobs.start(join(scratch, 'jumps'), LEASE_MS, clock.env);
@@ -62,7 +67,7 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: Scena
     latest.startMs = Math.max(latest.startMs, (later.afterMs ?? 0) - 300);
   }
   const held = await jobs.finish();
-  say(
+  print(
     `${rounds} jumps: leases ended at most ${Math.round(latest.expiryMs)} ms late, delayed jobs started at most ${Math.round(latest.startMs)} ms late`,
   );
   return {
@@ -72,7 +77,7 @@ export async function jumpUnderLeases({ rounds = 10, seed, scratch, say }: Scena
 }
 
 /** Checks that an idle store notices a forward clock jump without any call. */
-export async function jumpWhileIdle({ scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
+export async function jumpWhileIdle({ scratch, print }: ScenarioSettings): Promise<ScenarioOutcome> {
   const clock = new FakeClock(scratch, 'idle');
   const jobs = await HeldJobs.start(join(scratch, 'idle'), LEASE_MS, clock.env, 0);
   const delayed = jobs.order(`delay ${HOUR_MS}`);
@@ -81,7 +86,7 @@ export async function jumpWhileIdle({ scratch, say }: ScenarioSettings): Promise
   const { started, afterMs = Number.POSITIVE_INFINITY } = await delayed;
   const { problems } = await jobs.finish();
   const late = Math.round(afterMs - 1000);
-  say(`an idle store noticed after ${late} ms that its clock was set forward`);
+  print(`an idle store noticed after ${late} ms that its clock was set forward`);
   if (!started || late > IDLE_LATE_MS_MAX)
     problems.push(`A job was started ${late} ms after the clock had passed its time.`);
   return { stats: { idleNoticedAfterMs: late }, problems };

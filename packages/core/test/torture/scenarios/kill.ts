@@ -20,7 +20,7 @@ type Moment =
 export const kill: Scenario = {
   name: 'kill',
   about: 'SIGKILL and process.exit at random moments: during recovery, under load, and just before a call',
-  async run({ rounds = ROUNDS, seed, scratch, say }) {
+  async run({ rounds = ROUNDS, seed, scratch, print }) {
     const random = new Seeded(seed);
     const runner = new StoreRunner({
       directory: join(scratch, 'store'),
@@ -30,7 +30,7 @@ export const kill: Scenario = {
     for (let round = 1; round <= rounds && runner.isPassing; round++) {
       await runUntilKilled(runner, drawMoment(random), random.below(2 ** 32));
       if (round % 25 === 0)
-        say(`${round} rounds, ${runner.report.enqueued} jobs enqueued, ${runner.report.acked} acked`);
+        print(`${round} rounds, ${runner.report.enqueued} jobs enqueued, ${runner.report.acked} acked`);
     }
     if (runner.isPassing) await runner.finish(random.below(2 ** 32));
     return { stats: { rounds, ...summaryStats(runner.report) }, problems: checkProblems(runner) };

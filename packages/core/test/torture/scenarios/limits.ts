@@ -22,7 +22,7 @@ export const limits: Scenario = {
     const outcomes: ScenarioOutcome[] = [];
     const reasons: string[] = [];
     for (const [name, part] of Object.entries(PARTS)) {
-      settings.say(name);
+      settings.print(name);
       try {
         outcomes.push(await part(settings));
       } catch (error) {

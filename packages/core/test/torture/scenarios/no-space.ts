@@ -56,7 +56,7 @@ export const noSpace: Scenario = {
         addUp(told, { ...watch.stats, ...summaryStats(runner.report) });
         const { enqueued, rejected, lost } = runner.report;
         const { timesFull, timesFailed, settledWhileFull } = watch.stats;
-        settings.say(
+        settings.print(
           `${fileSystem} of ${bytes / KIB} KiB: full ${timesFull} times, failed ${timesFailed}, ${settledWhileFull} settled while full, ` +
             `${enqueued} enqueued, ${rejected} rejected, ${lost} lost`,
         );

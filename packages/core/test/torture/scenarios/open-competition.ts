@@ -29,7 +29,7 @@ interface Competitor {
 
 /** Runs uncoordinated processes against one directory. No two may own the store at once, and no job may be lost. */
 export async function compete(
-  { rounds = 40, scratch, say }: ScenarioSettings,
+  { rounds = 40, scratch, print }: ScenarioSettings,
   count: number,
 ): Promise<ScenarioOutcome> {
   const directory = join(scratch, 'competed');
@@ -64,7 +64,7 @@ export async function compete(
     problems.push(`${owned.length} owners stored ${stored} jobs, but ${jobs} exist.`);
   for (const { child } of all) child.kill();
   const kills = all.filter(({ killedAtMs }) => killedAtMs !== undefined).length;
-  say(`${owned.length} successive owners, ${kills} of them killed`);
+  print(`${owned.length} successive owners, ${kills} of them killed`);
   return {
     stats: { competitors: count, owners: owned.length, ownersKilled: kills, jobsStored: stored, jobsFound: jobs },
     problems,

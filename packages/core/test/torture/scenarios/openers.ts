@@ -32,7 +32,7 @@ export const openers: Scenario = {
 };
 
 export async function race(
-  { rounds = ROUNDS, seed, scratch, say }: ScenarioSettings,
+  { rounds = ROUNDS, seed, scratch, print }: ScenarioSettings,
   count: number,
 ): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
@@ -59,7 +59,7 @@ export async function race(
       children[children.indexOf(owner)] = new Child('opener.mjs', [directory]);
     }
     if (!existsSync(join(directory, 'lock'))) problems.push('Inconclusive round: the lock file was not left behind.');
-    if (round % 10 === 0) say(`${round} rounds of ${count} openers`);
+    if (round % 10 === 0) print(`${round} rounds of ${count} openers`);
   }
   problems.push(...(await raceInThreads(children[0])));
   for (const child of children) child.kill();

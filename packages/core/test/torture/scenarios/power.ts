@@ -39,7 +39,7 @@ export const power: Scenario = {
 };
 
 async function cutOften(
-  { rounds = ROUNDS, seed, scratch, say }: ScenarioSettings,
+  { rounds = ROUNDS, seed, scratch, print }: ScenarioSettings,
   fileSystem: string,
 ): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
@@ -60,7 +60,7 @@ async function cutOften(
       random.below(opening ? 60 : 600),
     );
     if (round % 25 === 0)
-      say(
+      print(
         `${fileSystem}: ${round} power failures, ${runner.report.enqueued} jobs enqueued, ${runner.report.lost} lost`,
       );
   }
@@ -73,7 +73,10 @@ async function cutOften(
 }
 
 /** The control run. It passes if data loss is detected in every round. */
-async function cutWithoutSyncs({ seed, scratch, say }: ScenarioSettings, fileSystem: string): Promise<ScenarioOutcome> {
+async function cutWithoutSyncs(
+  { seed, scratch, print }: ScenarioSettings,
+  fileSystem: string,
+): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const options = { env: { LD_PRELOAD: eatMyData() } };
   let found = 0;
@@ -94,7 +97,7 @@ async function cutWithoutSyncs({ seed, scratch, say }: ScenarioSettings, fileSys
     enqueued += runner.report.enqueued;
     disk.remove();
   }
-  say(
+  print(
     `${fileSystem} without syncs: ${lost} of ${enqueued} confirmed jobs lost, detected in ${found} of ${CONTROL_ROUNDS} rounds`,
   );
   const missed = CONTROL_ROUNDS - found;

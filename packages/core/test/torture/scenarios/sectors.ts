@@ -32,7 +32,7 @@ export const sectors: Scenario = {
   },
 };
 
-async function cutOften({ rounds = ROUNDS, seed, scratch, say }: ScenarioSettings): Promise<ScenarioOutcome> {
+async function cutOften({ rounds = ROUNDS, seed, scratch, print }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const { disk, runner } = storeOnDisk(scratch, 'ext4');
   const sums = { cuts: 0, sectorsKept: 0, sectorsDropped: 0, writesTorn: 0 };
@@ -45,7 +45,7 @@ async function cutOften({ rounds = ROUNDS, seed, scratch, say }: ScenarioSetting
     sums.sectorsDropped += loss.sectorsDropped;
     sums.writesTorn += loss.writesTorn;
     if (++sums.cuts % 25 === 0)
-      say(`${sums.cuts} power failures, ${runner.report.enqueued} jobs enqueued, ${runner.report.lost} lost`);
+      print(`${sums.cuts} power failures, ${runner.report.enqueued} jobs enqueued, ${runner.report.lost} lost`);
   }
   if (runner.isPassing) await runner.finish(random.below(2 ** 32));
   disk.unmount();

@@ -17,7 +17,7 @@ export const stall: Scenario = {
   about: 'stopped processes, blocked event loops, and wall-clock jumps of several hours (libfaketime)',
   async run(settings) {
     const outcomes = [await holdThroughStalls(settings), await stopAtWork(settings)];
-    if (fakeTimeLibrary() === undefined) settings.say('skipping clock jumps: apt-get install faketime');
+    if (fakeTimeLibrary() === undefined) settings.print('skipping clock jumps: apt-get install faketime');
     else outcomes.push(await jumpUnderLeases(settings), await jumpWhileIdle(settings), await jumpAtWork(settings));
     return mergeOutcomes(outcomes);
   },
@@ -28,7 +28,7 @@ export async function holdThroughStalls({
   rounds = ROUNDS,
   seed,
   scratch,
-  say,
+  print,
 }: ScenarioSettings): Promise<ScenarioOutcome> {
   const random = new Seeded(seed);
   const jobs = await HeldJobs.start(join(scratch, 'held'), LEASE_MS);
@@ -46,7 +46,7 @@ export async function holdThroughStalls({
     await pause(random.below(LEASE_MS));
   }
   const { problems, stallMsMax } = await jobs.finish();
-  say(`${sums.stops} stops and ${sums.blocks} blocks of ${3 * LEASE_MS} ms under leases of ${LEASE_MS} ms`);
+  print(`${sums.stops} stops and ${sums.blocks} blocks of ${3 * LEASE_MS} ms under leases of ${LEASE_MS} ms`);
   return { stats: { ...sums, longestStallMs: stallMsMax }, problems };
 }
 

@@ -21,7 +21,7 @@ type Death = 'opening' | 'working' | 'notReached';
 export const syscalls: Scenario = {
   name: 'syscalls',
   about: 'SIGKILL at the n-th write, sync, rename, unlink and truncation, for each n up to --rounds (strace)',
-  async run({ rounds = ROUNDS, seed, scratch, say }) {
+  async run({ rounds = ROUNDS, seed, scratch, print }) {
     assertStrace();
     const random = new Seeded(seed);
     const runner = new StoreRunner({
@@ -37,7 +37,7 @@ export const syscalls: Scenario = {
         if (runner.isPassing)
           deaths[await dieAt(runner, syscall, nth, random.below(2 ** 32), join(scratch, 'trace.txt'))]++;
       }
-      if (nth % 5 === 0) say(`up to call ${nth} of each kind, ${runner.report.enqueued} jobs enqueued`);
+      if (nth % 5 === 0) print(`up to call ${nth} of each kind, ${runner.report.enqueued} jobs enqueued`);
     }
     if (runner.isPassing) await runner.finish(random.below(2 ** 32));
     const missed = sweeps.filter(({ deaths }) => deaths.working === 0);
