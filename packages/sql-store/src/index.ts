@@ -1,4 +1,11 @@
-export { callFailure, connectionFailure, type DriverErrors, type Phase, reasonOf } from './connection/call-failure.js';
+export {
+  callFailure,
+  connectionFailure,
+  type DriverErrors,
+  type Phase,
+  reasonOf,
+  withRetries,
+} from './connection/call-failure.js';
 export { ConnectionHealth } from './connection/connection-health.js';
 export { IdleConnections } from './connection/idle-connections.js';
 export { PoolSockets } from './connection/pool-sockets.js';
@@ -8,10 +15,9 @@ export { sessionTimeoutMs } from './connection/session-link.js';
 export { acquireWithTimeout, withTimeout } from './connection/timeouts.js';
 export type { TlsParameters } from './connection/tls/tls-parameters.js';
 export { TlsRequest } from './connection/tls/tls-request.js';
-export type { EndRow } from './end-row.js';
+export * from './deprecated.js';
 export type { CallerTransactions } from './enqueue/caller-transactions.js';
 export type { CommitCheck } from './enqueue/commit-watch.js';
-export { foreignTablesError } from './foreign-tables.js';
 export type {
   ExportRow,
   NumberedRow,
@@ -32,7 +38,6 @@ export type {
   MovingDatabase,
   StoreCounters,
 } from './moving/moving-database.js';
-export { withRetries } from './repeated.js';
 export {
   BATCH_ROWS,
   COUNTS,
@@ -42,7 +47,15 @@ export {
   THROUGHPUT_STEPS,
 } from './rows/counts.js';
 export { MISSING_STORE_ID } from './rows/job-ids.js';
-export type { ActionRow, AttemptRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
+export type {
+  ActionRow,
+  AttemptRow,
+  EndRow,
+  ExpiryRow,
+  JobDetailRow,
+  StoredJobRow,
+  StoredLeaseRow,
+} from './rows/job-rows.js';
 export type {
   CompletedLease,
   ExtendedLease,
@@ -52,13 +65,13 @@ export type {
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
+export type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 export type { PauseRow, QueueRow } from './rows/queue-rows.js';
-export { DEFAULT_SCHEMA, isOfDatabase } from './schema-name.js';
+export { DEFAULT_SCHEMA, foreignTablesError, isOfDatabase } from './schema-name.js';
 export { SqlStore } from './sql-store.js';
 export type {
   ActionValues,
   AffectedRow,
-  AttemptNoteRow,
   BatchRow,
   BusyWorkerRow,
   ClaimRow,
@@ -73,7 +86,6 @@ export type {
   MetaRow,
   NameKind,
   NewJobRow,
-  NoteRow,
   OldestEndedRow,
   OverdueRow,
   Queries,

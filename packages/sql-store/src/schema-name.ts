@@ -1,3 +1,5 @@
+import { StoreOpenError } from '@holdfast/contract';
+
 export const DEFAULT_SCHEMA = 'holdfast';
 
 /** These names need no escaping, so they can be interpolated into SQL. */
@@ -12,4 +14,10 @@ export function isOfDatabase(schema: string): boolean {
 
 export function isSchemaName(schema: unknown): schema is string {
   return typeof schema === 'string' && SCHEMA.test(schema);
+}
+
+/** The error for a schema in which other objects use the store's table names. */
+export function foreignTablesError(location: string, schema: string, names: readonly string[]): StoreOpenError {
+  const problem = `schema ${schema} already contains objects with names that the store needs: ${names.join(', ')}.`;
+  return new StoreOpenError(location, `${problem} Set the schema option to a dedicated schema. Nothing was changed.`);
 }

@@ -1,8 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import type { IdRange } from '@holdfast/contract/rules';
-import type { EndRow } from './end-row.js';
 import type { Count } from './rows/counts.js';
-import type { ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
+import type { EndRow, ExpiryRow, JobDetailRow, StoredJobRow, StoredLeaseRow } from './rows/job-rows.js';
 import type {
   CompletedLease,
   ExtendedLease,
@@ -12,6 +11,7 @@ import type {
   ReleasedLease,
   SettledRow,
 } from './rows/lease-rows.js';
+import type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 import type { PauseRow, QueueRow } from './rows/queue-rows.js';
 
 /**
@@ -319,18 +319,6 @@ export interface LocatedRow {
   readonly state: JobState;
   /** The lease token that completed the job. */
   readonly token: number | null;
-}
-
-/** The progress and log lines of one attempt. */
-export interface AttemptNoteRow {
-  readonly token: number;
-  readonly progress: string | null;
-  readonly lines: string | null;
-  readonly dropped_lines: number;
-}
-
-export interface NoteRow extends AttemptNoteRow {
-  readonly number: number;
 }
 
 /** The dead jobs of one fingerprint, queue and name. */

@@ -42,15 +42,14 @@ import { WaitingClaims } from './leases/waiting-claims.js';
 import { WorkerBook } from './leases/worker-registry.js';
 import { Sweeping } from './maintenance/sweep.js';
 import { Sweeper } from './maintenance/sweep-scheduler.js';
-import { payloadColumns, payloadOf } from './payload-columns.js';
 import { deadGroupList } from './queries/dead-groups.js';
-import { type Before, pauseOf, Reading } from './queries/store-reader.js';
+import { type Before, pauseOf, Reading, storageFigures } from './queries/store-reader.js';
 import { QueueNames } from './queue-registry.js';
+import { payloadColumns, payloadOf } from './rows/columns.js';
 import { JobNames, MISSING_STORE_ID, NOBODY, tokenText } from './rows/job-ids.js';
 import { headersOf, RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
 import type { ClaimRow, MetaRow, SqlDatabase } from './statements.js';
-import { storageFigures } from './storage-figures.js';
 
 /** What a dialect provides to open an `SqlStore`. */
 export interface SqlStoreParts<Transaction> {
@@ -95,7 +94,7 @@ export class StoreRun<Transaction> {
   readonly #parts: SqlStoreParts<Transaction>;
   readonly #storeId: string;
   readonly #recovery: RecoveryReport;
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
   readonly #queues: QueueNames;
   readonly #enqueuing: Enqueuing;
   readonly #session: Session | undefined;
@@ -128,11 +127,11 @@ export class StoreRun<Transaction> {
     this.#parts = parts;
     this.condition = condition;
     this.#storeId = meta.store_id;
-    this.#names = new JobNames(meta.store_id, parts.location);
+    this.#jobIds = new JobNames(meta.store_id, parts.location);
     this.#queues = new QueueNames(database);
-    this.checks = new SettleChecks(this.#names);
-    const rows = new RowReader(this.#names, retention);
-    const common = { database, queues: this.#queues, names: this.#names };
+    this.checks = new SettleChecks(this.#jobIds);
+    const rows = new RowReader(this.#jobIds, retention);
+    const common = { database, queues: this.#queues, jobIds: this.#jobIds };
     this.reading = new Reading({ ...common, rows });
     const { browsing } = this.reading;
     this.planning = new Planning({ ...common, browsing, place: momentPlace(meta) });
@@ -146,10 +145,10 @@ export class StoreRun<Transaction> {
         },
       },
     );
-    this.#enqueuing = new Enqueuing(database, this.#queues, this.#names);
+    this.#enqueuing = new Enqueuing(database, this.#queues, this.#jobIds);
     this.#commits = new CommitWatch();
     this.#ends = new EndWaits(database, processId);
-    this.events = new EventFeed(database, this.#names, processId);
+    this.events = new EventFeed(database, this.#jobIds, processId);
     this.waiting = new WaitingClaims({
       pollMs: parts.pollMs,
       pollMsMin: parts.pollMsMin,
@@ -214,12 +213,12 @@ export class StoreRun<Transaction> {
   }
 
   waitForEnd(queue: string, id: JobId, signal: AbortSignal | undefined): Promise<JobEnd> {
-    return this.#ends.wait(queue, this.#names.number(id), signal);
+    return this.#ends.wait(queue, this.#jobIds.number(id), signal);
   }
 
   deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
     const { database } = this.#parts;
-    return deadGroupList({ database, queues: this.#queues, names: this.#names }, filter, page);
+    return deadGroupList({ database, queues: this.#queues, jobIds: this.#jobIds }, filter, page);
   }
 
   /** Releases jobs whose claim was abandoned. The attempt is not counted. */
@@ -243,7 +242,7 @@ export class StoreRun<Transaction> {
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {
-    return checkedNotes(items, this.#names);
+    return checkedNotes(items, this.#jobIds);
   }
 
   note(call: NoteCall): Promise<SettleResult[]> {
@@ -256,7 +255,7 @@ export class StoreRun<Transaction> {
   }
 
   async clone({ id, by, payload }: CheckedClone): Promise<Enqueued | undefined> {
-    const number = this.#names.number(id);
+    const number = this.#jobIds.number(id);
     if (number === NOBODY) return undefined;
     const [text, bytes] = payload === undefined ? [null, null] : payloadColumns(payload);
     const size = payload === undefined ? null : payloadBytes([payload]);
@@ -264,7 +263,7 @@ export class StoreRun<Transaction> {
     const [row] = await this.#parts.database.run('clone', [...values]);
     if (row === undefined) return undefined;
     this.#ready([row.queue_id]);
-    return { id: this.#names.id(row.number), state: 'ready', outcome: 'created' };
+    return { id: this.#jobIds.id(row.number), state: 'ready', outcome: 'created' };
   }
 
   async pause({ queue, by, forMs }: CheckedPause): Promise<QueuePause> {
@@ -298,7 +297,7 @@ export class StoreRun<Transaction> {
 
   async sweepByHand(): Promise<number> {
     await this.#sweeper.stop();
-    return this.sweeping.all(null);
+    return this.sweeping.runAll(null);
   }
 
   /**
@@ -331,13 +330,13 @@ export class StoreRun<Transaction> {
   }
 
   #tellCancelled(leases: readonly LeaseKey[]): void {
-    const refs = leases.map(({ number, token }) => ({ id: this.#names.id(number), token: tokenText(token) }));
+    const refs = leases.map(({ number, token }) => ({ id: this.#jobIds.id(number), token: tokenText(token) }));
     if (refs.length > 0) this.#cancelled.emit(refs);
   }
 
   #leasedJob(row: ClaimRow, leaseMs: number): LeasedJob {
     return {
-      id: this.#names.id(row.number),
+      id: this.#jobIds.id(row.number),
       token: tokenText(row.token),
       queue: this.#queues.name(row.queue_id),
       name: row.name,
@@ -356,7 +355,7 @@ export class StoreRun<Transaction> {
   /** Wakes waiting claims for the jobs that are ready, and schedules a sweep for the earliest delayed one. */
   #starting(starts: readonly Start[]): void {
     const later = starts.map(({ waits_ms }) => waits_ms ?? 0).filter((waitsMs) => waitsMs > 0);
-    if (later.length > 0) this.#sweeper.note(later.reduce((one, other) => Math.min(one, other)));
+    if (later.length > 0) this.#sweeper.request(later.reduce((one, other) => Math.min(one, other)));
     this.#ready(starts.filter(({ waits_ms }) => (waits_ms ?? 0) <= 0).map(({ queue_id }) => queue_id));
   }
 

@@ -1,5 +1,5 @@
 export type { MysqlPool, MysqlPoolConnection, MysqlQuery } from './connection/pool.js';
-export type { MysqlStore } from './mysql-store.js';
+export type { MysqlStore } from './open-mysql-store.js';
 export { type MigrateOptions, migrateMysqlStore, mysqlStore, openMysqlStore } from './open-mysql-store.js';
 export type { MysqlConnection, MysqlStoreOptions } from './options.js';
 export {

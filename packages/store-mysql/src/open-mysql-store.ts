@@ -6,7 +6,6 @@ import { mysqlErrors } from './connection/database-errors.js';
 import { lackedRight } from './connection/missing-privileges.js';
 import { checkServer } from './connection/server-checks.js';
 import { MysqlLink } from './connection/session-link.js';
-import type { MysqlStore } from './mysql-store.js';
 import {
   type CheckedConnection,
   type CheckedOptions,
@@ -19,7 +18,11 @@ import { claimDefaultSchema, findSchema } from './schema/discovery.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations } from './schema/migrator.js';
 import { Schema } from './schema/schema.js';
 import type { Surroundings } from './sql/step-context.js';
+import type { MysqlTransaction } from './transactions/adapters.js';
 import { MysqlTransactions } from './transactions/adapters.js';
+
+/** A job store in a MySQL or MariaDB database. */
+export type MysqlStore = SqlStore<MysqlTransaction>;
 
 /** The server's clock and real randomness. */
 export const REAL: Surroundings = {

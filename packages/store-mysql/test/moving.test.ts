@@ -36,7 +36,7 @@ overRigs('names the missing privilege if the user cannot lock the source tables'
     const read = () => store.readWhole(async ({ identity }) => identity.storeId);
     await expect(read()).rejects.toMatchObject({
       code: 'MOVE_REFUSED',
-      nextStep: `Let it: GRANT LOCK TABLES ON \`${rig.schema}\`.* TO …`,
+      nextStep: `As an administrator, run: GRANT LOCK TABLES ON \`${rig.schema}\`.* TO …`,
     });
     await rig.query(`grant lock tables on ${rig.schema}.* to ${url.username}@'%'`);
     expect(await read()).toMatch(/^[0-9a-f]{32}$/);

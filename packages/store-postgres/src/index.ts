@@ -1,7 +1,7 @@
 export type { PostgresPool, PostgresPoolClient, PostgresQuery } from './connection/pool.js';
+export type { PostgresStore } from './open-postgres-store.js';
 export { type MigrateOptions, migratePostgresStore, openPostgresStore, postgresStore } from './open-postgres-store.js';
 export type { PostgresConnection, PostgresStoreOptions } from './options.js';
-export type { PostgresStore } from './postgres-store.js';
 export {
   type DrizzleSql,
   type DrizzleTransaction,

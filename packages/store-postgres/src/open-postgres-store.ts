@@ -19,8 +19,11 @@ import {
   type PostgresConnection,
   type PostgresStoreOptions,
 } from './options.js';
-import type { PostgresStore } from './postgres-store.js';
+import type { PostgresTransaction } from './transactions/adapters.js';
 import { PostgresTransactions } from './transactions/adapters.js';
+
+/** A job store in a PostgreSQL database. */
+export type PostgresStore = SqlStore<PostgresTransaction>;
 
 /**
  * Opens a store in a PostgreSQL database, creating or upgrading its schema if needed.

@@ -37,7 +37,7 @@ export interface ActListeners {
 export interface ActingParts {
   readonly database: SqlDatabase;
   readonly queues: QueueNames;
-  readonly names: JobNames;
+  readonly jobIds: JobNames;
   readonly browsing: Browsing;
   readonly planning: Planning;
 }
@@ -116,9 +116,9 @@ export class Acting {
 
   /** Resolves a selection to job numbers. Duplicate ids count once. */
   async #selected(selection: Selection): Promise<Selected> {
-    const { browsing, names, planning } = this.#parts;
+    const { browsing, jobIds, planning } = this.#parts;
     if ('ids' in selection) {
-      const numbers = [...new Set(selection.ids)].map((id) => names.number(id));
+      const numbers = [...new Set(selection.ids)].map((id) => jobIds.number(id));
       return { numbers, snapshot: selection.asOf === undefined ? null : await planning.snapshotAt(selection.asOf) };
     }
     if ('asOf' in selection) return planning.piece(selection);

@@ -32,7 +32,7 @@ export interface Piece {
 export interface PlanningParts {
   readonly database: Queries;
   readonly queues: QueueNames;
-  readonly names: JobNames;
+  readonly jobIds: JobNames;
   readonly browsing: Browsing;
   /** The prefix of this store's `asOf` tokens. */
   readonly place: string;
@@ -87,19 +87,19 @@ export class Planning {
 
   /** @throws InvalidArgumentError, CursorInvalidError */
   async piece({ all, asOf, limit, cursor }: PlannedBatch): Promise<Piece> {
-    const { names, browsing } = this.#parts;
+    const { jobIds, browsing } = this.#parts;
     const snapshot = await this.snapshotAt(asOf);
-    const below = cursor === undefined ? null : names.cursor(cursor);
+    const below = cursor === undefined ? null : jobIds.cursor(cursor);
     const numbers: number[] = [];
     const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: PIECE_MS_MAX };
     const { next } = await browsing.find(all, snapshot, below, bounds, ({ number }) => numbers.push(number));
-    return { numbers, snapshot, ...(next === undefined ? {} : { next: names.id(next) }) };
+    return { numbers, snapshot, ...(next === undefined ? {} : { next: jobIds.id(next) }) };
   }
 
   async #planIds(ids: readonly JobId[]): Promise<SelectionPlan> {
-    const { database, names } = this.#parts;
+    const { database, jobIds } = this.#parts;
     const snapshot = await this.snapshot();
-    const numbers = ids.map((id) => names.number(id));
+    const numbers = ids.map((id) => jobIds.number(id));
     const located = await locate(
       database,
       numbers.map((number) => ({ number })),
@@ -136,7 +136,7 @@ export class Planning {
   }
 
   #toPlan(snapshot: string, counts: readonly Counted[], samples: readonly number[], isWhole: boolean): SelectionPlan {
-    const { place, names } = this.#parts;
+    const { place, jobIds } = this.#parts;
     const states: Partial<Record<JobState | 'missing', number>> = {};
     const queues = new Map<string, number>();
     for (const { state, queue, count } of counts) {
@@ -151,7 +151,7 @@ export class Planning {
         .map(([queue, count]) => ({ queue, count }))
         .sort((one, other) => other.count - one.count || (one.queue < other.queue ? -1 : 1))
         .slice(0, LIMITS.planQueuesMax),
-      samples: samples.map((number) => names.id(number)),
+      samples: samples.map((number) => jobIds.id(number)),
     };
   }
 }

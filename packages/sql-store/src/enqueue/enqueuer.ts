@@ -29,12 +29,12 @@ const PLANS_MAX = 50;
 export class Enqueuing {
   readonly #database: SqlDatabase;
   readonly #queues: QueueNames;
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
 
-  constructor(database: SqlDatabase, queues: QueueNames, names: JobNames) {
+  constructor(database: SqlDatabase, queues: QueueNames, jobIds: JobNames) {
     this.#database = database;
     this.#queues = queues;
-    this.#names = names;
+    this.#jobIds = jobIds;
   }
 
   async enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Stored> {
@@ -78,7 +78,7 @@ export class Enqueuing {
   async #plain(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>): Promise<Stored> {
     const rows = await queries.run('enqueue', [jobRows(jobs, queueIds)]);
     const answers = rows.map(({ number, waits_ms }): Enqueued => {
-      return { id: this.#names.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
+      return { id: this.#jobIds.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
     });
     return { answers, starts: rows };
   }
@@ -95,7 +95,7 @@ export class Enqueuing {
     const starts = [...taken, ...inserted];
     const numbers = inserted.map(({ number }) => number);
     const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
-      return { id: this.#names.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };
+      return { id: this.#jobIds.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };
     });
     return { answers, starts };
   }

@@ -13,8 +13,7 @@ import {
   DEFAULT_PRIORITY,
   payloadBytes,
 } from '@holdfast/contract/rules';
-import { backoffColumns } from '../backoff-columns.js';
-import { payloadColumns } from '../payload-columns.js';
+import { backoffColumns, payloadColumns } from '../rows/columns.js';
 import type { NewJobRow } from '../statements.js';
 
 /** A validated copy of a job, with defaults applied. */

@@ -1,7 +1,7 @@
 import { type JobEnd, StoreClosedError } from '@holdfast/contract';
 import { EndWaiters, endOfJob, type JobOutcome, MISSING } from '@holdfast/contract/rules';
-import type { EndRow } from '../end-row.js';
 import { resultIn } from '../rows/columns.js';
+import type { EndRow } from '../rows/job-rows.js';
 import type { LocatedRow, SqlDatabase } from '../statements.js';
 
 /** How often all awaited jobs are checked, for those that another process ends. */

@@ -20,7 +20,7 @@ const RUNS_MAX = 0xffffff;
  */
 export class EventFeed {
   readonly #database: SqlDatabase;
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
   readonly #buffer: EventBuffer;
   /** Events up to this id are no longer queried. */
   #floor = 0;
@@ -36,9 +36,9 @@ export class EventFeed {
   #poll: NodeJS.Timeout | undefined;
   #waiting: (() => void)[] = [];
 
-  constructor(database: SqlDatabase, names: JobNames, processId: number) {
+  constructor(database: SqlDatabase, jobIds: JobNames, processId: number) {
     this.#database = database;
-    this.#names = names;
+    this.#jobIds = jobIds;
     this.#buffer = new EventBuffer(processId % RUNS_MAX, STORE_LIMITS.eventsKept);
   }
 
@@ -160,7 +160,7 @@ export class EventFeed {
     const queue = row.queue;
     if (kind === 'enqueued') return { kind, queue, count: count ?? 0 };
     if (kind === 'paused' || kind === 'resumed') return { kind, queue, actor: row.actor ?? '' };
-    const facts = { id: this.#names.id(row.number ?? 0), queue, name: row.name ?? '' };
+    const facts = { id: this.#jobIds.id(row.number ?? 0), queue, name: row.name ?? '' };
     if (kind === 'leaseExpired') return { kind, ...facts, attempt: attempt ?? 0, worker: row.worker ?? '' };
     if (kind !== 'retried' && kind !== 'dead') return { kind, ...facts };
     const error = { class: row.error_class ?? '', message: row.error_message ?? '' };

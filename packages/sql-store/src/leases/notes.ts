@@ -1,19 +1,13 @@
-import type { Attempt, LogLine, NoteItem, SettleResult } from '@holdfast/contract';
+import type { NoteItem, SettleResult } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
 import { type JobNames, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
-import type { AttemptNoteRow, Queries, SqlDatabase } from '../statements.js';
+import { type NotesOfAttempt, notesOf } from '../rows/note-rows.js';
+import type { Queries, SqlDatabase } from '../statements.js';
 import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
 import { answerOf, leaseName, locate } from './settlement.js';
 
 const LOCK_WAITS = { patienceMs: 100, waitMs: WAIT_MS_MAX };
-
-interface NotesOfAttempt {
-  readonly token: number;
-  readonly progress: string | undefined;
-  readonly lines: readonly LogLine[];
-  readonly droppedLines: number;
-}
 
 export interface NoteCall {
   readonly leases: readonly LeaseKey[];
@@ -21,13 +15,13 @@ export interface NoteCall {
 }
 
 /** @throws InvalidArgumentError */
-export function checkedNotes(items: readonly NoteItem[], names: JobNames): NoteCall {
+export function checkedNotes(items: readonly NoteItem[], jobIds: JobNames): NoteCall {
   checkItems('note', items);
   const notes = items.map((item, index) => {
     checkLease('note', index, item);
     return checkedNote(index, item);
   });
-  return { leases: items.map(({ id, token }) => ({ number: names.number(id), token: tokenNumber(token) })), notes };
+  return { leases: items.map(({ id, token }) => ({ number: jobIds.number(id), token: tokenNumber(token) })), notes };
 }
 
 /**
@@ -53,17 +47,6 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
   const others = leases.filter((lease) => !live.has(leaseName(lease)));
   const located = await locate(database, others);
   return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : answerOf(located.get(lease.number), undefined)));
-}
-
-/** The fields that a note adds to an attempt. */
-export function toldOf(row: AttemptNoteRow | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
-  if (row === undefined) return {};
-  const { progress, lines, droppedLines } = notesOf(row);
-  return {
-    ...(progress === undefined ? {} : { progress }),
-    ...(lines.length === 0 ? {} : { lines }),
-    ...(droppedLines === 0 ? {} : { droppedLines }),
-  };
 }
 
 async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, notes }: NoteCall): Promise<void> {
@@ -104,13 +87,4 @@ function withNote(
     return { ...attempt, lines: kept, droppedLines: attempt.droppedLines + attempt.lines.length - kept.length };
   });
   return all.toReversed();
-}
-
-function notesOf({ token, progress, lines, dropped_lines }: AttemptNoteRow): NotesOfAttempt {
-  return {
-    token,
-    progress: progress ?? undefined,
-    lines: lines === null ? [] : (JSON.parse(lines) as LogLine[]),
-    droppedLines: dropped_lines,
-  };
 }

@@ -38,10 +38,10 @@ export interface SettleCall {
 }
 
 export class SettleChecks {
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
 
-  constructor(names: JobNames) {
-    this.#names = names;
+  constructor(jobIds: JobNames) {
+    this.#jobIds = jobIds;
   }
 
   ack(items: readonly AckItem[]): SettleCall {
@@ -50,7 +50,7 @@ export class SettleChecks {
     const leases = items.map((item, index): CompletedLease => {
       checkLease('ack', index, item);
       checkResult(index, item);
-      const [number, token] = [this.#names.number(item.id), tokenNumber(item.token)];
+      const [number, token] = [this.#jobIds.number(item.id), tokenNumber(item.token)];
       return item.result === undefined && !item.resultLost
         ? { number, token, result_text: null, result_bytes: null, result_size: 0 }
         : { number, token, ...resultColumns(item) };
@@ -123,7 +123,7 @@ export class SettleChecks {
   }
 
   #leases(items: readonly LeaseRef[]): LeaseKey[] {
-    return items.map(({ id, token }) => ({ number: this.#names.number(id), token: tokenNumber(token) }));
+    return items.map(({ id, token }) => ({ number: this.#jobIds.number(id), token: tokenNumber(token) }));
   }
 }
 

@@ -27,7 +27,7 @@ export class DueWork {
     this.#options = options;
   }
 
-  async look(): Promise<DueWorkRow> {
+  async check(): Promise<DueWorkRow> {
     const [look] = await this.#options.database.run('look', []);
     if (look === undefined) throw new Error('The database returned no row for the due-work query.');
     this.#lookedAtMs = performance.now();
@@ -36,19 +36,19 @@ export class DueWork {
   }
 
   /** Processes the work that `due` reports, and any that becomes due in the meantime. */
-  async do(look: DueWorkRow): Promise<void> {
+  async process(look: DueWorkRow): Promise<void> {
     for (let steps = this.#stepsOf(look); steps.length > 0; ) {
       const isDone = await inTurns(steps);
       // A check only sees the earliest item of each kind, so the next one is visible only now.
-      const later = await this.look();
+      const later = await this.check();
       // Anything still due is locked by another transaction, and is left to the next sweep.
       steps = isDone ? [] : this.#stepsOf(later);
     }
   }
 
   /** Call this between the batches of other maintenance, so that due work is not delayed. */
-  async meanwhile(): Promise<void> {
-    if (performance.now() - this.#lookedAtMs >= LOOK_AGAIN_MS) await this.do(await this.look());
+  async processIfDue(): Promise<void> {
+    if (performance.now() - this.#lookedAtMs >= LOOK_AGAIN_MS) await this.process(await this.check());
   }
 
   #stepsOf(look: DueWorkRow): DueStep[] {

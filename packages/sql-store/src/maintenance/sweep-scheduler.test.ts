@@ -22,7 +22,7 @@ function follower(dueInMs: number[]) {
     return dueInMs.shift() ?? Number.POSITIVE_INFINITY;
   };
   // A follower only calls `runDue`.
-  const sweeping = { due } as unknown as Sweeping;
+  const sweeping = { runDue: due } as unknown as Sweeping;
   const sweeper = new Sweeper({ sweepMs: 1000, sweeping, leads: async () => false });
   sweeper.start();
   return { sweeper, looksAtMs };
@@ -32,7 +32,7 @@ it('sweeps once on a follower when a job that it scheduled is due', async () => 
   const { sweeper, looksAtMs } = follower([]);
   await vi.advanceTimersByTimeAsync(3000);
   expect(looksAtMs).toEqual([]);
-  sweeper.note(500);
+  sweeper.request(500);
   await vi.advanceTimersByTimeAsync(600_000);
   expect(looksAtMs).toEqual([3500]);
   await sweeper.stop();
@@ -40,7 +40,7 @@ it('sweeps once on a follower when a job that it scheduled is due', async () => 
 
 it('sweeps again on a follower when the next known job is due', async () => {
   const { sweeper, looksAtMs } = follower([2500]);
-  sweeper.note(500);
+  sweeper.request(500);
   await vi.advanceTimersByTimeAsync(600_000);
   expect(looksAtMs).toEqual([500, 3000]);
   await sweeper.stop();

@@ -31,7 +31,7 @@ export class Sweeper {
   }
 
   /** Requests a sweep in `inMs` milliseconds. */
-  note(inMs: number): void {
+  request(inMs: number): void {
     if (inMs > NOTED_MS_MAX) return;
     this.#notedAtMs = Math.min(this.#notedAtMs, performance.now() + inMs);
     this.#wakeIn(inMs);
@@ -71,10 +71,10 @@ export class Sweeper {
       if (isNoted) this.#notedAtMs = Number.POSITIVE_INFINITY;
       const leading = await leads();
       if (leading || isNoted) {
-        const dueInMs = await (leading ? sweeping.all() : sweeping.due());
+        const dueInMs = await (leading ? sweeping.runAll() : sweeping.runDue());
         nextMs = Math.min(nextMs, dueInMs);
         // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
-        if (!leading) this.note(dueInMs);
+        if (!leading) this.request(dueInMs);
       }
     } catch {
       nextMs = sweepMs;

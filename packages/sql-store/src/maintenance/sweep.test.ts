@@ -52,9 +52,9 @@ it('retries retention on the next sweep after a failure, even if nothing has cha
   const database = new OldJob();
   const sweeping = new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} });
   database.isDown = true;
-  await expect(sweeping.all()).rejects.toThrow('connection is lost');
+  await expect(sweeping.runAll()).rejects.toThrow('connection is lost');
   database.isDown = false;
-  await sweeping.all();
+  await sweeping.runAll();
   expect(database.isKept).toBe(false);
 });
 
@@ -64,7 +64,7 @@ it('does not loop over old jobs that are locked', async () => {
   const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
   const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
   database.run = (name) => (name === 'beyondCount' ? find() : run(name));
-  await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).all();
+  await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
   expect(find).toHaveBeenCalledOnce();
 });
 
@@ -130,7 +130,7 @@ it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote
   async (kind) => {
     vi.useFakeTimers();
     const database = new MuchToDo(kind);
-    await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).all();
+    await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
     expect(database.done.filter((name) => name === kind)).toHaveLength(PIECES);
     expect(database.done.indexOf('overdueLeases')).toBeGreaterThan(PIECES / 2 - 1);
     // The lease ends within a few batches.

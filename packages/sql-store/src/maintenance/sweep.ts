@@ -42,21 +42,21 @@ export class Sweeping {
    * Processes only due jobs and overdue leases.
    * @returns milliseconds until the next item is due
    */
-  async due(): Promise<number> {
-    await this.#due.do(await this.#due.look());
+  async runDue(): Promise<number> {
+    await this.#due.process(await this.#due.check());
     return this.#due.nextInMs;
   }
 
   /** Like `runDue`, followed by ledger folding, retention and cleanup. */
-  async all(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
-    const look = await this.#due.look();
-    await this.#due.do(look);
+  async runAll(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
+    const look = await this.#due.check();
+    await this.#due.process(look);
     const isChanged = look.to_fold || [look.job_expires_in_ms, look.due_in_ms, look.lease_ends_in_ms].some(isOver);
     if (isChanged) await this.#finish('fold', []);
     if (isChanged || look.to_catch_up) await this.#finish('catchUp', []);
     if (isChanged || look.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
     await this.#slowly();
-    await this.#due.meanwhile();
+    await this.#due.processIfDue();
     return this.#due.nextInMs;
   }
 
@@ -125,7 +125,7 @@ export class Sweeping {
   async #inPieces(piece: () => Promise<boolean>): Promise<void> {
     for (let more = true; more; ) {
       more = await piece();
-      await this.#due.meanwhile();
+      await this.#due.processIfDue();
     }
   }
 }

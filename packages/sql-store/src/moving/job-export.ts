@@ -1,10 +1,9 @@
 import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
-import { toldOf } from '../leases/notes.js';
-import { payloadOf } from '../payload-columns.js';
-import { resultIn } from '../rows/columns.js';
+import { payloadOf, resultIn } from '../rows/columns.js';
 import { type ActionRow, type AttemptRow, actOf, attemptOf, headersOf } from '../rows/job-rows.js';
-import type { AttemptNoteRow } from '../statements.js';
+import type { AttemptNoteRow } from '../rows/note-rows.js';
+import { toldOf } from '../rows/note-rows.js';
 import type { ExportRow } from './movable-rows.js';
 
 /** Converts the rows of a job to the store-independent format. */

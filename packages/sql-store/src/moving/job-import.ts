@@ -1,9 +1,7 @@
 import type { OperatorAction } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedJob } from '@holdfast/contract/moving';
 import { errorKind, payloadBytes } from '@holdfast/contract/rules';
-import { backoffColumns } from '../backoff-columns.js';
-import { payloadColumns } from '../payload-columns.js';
-import { resultColumns } from '../rows/columns.js';
+import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
 export type RowsOfTables = Partial<Record<TableName, TableRow[]>>;

@@ -1,8 +1,8 @@
 import type { JobState } from '@holdfast/contract';
 import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { ActionRow, AttemptRow, JobDetailRow } from '../rows/job-rows.js';
+import type { AttemptNoteRow } from '../rows/note-rows.js';
 import type { PauseRow } from '../rows/queue-rows.js';
-import type { AttemptNoteRow } from '../statements.js';
 
 /** A job joined with the row of its state table. */
 export interface ExportRow

@@ -24,7 +24,7 @@ interface Kind extends Place {
 export interface DeadGroupParts {
   readonly database: SqlDatabase;
   readonly queues: QueueNames;
-  readonly names: JobNames;
+  readonly jobIds: JobNames;
 }
 
 /**
@@ -81,12 +81,12 @@ async function kindsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<
 async function samplesOf(parts: DeadGroupParts, kinds: readonly Kind[], name: string | undefined) {
   const samples = new Map<string, string[]>();
   if (kinds.length === 0) return samples;
-  const { database, names } = parts;
+  const { database, jobIds } = parts;
   const queueIds = new Set(kinds.flatMap(({ rows }) => rows.map(({ queue_id }) => queue_id)));
   const fingerprints = kinds.map(({ fingerprint }) => fingerprint);
   const values = [fingerprints, [...queueIds], name ?? null, LIMITS.deadGroupSamples] as const;
   for (const row of await database.run('deathSamples', [...values])) {
-    samples.set(row.fingerprint, [...(samples.get(row.fingerprint) ?? []), names.id(row.number)]);
+    samples.set(row.fingerprint, [...(samples.get(row.fingerprint) ?? []), jobIds.id(row.number)]);
   }
   return samples;
 }

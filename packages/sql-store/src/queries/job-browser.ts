@@ -1,8 +1,8 @@
 import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
 import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
-import { payloadOf } from '../payload-columns.js';
 import type { QueueNames } from '../queue-registry.js';
+import { payloadOf } from '../rows/columns.js';
 import type { JobNames } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { JobScope, Queries, SearchRow } from '../statements.js';
@@ -18,7 +18,7 @@ export const BROWSING_CAPABILITIES = { fillsPages: true, searchesText: true, lis
 export interface BrowsingParts {
   readonly database: Queries;
   readonly queues: QueueNames;
-  readonly names: JobNames;
+  readonly jobIds: JobNames;
   readonly rows: RowReader;
 }
 
@@ -31,7 +31,7 @@ export class Browsing {
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    const below = page.cursor === undefined ? null : this.#parts.names.cursor(page.cursor);
+    const below = page.cursor === undefined ? null : this.#parts.jobIds.cursor(page.cursor);
     const place = await this.#parts.queues.placeOf(filter);
     if (place === undefined) {
       const total = { value: 0, relation: 'exact' } as const;
@@ -89,7 +89,7 @@ export class Browsing {
   }
 
   async #search(filter: JobFilter, place: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
-    const { names, rows } = this.#parts;
+    const { jobIds, rows } = this.#parts;
     const found: SearchRow[] = [];
     const slice = this.#slice(filter, place, page, await this.#idMatch(filter));
     const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
@@ -103,7 +103,7 @@ export class Browsing {
     const exhausted = next === undefined;
     return {
       rows: await this.#shown(found, page),
-      ...(next === undefined ? {} : { next: names.id(next) }),
+      ...(next === undefined ? {} : { next: jobIds.id(next) }),
       total: { value: found.length, relation: exhausted && below === null ? 'exact' : 'atLeast' },
       scan: { scanned, exhausted, ...(exhausted ? {} : { candidates: await this.#candidates(place) }) },
     };
@@ -111,7 +111,7 @@ export class Browsing {
 
   /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the payload columns in use. */
   #slice(filter: JobFilter, place: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
-    const { database, names } = this.#parts;
+    const { database, jobIds } = this.#parts;
     const isListed = page?.withPayload === true;
     const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
     const sliceOf =
@@ -119,12 +119,12 @@ export class Browsing {
       (rows, below) =>
         database.run('page', [where, below, rows, withText, isListed]);
     if (filter.id === undefined) return sliceOf(place);
-    return sliceOfRanges(names.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...place, numbers }));
+    return sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...place, numbers }));
   }
 
   async #idMatch({ id = '' }: JobFilter): Promise<IdMatch> {
-    const { database, names } = this.#parts;
-    const located = await locate(database, [{ number: names.number(id) }]);
+    const { database, jobIds } = this.#parts;
+    const located = await locate(database, [{ number: jobIds.number(id) }]);
     return located.size === 0 ? 'prefix' : 'whole';
   }
 

@@ -8,6 +8,7 @@ import type {
   PageRequest,
   QueuePause,
   QueueSummary,
+  StorageReport,
   StoreMetrics,
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
@@ -15,7 +16,7 @@ import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
 import { type JobNames, NOBODY } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { PauseRow, QueueRow } from '../rows/queue-rows.js';
-import type { Queries } from '../statements.js';
+import type { Queries, Statements } from '../statements.js';
 import { Browsing, type BrowsingParts } from './job-browser.js';
 
 export interface Before {
@@ -28,18 +29,18 @@ export interface Before {
 export class Reading {
   readonly browsing: Browsing;
   readonly #database: Queries;
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
   readonly #rows: RowReader;
 
   constructor(parts: BrowsingParts) {
     this.browsing = new Browsing(parts);
     this.#database = parts.database;
-    this.#names = parts.names;
+    this.#jobIds = parts.jobIds;
     this.#rows = parts.rows;
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
-    const number = this.#names.number(id);
+    const number = this.#jobIds.number(id);
     if (number === NOBODY) return undefined;
     const [row] = await this.#database.run('detail', [number]);
     return row === undefined ? undefined : this.#rows.detail(row);
@@ -115,5 +116,18 @@ function queueSummary(row: QueueRow): QueueSummary {
       failed: series(3),
     },
     ...(row.is_paused ? { paused: pauseOf(row) } : {}),
+  };
+}
+
+/** The measured part of a storage report, with the list of what the server did not disclose. */
+export function storageFigures(
+  row: Statements['storage']['row'] | undefined,
+): Pick<StorageReport, 'bytes' | 'durableSeq' | 'unknown'> {
+  const figures = { bytes: row?.bytes ?? null, durableSeq: row?.log_place ?? null };
+  const unknown = (['bytes', 'durableSeq'] as const).filter((field) => figures[field] === null);
+  return {
+    bytes: figures.bytes ?? 0,
+    durableSeq: figures.durableSeq ?? '0',
+    ...(unknown.length === 0 ? {} : { unknown }),
   };
 }

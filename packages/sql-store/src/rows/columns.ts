@@ -1,6 +1,26 @@
-import type { AckItem } from '@holdfast/contract';
+import type { AckItem, Backoff, Payload } from '@holdfast/contract';
 import { payloadBytes } from '@holdfast/contract/rules';
-import { payloadColumns, payloadOf } from '../payload-columns.js';
+
+export function backoffColumns({ kind, baseMs, maxMs, jitter, name }: Backoff) {
+  return {
+    backoff_base_ms: baseMs,
+    backoff_max_ms: maxMs,
+    backoff_doubles: kind !== 'fixed',
+    backoff_jitter: jitter,
+    backoff_name: name ?? null,
+  };
+}
+
+/** Strings go into a text column, so that they are readable in the table. Bytes go into a binary column. */
+export function payloadColumns(payload: Payload): readonly [text: string | null, bytes: Uint8Array | null] {
+  if (typeof payload === 'string') return [payload, null];
+  return [null, Buffer.from(payload)];
+}
+
+export function payloadOf(text: string | null, bytes: Uint8Array | null): Payload {
+  if (text !== null) return text;
+  return bytes === null ? '' : Uint8Array.from(bytes);
+}
 
 /** A lost result has neither text nor bytes, and a size of 1, as in the log store. */
 export interface ResultColumns {

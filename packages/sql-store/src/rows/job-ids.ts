@@ -17,7 +17,7 @@ export const NOBODY = -1;
 
 /** The problem to report when the only row of the `meta` table is missing. */
 export const MISSING_STORE_ID =
-  "the schema has the store's tables, but the store id is missing from the meta table. Restore the schema from a backup, or drop it.";
+  "the schema has the store's tables, but the store id is missing from the meta table. Restore it from a backup, or drop the schema.";
 
 /** Converts between job numbers and public job ids. */
 export class JobNames {

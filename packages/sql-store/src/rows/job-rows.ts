@@ -10,11 +10,10 @@ import type {
   Retention,
 } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
-import { toldOf } from '../leases/notes.js';
-import { payloadOf } from '../payload-columns.js';
-import type { AttemptNoteRow } from '../statements.js';
-import { resultIn } from './columns.js';
+import { payloadOf, type ResultColumns, resultIn } from './columns.js';
 import { type JobNames, NOBODY, tokenText } from './job-ids.js';
+import type { AttemptNoteRow } from './note-rows.js';
+import { toldOf } from './note-rows.js';
 
 export interface StoredJobRow {
   readonly number: number;
@@ -95,6 +94,16 @@ export interface StoredLeaseRow {
   readonly progress: string | null;
 }
 
+/** A job that has ended, with the error of its last attempt unless it completed. */
+export interface EndRow extends ResultColumns {
+  readonly number: number;
+  readonly queue: string;
+  readonly state: 'completed' | 'dead' | 'cancelled';
+  readonly error_class: string | null;
+  readonly error_message: string | null;
+  readonly error_stack: string | null;
+}
+
 export interface ExpiryRow {
   readonly number: number;
   readonly queue: string;
@@ -115,11 +124,11 @@ const same = <Value>(value: Value): Value => value;
 
 /** Converts database rows to the types of the `JobStore` contract. */
 export class RowReader {
-  readonly #names: JobNames;
+  readonly #jobIds: JobNames;
   readonly #retention: Retention;
 
-  constructor(names: JobNames, retention: Retention) {
-    this.#names = names;
+  constructor(jobIds: JobNames, retention: Retention) {
+    this.#jobIds = jobIds;
     this.#retention = retention;
   }
 
@@ -127,7 +136,7 @@ export class RowReader {
     const queue = row.queue;
     const ageMs = boundsOf(retentionOf(this.#retention, queue), row.state)?.ageMs ?? null;
     return {
-      id: this.#names.id(row.number),
+      id: this.#jobIds.id(row.number),
       queue,
       name: row.name,
       state: row.state,
@@ -170,7 +179,7 @@ export class RowReader {
       ...progress,
       attemptLog,
       acts: (row.acts ?? []).map(actOf),
-      ...given('clonedFrom', row.cloned_from, (number) => this.#names.id(number)),
+      ...given('clonedFrom', row.cloned_from, (number) => this.#jobIds.id(number)),
       ...given('cancelCause', row.cancel_cause, (cause) => cause as NonNullable<JobDetail['cancelCause']>),
     };
   }
@@ -178,7 +187,7 @@ export class RowReader {
   lease(row: StoredLeaseRow): LeaseRow {
     const { number, queue, name, attempts, max_attempts, extensions } = row;
     return {
-      id: this.#names.id(number),
+      id: this.#jobIds.id(number),
       queue: queue,
       name: name,
       attempt: attempts,
@@ -193,7 +202,7 @@ export class RowReader {
     const { number, queue, name, worker, attempt, at_ms, late_ms, then_state } = row;
     const texts = { queue: queue, name: name, worker: worker };
     // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
-    return { id: this.#names.id(number), ...texts, attempt, atMs: at_ms, lateMs: late_ms, then: then_state };
+    return { id: this.#jobIds.id(number), ...texts, attempt, atMs: at_ms, lateMs: late_ms, then: then_state };
   }
 }
 

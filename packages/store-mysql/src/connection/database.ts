@@ -39,13 +39,13 @@ const ignore = () => {};
 
 /** Writes use READ COMMITTED. Under the default REPEATABLE READ, gap locks would make concurrent calls deadlock. */
 const BEGIN: Readonly<Record<Scope, readonly string[]>> = {
-  separately: [],
-  together: ['set transaction isolation level read committed', 'start transaction'],
-  asOfOneMoment: [
+  autocommit: [],
+  transaction: ['set transaction isolation level read committed', 'start transaction'],
+  snapshot: [
     'set transaction isolation level repeatable read',
     'start transaction with consistent snapshot, read only',
   ],
-  seeingUncommitted: ['set transaction isolation level read uncommitted', 'start transaction'],
+  readUncommitted: ['set transaction isolation level read uncommitted', 'start transaction'],
 };
 
 /** Runs the store's operations on a pool, with timeouts, deadlock retries and error classification. */
@@ -83,7 +83,7 @@ export class Database implements SqlDatabase {
   }
 
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
-    return this.#in('together', (own) =>
+    return this.#in('transaction', (own) =>
       work({ run: (name, values) => STEPS[name].run(own, values) }),
     ) as Promise<Answer>;
   }
@@ -106,12 +106,12 @@ export class Database implements SqlDatabase {
 
   /** Runs one ad hoc statement. */
   ask<Row>(query: SqlText): Promise<readonly Row[]> {
-    return this.#in('separately', (work) => work.rows<Row>(query));
+    return this.#in('autocommit', (work) => work.rows<Row>(query));
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
   connected<Answer>(work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
-    return this.#in('separately', ({ rows }) => work(rows));
+    return this.#in('autocommit', ({ rows }) => work(rows));
   }
 
   #in<Answer extends readonly unknown[] | unknown>(
@@ -120,13 +120,13 @@ export class Database implements SqlDatabase {
     isWorth?: (work: Work) => Promise<boolean>,
   ): Promise<Answer> {
     return this.#withRetries(() =>
-      this.#connected(scope === 'separately' ? 'sent' : 'open', async (connection, enter) => {
+      this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
         const work = this.#workOn(connection);
         // Only steps have `hasWork`, and they return arrays.
         if (isWorth !== undefined && !(await isWorth(work))) return [] as unknown as Answer;
-        if (scope === 'separately') return run(work);
+        if (scope === 'autocommit') return run(work);
         // The store's own connections already use READ COMMITTED.
-        const begin = scope === 'together' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
+        const begin = scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
         return this.#inTransaction(connection, begin, () => run(work), enter);
       }),
     );

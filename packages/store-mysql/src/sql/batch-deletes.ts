@@ -31,7 +31,7 @@ export async function forgetPiece(work: Work, table: Table, condition: SqlText) 
 /** Builds a step that deletes old rows. It starts no transaction if there are none. */
 export function forgetWhere<Values>(table: Table, isOld: (work: Work, values: Values) => SqlText) {
   return {
-    scope: 'together',
+    scope: 'transaction',
     isWorth: async (work: Work, values: Values) =>
       (await work.rows(sql`${keysOf(table, isOld(work, values))} limit 1`)).length > 0,
     run: (work: Work, values: Values) => forgetPiece(work, table, isOld(work, values)),

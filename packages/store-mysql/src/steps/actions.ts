@@ -103,7 +103,7 @@ async function cancelJobs(work: Work, gone: readonly Gone[], change: Change, cau
 }
 
 export const cancel: Step<'cancel'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot, actor, reason]) {
     const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
     const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
@@ -124,7 +124,7 @@ export const cancel: Step<'cancel'> = {
 
 /** Cancels up to `limit` each of expired ready and scheduled jobs, earliest expiry first. */
 export const expireJobs: Step<'expireJobs'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [limit]) {
     const change = await changeOf(work);
     const late = (table: 'ready' | 'scheduled') =>
@@ -147,7 +147,7 @@ async function endDeaths(work: Work, rows: readonly EndedRow[]): Promise<void> {
 }
 
 export const redrive: Step<'redrive'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot, actor, reason]) {
     const gone = await lockJobs<EndedRow>(work, 'ended', numbers, sql`x.state = 'dead' and ${planned(snapshot)}`);
     if (gone.length === 0) return [];
@@ -188,7 +188,7 @@ export const redrive: Step<'redrive'> = {
 
 /** A job whose rank is in the future is ranked as if it were enqueued now. */
 export const runNow: Step<'runNow'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot, actor, reason]) {
     const gone = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
     if (gone.length === 0) return [];
@@ -213,7 +213,7 @@ export const runNow: Step<'runNow'> = {
 
 /** Ready jobs are reinserted, because priority is part of their primary key. For plans, the job is unchanged. */
 export const reprioritise: Step<'reprioritise'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot, actor, reason, priority]) {
     const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
     const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
@@ -234,7 +234,7 @@ export const reprioritise: Step<'reprioritise'> = {
 
 /** Jobs are reinserted, because the queue is part of a ready job's primary key. Those already in it are skipped. */
 export const transfer: Step<'transfer'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot, actor, reason, queueId]) {
     const elsewhere = sql`x.queue_id <> ${queueId} and ${planned(snapshot)}`;
     const ready = queueId > 0 ? await lockJobs<WaitingRow>(work, 'ready', numbers, elsewhere) : [];
@@ -273,7 +273,7 @@ async function forgetJobs(work: Work, numbers: readonly number[]): Promise<void>
 
 /** Removes jobs in any state but `leased`. */
 export const remove: Step<'remove'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, snapshot]) {
     const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
     const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
@@ -328,7 +328,7 @@ async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<voi
 
 /** Retention: deletes the jobs that are still in this state and are not awaited. */
 export const forget: Step<'forget'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, state, minAgeMs]) {
     const isOld = minAgeMs === null ? sql`true` : sql`x.ended_at_ms <= ${work.now} - ${minAgeMs}`;
     const fits = sql`x.state = ${state} and ${isOld}`;

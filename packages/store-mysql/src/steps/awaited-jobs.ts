@@ -7,7 +7,7 @@ import { momentOf, type Work } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const holdAwaited: Step<'holdAwaited'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, process_id, forMs]) {
     const until_ms = (await momentOf(work)).atMs + forMs;
     const rows = numbers.toSorted((one, other) => one - other).map((number) => ({ number, process_id, until_ms }));
@@ -17,7 +17,7 @@ export const holdAwaited: Step<'holdAwaited'> = {
 };
 
 export const releaseAwaited: Step<'releaseAwaited'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers, processId]) {
     for (const slice of slices(numbers)) {
       await work.rows(sql`delete from hf.awaited where number in (${slice}) and process_id = ${processId}`);
@@ -29,7 +29,7 @@ export const releaseAwaited: Step<'releaseAwaited'> = {
 export const forgetAwaited: Step<'forgetAwaited'> = forgetWhere('awaited', (work) => sql`until_ms < ${work.now}`);
 
 export const ends: Step<'ends'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work, [numbers]) =>
     work.rows<EndRow>(sql`
       select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,

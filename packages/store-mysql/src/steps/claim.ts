@@ -41,7 +41,7 @@ function wanted(names: Values[1], now: SqlText): SqlText {
  * would lock every job in the queue.
  */
 export const claim: Step<'claim'> = {
-  scope: 'together',
+  scope: 'transaction',
   isWorth: async (work, values) => (await openQueues(work, values)).length > 0,
   async run(work, values) {
     const [, , limit, leaseMs, worker] = values;

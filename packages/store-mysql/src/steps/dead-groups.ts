@@ -4,7 +4,7 @@ import type { Step } from './step.js';
 
 /** Counts dead jobs at query time, which is affordable because retention limits their number. */
 export const deaths: Step<'deaths'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [queueId, name, errorClass]) {
     const conditions = [
       queueId === null ? sql`q.name not like 'holdfast.%'` : sql`d.queue_id = ${queueId}`,
@@ -23,7 +23,7 @@ export const deaths: Step<'deaths'> = {
 };
 
 export const deathSamples: Step<'deathSamples'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [fingerprints, queueIds, name, limit]) {
     const isNamed = name === null ? sql`true` : sql`name = ${name}`;
     const each = fingerprints.map(
@@ -45,7 +45,7 @@ const KINDS_MAX = 500;
  * second query sees every use, and a later writer waits and recreates the row.
  */
 export const forgetDeaths: Step<'forgetDeaths'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work) {
     const held = await work.rows<{ kind: string }>(sql`
       select k.kind from hf.death_kind k where not exists (select 1 from hf.death d where d.kind = k.kind)

@@ -22,8 +22,11 @@ interface NumberedRow extends WaitingRow {
   readonly job: NewJobRow;
 }
 
-export const enqueue: Step<'enqueue'> = { scope: 'together', run: (work, [jobs]) => enqueueJobs(work, jobs) };
-export const enqueueKeyed: Step<'enqueueKeyed'> = { scope: 'together', run: (work, [jobs]) => enqueueJobs(work, jobs) };
+export const enqueue: Step<'enqueue'> = { scope: 'transaction', run: (work, [jobs]) => enqueueJobs(work, jobs) };
+export const enqueueKeyed: Step<'enqueueKeyed'> = {
+  scope: 'transaction',
+  run: (work, [jobs]) => enqueueJobs(work, jobs),
+};
 
 async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
   const change = await changeOf(work);
@@ -106,7 +109,7 @@ async function tellEnqueued(work: Work, moment: Moment, rows: readonly NumberedR
 }
 
 export const holdWaiting: Step<'holdWaiting'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [numbers]) {
     const { atMs } = await momentOf(work);
     const held: EnqueuedRow[] = [];
@@ -119,7 +122,7 @@ export const holdWaiting: Step<'holdWaiting'> = {
 };
 
 export const replace: Step<'replace'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [[job], number]) {
     const change = await changeOf(work);
     const was = await lockWaiting(work, number);
@@ -160,7 +163,7 @@ interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expir
 
 /** Copies a job, optionally with a new payload. */
 export const clone: Step<'clone'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {
     const [origin] = await work.rows<OriginRow>(sql`
       select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority

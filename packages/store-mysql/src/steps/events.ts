@@ -3,7 +3,7 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
 export const listenOn: Step<'listenOn'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [forMs]) {
     await work.rows(sql`
       update hf.listening set until_ms = greatest(until_ms, ${work.now} + ${forMs})
@@ -13,12 +13,12 @@ export const listenOn: Step<'listenOn'> = {
 };
 
 export const lastEvent: Step<'lastEvent'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work) => work.rows<{ id: number }>(sql`select coalesce(max(id), 0) as id from hf.event`),
 };
 
 export const events: Step<'events'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [after, seen, limit]) {
     const isNew = seen.length === 0 ? sql`` : sql`and e.id not in (${seen})`;
     return work.rows<EventRow>(sql`

@@ -60,9 +60,9 @@ function joins({ state, queueId }: JobScope): SqlText {
 function rowColumns({ now }: Surroundings, state: JobState | undefined): SqlText {
   const places = state === undefined ? ALL : [PLACES[state].alias];
   const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
-  const common = IN_ALL.map((column) => `${first(places.map((place) => `${place}.${column}`))} as ${column}`);
+  const common = IN_ALL.map((column) => `${first(places.map((alias) => `${alias}.${column}`))} as ${column}`);
   const others = (['updated_at_ms', 'expires_at_ms'] as const).map(
-    (column) => `${first(places.flatMap((place) => OF_PLACE[column][place] ?? []))} as ${column}`,
+    (column) => `${first(places.flatMap((alias) => OF_PLACE[column][alias] ?? []))} as ${column}`,
   );
   const isLeased = places.includes('l');
   const lease = OF_LEASE.map((column) => (isLeased ? `l.${column}` : `null as ${column}`));
@@ -117,7 +117,7 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
 
 /** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [place, below, limit, withPayload, withBytes]) {
     const number = new SqlText(`${place.state === undefined ? 'j' : PLACES[place.state].alias}.number`);
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
@@ -130,7 +130,7 @@ export const page: Step<'page'> = {
 };
 
 export const count: Step<'count'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [place, limit]) {
     const from = place.state === undefined ? 'job j' : `${PLACES[place.state].table} ${PLACES[place.state].alias}`;
     return work.rows<{ count: number }>(sql`
@@ -140,7 +140,7 @@ export const count: Step<'count'> = {
 };
 
 export const countByQueue: Step<'countByQueue'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [place]) {
     const { table, alias } = PLACES[place.state];
     const from = new SqlText(`hf.${table} ${alias} join hf.queue q on q.id = ${alias}.queue_id`);
@@ -150,7 +150,7 @@ export const countByQueue: Step<'countByQueue'> = {
 };
 
 export const numbers: Step<'numbers'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [place]) {
     const { table, alias } = PLACES[place.state];
     const from = new SqlText(`${alias}.number from hf.${table} ${alias}`);
@@ -163,7 +163,7 @@ type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 
 /** One job with its payload, result and history. */
 export const detail: Step<'detail'> = {
-  scope: 'asOfOneMoment',
+  scope: 'snapshot',
   async run(work, [number]) {
     const [row] = await work.rows<DetailRow>(sql`
       select ${rowColumns(work, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
@@ -189,7 +189,7 @@ async function historyOf(work: Work, number: number): Promise<Pick<JobDetailRow,
 }
 
 export const leases: Step<'leases'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [limit]) {
     return work.rows<StoredLeaseRow>(sql`
       select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
@@ -201,7 +201,7 @@ export const leases: Step<'leases'> = {
 };
 
 export const leaseExpiries: Step<'leaseExpiries'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work, [after, limit]) {
     return work.rows<ExpiryRow>(sql`
       select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state

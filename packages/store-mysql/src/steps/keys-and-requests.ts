@@ -18,7 +18,7 @@ const KEY = new SqlText('`key`');
  * lock its gap.
  */
 export const lockNames: Step<'lockNames'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [kind, names]) {
     const slots = new Set(names.map((name) => slotOf(`${kind} ${name}`)));
     for (const slice of slices([...slots].sort((one, other) => one - other))) {
@@ -39,7 +39,7 @@ function slotOf(name: string): number {
  * snapshot, so its view is compared with the committed data, and a locking read resolves differences.
  */
 export const keyHolders: Step<'keyHolders'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [keys]) {
     const seen = await holdersOf(work, keys);
     if (work.latest === undefined) return seen;
@@ -99,7 +99,7 @@ interface WindowRow extends KeyRow {
 }
 
 export const keyWindows: Step<'keyWindows'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [keys]) {
     const seen = await windowsOf(work, keys);
     if (work.latest === undefined) return seen;
@@ -127,7 +127,7 @@ async function windowsOf(work: Work, keys: readonly KeyRow[], how: 'plain' | 'lo
 
 /** Requests are immutable, so a match in either view is valid. */
 export const findRequest: Step<'findRequest'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [id, keptMs]) {
     const find = (where: Work) =>
       where.rows<{ fingerprint: string; answer: string }>(
@@ -139,7 +139,7 @@ export const findRequest: Step<'findRequest'> = {
 };
 
 export const keepRequest: Step<'keepRequest'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [id, fingerprint, jobs, answer]) {
     const [now] = await work.rows<{ at_ms: number }>(sql`select ${work.now} as at_ms`);
     const row = { id, fingerprint, at_ms: now?.at_ms ?? 0, jobs, answer };
@@ -150,7 +150,7 @@ export const keepRequest: Step<'keepRequest'> = {
 
 /** Deletes requests that are too old, or beyond the limits on requests and jobs. */
 export const forgetRequests: Step<'forgetRequests'> = {
-  scope: 'together',
+  scope: 'transaction',
   async isWorth(work, [keptMs, kept, jobsKept]) {
     const rows = await work.rows(sql`
       select count(*) from hf.request

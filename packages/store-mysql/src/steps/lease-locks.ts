@@ -6,14 +6,17 @@ import type { Step } from './step.js';
 
 type Found<Item> = Item & { readonly worker: string };
 
-export const holdLeases: Step<'holdLeases'> = { scope: 'together', run: (work, [leases]) => tryLeases(work, leases) };
+export const holdLeases: Step<'holdLeases'> = {
+  scope: 'transaction',
+  run: (work, [leases]) => tryLeases(work, leases),
+};
 
 /**
  * An ack that was rolled back to a savepoint keeps its lock and is waited for. It is indistinguishable from a slow note
  * or extension, and skipping those would return `ok` for a lease that is about to expire.
  */
 export const leasesToAwait: Step<'leasesToAwait'> = {
-  scope: 'seeingUncommitted',
+  scope: 'readUncommitted',
   async run(work, [leases]) {
     const acked = new Set<number>();
     for (const slice of slices(leases.map(({ number }) => number))) {

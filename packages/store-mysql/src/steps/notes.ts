@@ -8,7 +8,7 @@ import type { Step } from './step.js';
 export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `lines`, dropped_lines');
 
 export const notedLeases: Step<'notedLeases'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [leases]) {
     const notes = new Map<number, AttemptNoteRow[]>();
     for (const slice of slices(leases.map(({ number }) => number))) {
@@ -22,7 +22,7 @@ export const notedLeases: Step<'notedLeases'> = {
 };
 
 export const keepNotes: Step<'keepNotes'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [notes]) {
     const rows = notes.map(({ number, token, progress, lines, dropped_lines }) => {
       return { number, token, progress, log_lines: lines, dropped_lines };

@@ -7,7 +7,7 @@ import { COUNTED, type CountedRow, sums } from './queues.js';
 import type { Step } from './step.js';
 
 export const snapshot: Step<'snapshot'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: async (work) => [{ snapshot: await snapshotOf(work) }],
 };
 
@@ -21,7 +21,7 @@ async function snapshotOf(work: Work): Promise<string> {
 
 /** False for a forged snapshot, or one from after a restored backup. */
 export const hasBeen: Step<'hasBeen'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [end]) {
     const [row] = await work.rows<{ number: number }>(sql`
       select greatest(s.below, coalesce((select max(id) + 1 from hf.job_change), 0)) as number from hf.settled_changes s`);
@@ -30,7 +30,7 @@ export const hasBeen: Step<'hasBeen'> = {
 };
 
 export const plannedCounts: Step<'plannedCounts'> = {
-  scope: 'asOfOneMoment',
+  scope: 'snapshot',
   async run(work, [queueId]) {
     const which = queueId === null ? sql`q.name not like 'holdfast.%'` : sql`q.id = ${queueId}`;
     const rows = await work.rows<CountedRow & { readonly name: string }>(sql`
@@ -58,7 +58,7 @@ interface SettledRow {
  * sees its row while `skip locked` skips it.
  */
 export const catchUp: Step<'catchUp'> = {
-  scope: 'seeingUncommitted',
+  scope: 'readUncommitted',
   isWorth: async (work) => (await settledRows(work, sql``)).length > 0,
   async run(work) {
     const [settled] = await settledRows(work, sql`for update skip locked`);

@@ -30,7 +30,7 @@ type SummaryRow = Omit<QueueRow, 'throughput' | 'oldest_ready_at_ms' | 'is_pause
 } & CountedRow;
 
 export const queues: Step<'queues'> = {
-  scope: 'asOfOneMoment',
+  scope: 'snapshot',
   async run(work, [names]) {
     const rows = await work.rows<SummaryRow>(sql`
       select q.*, s.*, ${work.now} as at_ms,
@@ -86,7 +86,7 @@ async function throughputs(work: Work, where: SqlText): Promise<ReadonlyMap<numb
 }
 
 export const totals: Step<'totals'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run(work) {
     const counts = COUNTS.filter((count) => count.startsWith('total_'));
     return work.rows<CountedRow>(sql`select ${sums(counts)} from ${COUNTED}`);
@@ -100,7 +100,7 @@ type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; 
 
 /** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const fold: Step<'fold'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work) {
     const lines = await work.rows<LedgerRow>(
       sql`select * from hf.ledger order by id limit ${new SqlText(String(LINES_MAX))} for update skip locked`,
@@ -165,14 +165,14 @@ export const forgetThroughput: Step<'forgetThroughput'> = forgetWhere(
 );
 
 export const queueIds: Step<'queueIds'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work, [names]) =>
     work.rows<{ id: number; name: string }>(sql`select id, name from hf.queue where name in (${names})`),
 };
 
 export const addQueues: Step<'addQueues'> = {
   // Queue ids are cached, so this commits explicitly instead of trusting a shared connection's autocommit setting.
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [names]) {
     const rows = [...new Set(names)].sort().map((name) => ({ name }));
     await insertRows(work, 'hf.queue', rows, ' on duplicate key update id = id');
@@ -182,7 +182,7 @@ export const addQueues: Step<'addQueues'> = {
 
 /** Pausing a paused queue keeps its `paused_since_ms`. */
 export const pause: Step<'pause'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [queueId, forMs, actor, reason]) {
     const [was] = await work.rows<PauseRow>(sql`select * from hf.queue where id = ${queueId} for update`);
     if (was === undefined) return [];
@@ -205,7 +205,7 @@ export const pause: Step<'pause'> = {
 
 /** Returns a row if the queue was paused. */
 export const resume: Step<'resume'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [name, actor]) {
     const [held] = await work.rows<PauseRow & { readonly id: number }>(
       sql`select * from hf.queue where name = ${name} and paused_since_ms is not null for update`,

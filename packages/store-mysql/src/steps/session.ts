@@ -4,7 +4,7 @@ import { SqlText, sql } from '../sql/sql-text.js';
 import type { Step } from './step.js';
 
 export const nextProcess: Step<'nextProcess'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work) {
     await work.rows(sql`update hf.meta set processes = processes + 1`);
     return work.rows<{ id: number }>(sql`select processes as id from hf.meta`);
@@ -19,7 +19,7 @@ interface RowOfMeta {
 }
 
 export const meta: Step<'meta'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work) {
     const [row] = await work.rows<RowOfMeta>(sql`
       select m.store_id, m.opened, ${work.now} as at_ms,
@@ -32,7 +32,7 @@ export const meta: Step<'meta'> = {
 };
 
 export const time: Step<'time'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work) => work.rows<{ at_ms: number }>(sql`select ${work.now} as at_ms`),
 };
 
@@ -41,7 +41,7 @@ export const time: Step<'time'> = {
  * log position is visible only to administrators.
  */
 export const storage: Step<'storage'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work) {
     try {
       return await work.rows<{ bytes: number | null; log_place: null }>(sql`

@@ -49,7 +49,7 @@ function tokensOf(rows: readonly LeaseKey[]): number[] {
 }
 
 export const ack: Step<'ack'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [items]) {
     const rows = await liveLeases(work, items);
     if (rows.length === 0) return [];
@@ -116,7 +116,7 @@ type Judged = Settling<FailedLease> & {
 
 /** Ends unsuccessful attempts. */
 export const fail: Step<'fail'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [items, outcome]) {
     const rows = await liveLeases(work, items);
     if (rows.length === 0) return [];
@@ -279,7 +279,7 @@ function failure(row: Judged, kind: string): Happening {
 
 /** Returns jobs to their queue without counting the attempt. */
 export const release: Step<'release'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [items]) {
     const rows = await liveLeases(work, items);
     if (rows.length === 0) return [];
@@ -307,7 +307,7 @@ export const release: Step<'release'> = {
 
 /** The new deadline counts from now. Deadlines are not indexed, so the update touches no index. */
 export const extend: Step<'extend'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [items]) {
     const tried = await tryLeases(work, items);
     const rows = tried.filter((row) => !row.is_locked);
@@ -332,7 +332,7 @@ export const extend: Step<'extend'> = {
 
 /** The queue and state of each job, which explain why a settlement or an action skipped it. */
 export const locate: Step<'locate'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [numbers]) {
     const seen = await locateIn(work, numbers);
     if (work.latest === undefined) return seen;

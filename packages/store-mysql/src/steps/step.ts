@@ -5,7 +5,7 @@ import type { Work } from '../sql/step-context.js';
  * How a step runs when it is not part of a larger transaction. `autocommit`: without a transaction. `transaction`: in
  * READ COMMITTED. `snapshot`: read-only, from one snapshot. `readUncommitted`: in READ UNCOMMITTED.
  */
-export type Scope = 'separately' | 'together' | 'asOfOneMoment' | 'seeingUncommitted';
+export type Scope = 'autocommit' | 'transaction' | 'snapshot' | 'readUncommitted';
 
 /** Implements one store operation as a sequence of SQL statements. */
 export interface Step<Name extends StatementName> {

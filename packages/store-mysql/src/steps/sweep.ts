@@ -24,7 +24,7 @@ interface FirstTimes {
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const look: Step<'look'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work) {
     const rows = await work.rows<FirstTimes>(sql`
       select ${work.now} as at_ms, (select min(run_at_ms) from hf.scheduled) as due_at_ms,
@@ -51,7 +51,7 @@ export const look: Step<'look'> = {
 
 /** Makes a batch of due jobs ready. Expired jobs are left to `expireJobs`. */
 export const promote: Step<'promote'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [limit]) {
     const change = await changeOf(work);
     const due = await work.rows<WaitingRow>(sql`
@@ -81,7 +81,7 @@ export const promote: Step<'promote'> = {
 
 /** Finds the leases without locks first. Deadlines are not indexed, so a locking scan would block every lease. */
 export const overdueLeases: Step<'overdueLeases'> = {
-  scope: 'together',
+  scope: 'transaction',
   async run(work, [limit]) {
     const { atMs } = await momentOf(work);
     const found = await work.rows<{ token: number }>(
@@ -98,7 +98,7 @@ export const overdueLeases: Step<'overdueLeases'> = {
 };
 
 export const endedHeads: Step<'endedHeads'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work) {
     const rows = await work.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
       select q.id as queue_id, q.name, x.state, ${work.now} as at_ms,
@@ -120,7 +120,7 @@ async function endedCount(work: Work, queueId: number, state: JobState): Promise
 
 /** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
 export const beyondCount: Step<'beyondCount'> = {
-  scope: 'asOfOneMoment',
+  scope: 'snapshot',
   isWorth: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
   async run(work, [queueId, state, kept, limit]) {
     const beyond = Math.min(limit, (await endedCount(work, queueId, state)) - kept);
@@ -133,7 +133,7 @@ export const beyondCount: Step<'beyondCount'> = {
 
 /** Every job that ended before an expired one is included. */
 export const beyondAge: Step<'beyondAge'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [queueId, state, ageMs, , limit]) {
     const rows = await work.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
       select number, ended_at_ms, ${work.now} as at_ms from hf.ended force index (ended_order)
@@ -145,7 +145,7 @@ export const beyondAge: Step<'beyondAge'> = {
 
 /** Counts the bytes of payloads and results. */
 export const beyondBytes: Step<'beyondBytes'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work, [queueId, state, bytes, limit]) =>
     work.rows<{ number: number }>(sql`
       select number from (
@@ -160,7 +160,7 @@ export const forgetEvents: Step<'forgetEvents'> = forgetWhere(
 );
 
 export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
-  scope: 'together',
+  scope: 'transaction',
   isWorth: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
   async run(work, [kept]) {
     const [last] = await newestOldExpiry(work, kept);

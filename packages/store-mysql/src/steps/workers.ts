@@ -5,7 +5,7 @@ import { momentOf } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const tellWorkers: Step<'tellWorkers'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work, [process_id, workers, forgottenMs]) {
     const { atMs } = await momentOf(work);
     const row = { process_id, workers, told_at_ms: atMs };
@@ -16,7 +16,7 @@ export const tellWorkers: Step<'tellWorkers'> = {
 };
 
 export const crews: Step<'crews'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   run: (work, [processId]) =>
     work.rows<{ workers: string; told_at_ms: number }>(
       sql`select workers, told_at_ms from hf.crew where process_id <> ${processId}`,
@@ -26,7 +26,7 @@ export const crews: Step<'crews'> = {
 type RowOfBusy = Omit<BusyWorkerRow, 'queues'> & { readonly queues: string };
 
 export const busyWorkers: Step<'busyWorkers'> = {
-  scope: 'separately',
+  scope: 'autocommit',
   async run(work) {
     const rows = await work.rows<RowOfBusy>(sql`
       select w.worker, cast(sum(w.busy) as signed) as busy, cast(json_arrayagg(w.queue) as char) as queues, max(w.leased_at_ms) as leased_at_ms, ${work.now} as at_ms

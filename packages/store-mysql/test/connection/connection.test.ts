@@ -88,7 +88,7 @@ overRig("works with a provided pool's settings, and leaves the pool open", async
 overRig('rejects a provided pool of one connection unless session is false', async (rig) => {
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
   try {
-    await expect(rig.open({ pool })).rejects.toThrow(/connectionLimit of the given pool is 1, .*session: false/);
+    await expect(rig.open({ pool })).rejects.toThrow(/pool\.connectionLimit is 1, .*session: false/);
     const store = await rig.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
     await store.close();

@@ -123,7 +123,7 @@ export async function open(url: string) {
 if (NO_PRISMA === undefined) {
   libraries.prisma = prismaLibrary({
     provider: 'mysql',
-    store: { name: '@holdfast/store-mysql', folder: fileURLToPath(new URL('..', import.meta.url)) },
+    store: { name: '@holdfast/store-mysql', folder: fileURLToPath(new URL('../..', import.meta.url)) },
     source: PRISMA_APPLICATION,
   });
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));

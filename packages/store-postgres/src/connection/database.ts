@@ -1,7 +1,7 @@
 import { HoldfastError } from '@holdfast/contract';
 import { callFailure, IdleConnections, type Phase, sessionTimeoutMs, withRetries } from '@holdfast/sql-store';
 import { boundValues, types } from '../encoding/bound-values.js';
-import type { Statement } from '../statement.js';
+import type { Statement } from '../sql/schema.js';
 import { isReadOnly, postgresErrors } from './database-errors.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 

@@ -1,8 +1,8 @@
 import type { NameKind, StatementName, Statements } from '@holdfast/sql-store';
 import { ENQUEUE_COLUMNS } from '../sql/enqueue.js';
 import { countByQueueText, countText, numbersText, pageText } from '../sql/job-queries.js';
+import type { Statement } from '../sql/schema.js';
 import { inSchema } from '../sql/schema.js';
-import type { Statement } from '../statement.js';
 import { type StoreStatements, storeStatements } from './statements.js';
 import { alikePlaced, alikeValues, numbersOf } from './uniform-jobs.js';
 

@@ -9,6 +9,7 @@ import * as keys from '../sql/keys-and-requests.js';
 import { HOLD_LEASES, KEEP_NOTES, LEASES_TO_AWAIT, NOTED_LEASES } from '../sql/notes.js';
 import * as plans from '../sql/plans.js';
 import * as queues from '../sql/queues.js';
+import { statementsIn } from '../sql/schema.js';
 import {
   CLOSED,
   END_WHEN_SILENT,
@@ -25,7 +26,6 @@ import {
 import { ACK, ACK_WITH_RESULTS, EXTEND, FAIL, LOCATE, RELEASE } from '../sql/settlement.js';
 import * as sweep from '../sql/sweep.js';
 import { BUSY_WORKERS, CREWS, TELL_WORKERS } from '../sql/workers.js';
-import { statementsIn } from '../statement.js';
 
 const TEXTS = {
   enqueue: ENQUEUE,

@@ -106,8 +106,8 @@ const JOB_OWN = ALIKE_COLUMNS.filter((name) => name !== 'priority' && name !== '
 
 /** The placeholder of a shared column. */
 function alike(name: EnqueueColumn): string {
-  const place = ALIKE_COLUMNS.indexOf(name);
-  return `$${place + 2}::${ALIKE[place]?.[1]}`;
+  const index = ALIKE_COLUMNS.indexOf(name);
+  return `$${index + 2}::${ALIKE[index]?.[1]}`;
 }
 
 const ALIKE_PLACE = {

@@ -30,7 +30,7 @@ describe('an unusable database', () => {
       const opened = openPostgresStore({ connectionString: given as string });
       await expect(opened).rejects.toThrow(InvalidArgumentError);
       await expect(opened).rejects.toThrow(
-        /connectionString.*postgres:\/\/user@host\/database\. In a password # is written as %23/,
+        /connectionString.*postgres:\/\/user@host\/database\. In the password, write # as %23/,
       );
       await expect(opened).rejects.not.toThrow(/cret/);
     },

@@ -180,7 +180,7 @@ it('rejects a provided pool of one connection unless session is false', async (c
   const rig = new PostgresRig(database.url, { connectionString: undefined });
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
   try {
-    await expect(rig.open({ pool })).rejects.toThrow(/max of the given pool is 1, .*session: false/);
+    await expect(rig.open({ pool })).rejects.toThrow(/pool\.max is 1, .*session: false/);
     const store = await rig.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
   } finally {

@@ -105,7 +105,7 @@ export async function open(connectionString: string) {
 if (NO_PRISMA === undefined) {
   libraries.prisma = prismaLibrary({
     provider: 'postgresql',
-    store: { name: '@holdfast/store-postgres', folder: fileURLToPath(new URL('..', import.meta.url)) },
+    store: { name: '@holdfast/store-postgres', folder: fileURLToPath(new URL('../..', import.meta.url)) },
     source: PRISMA_APPLICATION,
   });
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
