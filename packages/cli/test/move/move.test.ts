@@ -237,7 +237,7 @@ describe.each(DATABASES)('$kind into a log', ({ schemaFor }) => {
     await schema.forgetWorkers();
     expect(await move(words)).toMatchObject({
       code: 5,
-      err: expect.stringContaining('a lease that has not run out, of the worker w'),
+      err: expect.stringContaining('an active lease held by worker w'),
     });
     expect(existsSync(directory)).toBe(false);
     await schema.expireLeases();

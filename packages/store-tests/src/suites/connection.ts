@@ -117,7 +117,7 @@ async function expectReconnected(rig: TrialRig<unknown>, url: string, proxy: Tcp
   for (let answer = 0; answer < 2; answer++) await store.queues();
   proxy.down();
   await vi.waitFor(() => expect(store.health().status).toBe('failed'), WITHIN);
-  expect(store.health().detail).toContain('connects again by itself');
+  expect(store.health().detail).toContain('reconnects automatically');
   const refused = store.enqueue([JOB]);
   await expect(refused).rejects.toThrow(StoreFailedError);
   await expect(refused).rejects.toMatchObject({ outcome: 'rejected' });
