@@ -67,7 +67,7 @@ export type {
 } from './rows/lease-rows.js';
 export type { AttemptNoteRow, NoteRow } from './rows/note-rows.js';
 export type { PauseRow, QueueRow } from './rows/queue-rows.js';
-export { DEFAULT_SCHEMA, foreignTablesError, isOfDatabase } from './schema-name.js';
+export { DEFAULT_SCHEMA, foreignTablesError, isSystemSchema } from './schema-name.js';
 export { SqlStore } from './sql-store.js';
 export type {
   ActionValues,

@@ -8,7 +8,7 @@ const SCHEMA = /^[a-z_][a-z0-9_]{0,40}$/;
 /** System schemas are rejected: some of the store's errors advise dropping the schema. */
 const OF_DATABASE = /^(information_schema|mysql|performance_schema|sys|pg_.*)$/;
 
-export function isOfDatabase(schema: string): boolean {
+export function isSystemSchema(schema: string): boolean {
   return OF_DATABASE.test(schema);
 }
 

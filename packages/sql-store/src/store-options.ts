@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Retention, type RetentionOptions } from '@holdfast/contract';
 import { checkedMs, checkedRetention, checkInteger } from '@holdfast/contract/rules';
-import { DEFAULT_SCHEMA, isOfDatabase, isSchemaName } from './schema-name.js';
+import { DEFAULT_SCHEMA, isSchemaName, isSystemSchema } from './schema-name.js';
 
 /** How to reach the database. Set exactly one of `connectionString`, `connection` and `pool`. */
 export interface SqlConnectionOptions<Pool> {
@@ -80,7 +80,7 @@ export function checkedSqlConnection<Pool>(options: SqlConnectionOptions<Pool>) 
     const wanted = 'at most 41 lowercase letters, digits and underscores, not starting with a digit';
     throw new InvalidArgumentError('schema', schema, wanted);
   }
-  if (isOfDatabase(schema)) {
+  if (isSystemSchema(schema)) {
     throw new InvalidArgumentError('schema', schema, 'a dedicated schema, not a system schema');
   }
   checkOne(options);

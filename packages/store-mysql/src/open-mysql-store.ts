@@ -3,7 +3,7 @@ import { HoldfastError, StoreOpenError } from '@holdfast/contract';
 import { ConnectionHealth, DEFAULT_SCHEMA, SqlStore } from '@holdfast/sql-store';
 import { Database, SERVER_NOW } from './connection/database.js';
 import { mysqlErrors } from './connection/database-errors.js';
-import { lackedRight } from './connection/missing-privileges.js';
+import { privilegeAdvice } from './connection/missing-privileges.js';
 import { checkServer } from './connection/server-checks.js';
 import { MysqlLink } from './connection/session-link.js';
 import {
@@ -108,7 +108,7 @@ async function openChecked(options: CheckedOptions, surroundings: Surroundings):
   const server = new Database({ ...options, pool: own.pool, surroundings, reached: condition.reached });
   try {
     return await opening(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
-      await bringUpToDate(plan, options);
+      await upgradeIfAllowed(plan, options);
       const { database, schema } = plan;
       const { callTimeoutMs } = options;
       const link = ofSession && new MysqlLink({ pool: ofSession.pool, schema, location, callTimeoutMs, surroundings });
@@ -133,7 +133,7 @@ async function openChecked(options: CheckedOptions, surroundings: Surroundings):
 }
 
 /** @throws StoreOpenError if migrations are missing and `migrate` is false */
-async function bringUpToDate(plan: MigrationPlan, { location, migrate: mayMigrate }: CheckedOptions) {
+async function upgradeIfAllowed(plan: MigrationPlan, { location, migrate: mayMigrate }: CheckedOptions) {
   const missing = await missingMigrations(plan);
   if (missing.length === 0) return;
   if (!mayMigrate) {
@@ -168,7 +168,7 @@ async function opening<Answer>(
   } catch (error) {
     if (error instanceof HoldfastError && error.code !== 'STORE_FAILED') throw error;
     const cause = error instanceof HoldfastError ? error.cause : error;
-    const advice = await lackedRight(database, schema, cause);
+    const advice = await privilegeAdvice(database, schema, cause);
     const detail = mysqlErrors.detailOf(cause, location);
     throw new StoreOpenError(location, advice === undefined ? detail : `${detail} ${advice}`, { cause });
   }

@@ -49,7 +49,7 @@ const LOCK_WAIT_S = 3;
 export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
   const checked = checkedSqlOptions(options);
   const { pollMsMin = Math.min(POLL_MS_MIN, checked.pollMs) } = options;
-  if (checked.session) checkRoom(options.pool);
+  if (checked.session) checkPoolSize(options.pool);
   return {
     ...checkedConnection(options),
     ...checked,
@@ -58,7 +58,7 @@ export function checkedOptions(options: MysqlStoreOptions): CheckedOptions {
 }
 
 /** The session would take the only connection, leaving none for calls. */
-function checkRoom(pool: MysqlPool | undefined): void {
+function checkPoolSize(pool: MysqlPool | undefined): void {
   const limit = pool?.pool?.config?.connectionLimit;
   if (limit !== 1) return;
   const allowed = 'at least 2, because the store reserves one connection';
@@ -76,7 +76,7 @@ export function checkedConnection(options: MysqlConnection): CheckedConnection {
     location: pool === undefined ? config.location : '(provided pool)',
     isOwnPool: pool === undefined,
     pool: (connectionsMax) =>
-      pool === undefined ? ownPool(config, connectionsMax, checked) : givenPool(pool, checked.callTimeoutMs),
+      pool === undefined ? ownPool(config, connectionsMax, checked) : providedPool(pool, checked.callTimeoutMs),
   };
 }
 
@@ -138,6 +138,6 @@ function driverPool(
   return { pool: { getConnection }, end: () => sockets.closeAfter(pool.end()) };
 }
 
-function givenPool(pool: MysqlPool, waitMs: number) {
+function providedPool(pool: MysqlPool, waitMs: number) {
   return { pool: { getConnection: () => acquireWithTimeout(waitMs, pool.getConnection()) }, end: async () => {} };
 }

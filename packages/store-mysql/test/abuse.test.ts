@@ -1,4 +1,4 @@
 import { ABUSE, abuseAdminApi } from '@holdfast/store-tests/suites';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
-rigTests()(ABUSE.name, (rig) => abuseAdminApi({ store: rig.source() }), ABUSE.timeoutMs);
+databaseTests()(ABUSE.name, (rig) => abuseAdminApi({ store: rig.source() }), ABUSE.timeoutMs);

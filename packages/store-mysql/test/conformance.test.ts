@@ -1,21 +1,21 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { exerciseJobStore } from '@holdfast/testing/conformance';
 import { afterAll, describe, it } from 'vitest';
-import { findTestDatabase, NO_DATABASE, RigPool, untried } from './harness/test-database.js';
+import { findTestDatabase, HarnessPool, NO_DATABASE, untried } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 
-const pools = new Map<string, RigPool>();
+const pools = new Map<string, HarnessPool>();
 
 /** One pool of databases per retention setting. Prefixed tables are used because that also covers the plain layout. */
-function poolFor(retention: RetentionOptions): RigPool {
+function poolFor(retention: RetentionOptions): HarnessPool {
   const name = JSON.stringify(retention);
-  const pool = pools.get(name) ?? new RigPool(database, { retention, sweepMs: 200 }, 'shared');
+  const pool = pools.get(name) ?? new HarnessPool(database, { retention, sweepMs: 200 }, 'shared');
   pools.set(name, pool);
   return pool;
 }
 
-async function openRig(retention: RetentionOptions) {
+async function openHarness(retention: RetentionOptions) {
   const pool = poolFor(retention);
   const rig = pool.take();
   const store = await rig.open();
@@ -35,7 +35,7 @@ else {
     exerciseJobStore({
       name: 'the MySQL store',
       timeoutMs: 60_000,
-      open: ({ retention }) => openRig(retention),
+      open: ({ retention }) => openHarness(retention),
     }));
   it('runs on the other kind of server too', (context) => context.skip(untried(database)));
 }

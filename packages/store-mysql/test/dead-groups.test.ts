@@ -1,6 +1,6 @@
 import { errorKind } from '@holdfast/contract/rules';
 import { expect, it } from 'vitest';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from './harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}', maxAttempts: 1 };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -11,7 +11,7 @@ const database = await findTestDatabase();
 
 it('keeps an error fingerprint as long as a dead job has it', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url, { sweepMs: 60_000 });
+  const rig = new MysqlHarness(database.url, { sweepMs: 60_000 });
   const kinds = async () =>
     (await rig.query<{ kind: string }>(`select kind from ${rig.schema}.death_kind order by kind`)).map(
       ({ kind }) => kind,

@@ -4,7 +4,7 @@ import { chooseSeed, type VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';
 import { SqlText } from '../src/sql/sql-text.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from './harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 
 /** HOLDFAST_SEED replays the first life of a run; HOLDFAST_RUNS makes more of them. */
 const seed = chooseSeed();
@@ -22,7 +22,7 @@ it(`the store on MySQL and MariaDB and the store in memory answer alike (seed ${
 
 async function live(url: string, seedOfLife: number): Promise<void> {
   // The sweeps are made by hand.
-  const rig = new MysqlRig(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
+  const rig = new MysqlHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
   const twins = await TwinLife.begin((clock) => openOn(clock, rig), seedOfLife);
   try {
     for (let step = 0; step < STEPS; step++) await twins.step();
@@ -34,7 +34,7 @@ async function live(url: string, seedOfLife: number): Promise<void> {
 }
 
 /** The time is what a table says, and chance is even. */
-async function openOn(clock: VirtualClock, rig: MysqlRig): Promise<TwinSubject> {
+async function openOn(clock: VirtualClock, rig: MysqlHarness): Promise<TwinSubject> {
   const { schema } = rig;
   await migrateMysqlStore({ connectionString: rig.url, schema });
   await rig.query(`create table ${schema}.virtual_clock (at_ms bigint not null)`);

@@ -3,14 +3,14 @@ import { expect } from 'vitest';
 import { Schema } from '../src/schema/schema.js';
 import { insertNumbered } from '../src/sql/inserts.js';
 import { sql } from '../src/sql/sql-text.js';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const BY = { actor: 'olga' };
 const LARGEST = Number.MAX_SAFE_INTEGER;
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 overRig('stores the largest timestamps, priorities and attempt limits exactly', async (rig) => {
   const store = await rig.open();

@@ -5,11 +5,11 @@ import { Schema } from '../src/schema/schema.js';
 import type { SqlText } from '../src/sql/sql-text.js';
 import { boundValues } from '../src/sql/values.js';
 import { STEPS } from '../src/statements.js';
-import { type MysqlRig, rigTests } from './harness/test-database.js';
+import { databaseTests, type MysqlHarness } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 interface PlanRow {
   readonly select_type: string;
@@ -20,7 +20,7 @@ interface PlanRow {
 
 /** Returns the query plans of the statements, without running them. */
 async function planOf(
-  rig: MysqlRig,
+  rig: MysqlHarness,
   ask: (rows: <Row>(query: SqlText) => Promise<Row[]>) => Promise<unknown>,
 ): Promise<PlanRow[]> {
   const connection = await mysql.createConnection({ uri: rig.url });

@@ -1,4 +1,4 @@
 import { exerciseFolding } from '@holdfast/store-tests/suites';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
-exerciseFolding(rigTests());
+exerciseFolding(databaseTests());

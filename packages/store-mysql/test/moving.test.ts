@@ -2,14 +2,14 @@ import process from 'node:process';
 import { exerciseMoving } from '@holdfast/store-tests/suites';
 import { expect, it, vi } from 'vitest';
 import { movableMysqlStore } from '../src/moving.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from './harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 
-function overRigs(name: string, test: (source: MysqlRig, target: MysqlRig) => Promise<void>): void {
+function overRigs(name: string, test: (source: MysqlHarness, target: MysqlHarness) => Promise<void>): void {
   it(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rigs = [new MysqlRig(database.url), new MysqlRig(database.url)] as const;
+    const rigs = [new MysqlHarness(database.url), new MysqlHarness(database.url)] as const;
     try {
       await test(...rigs);
     } finally {
@@ -19,7 +19,7 @@ function overRigs(name: string, test: (source: MysqlRig, target: MysqlRig) => Pr
 }
 
 /** Kills the connection that holds the table locks. */
-async function endHolder(rig: MysqlRig): Promise<void> {
+async function endHolder(rig: MysqlHarness): Promise<void> {
   const [holder] = await rig.query<{ id: number }>(`select is_used_lock('hf:${rig.schema}:move') as id`);
   await rig.query(`kill ${holder?.id}`);
 }
@@ -98,7 +98,7 @@ overRigs('blocks every write of an open store until the read has finished', asyn
 
 exerciseMoving(overRigs, {
   port: 3306,
-  movable: ({ url, schema }: MysqlRig, other = url) => movableMysqlStore({ connectionString: other, schema }),
+  movable: ({ url, schema }: MysqlHarness, other = url) => movableMysqlStore({ connectionString: other, schema }),
   change: (rig) =>
     rig.connected(async (ask) => {
       await ask('set session lock_wait_timeout = 1');

@@ -1,4 +1,4 @@
 import { exerciseNestModule } from '@holdfast/store-tests/suites';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
-exerciseNestModule(rigTests(), 3306);
+exerciseNestModule(databaseTests(), 3306);

@@ -1,18 +1,18 @@
 import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
-import { type MysqlRig, rigTests } from './harness/test-database.js';
+import { databaseTests, type MysqlHarness } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
-exercisePlans(rigTests());
+exercisePlans(databaseTests());
 
 /** These tests sweep manually. */
-const overRig = rigTests({ sweepMs: 60_000 });
+const overRig = databaseTests({ sweepMs: 60_000 });
 
 /** Sweeps twice, as if the settling period had passed each time. */
-async function settle(rig: MysqlRig, sweep: () => Promise<unknown>): Promise<void> {
+async function settle(rig: MysqlHarness, sweep: () => Promise<unknown>): Promise<void> {
   for (let look = 0; look < 2; look++) {
     await rig.query(`update ${rig.schema}.settled_changes set seen_at_s = 0`);
     await sweep();
@@ -20,7 +20,7 @@ async function settle(rig: MysqlRig, sweep: () => Promise<unknown>): Promise<voi
 }
 
 /** Reads the change rows, including uncommitted ones. */
-async function kept(rig: MysqlRig) {
+async function kept(rig: MysqlHarness) {
   return rig.connected(async (ask) => {
     await ask('set session transaction isolation level read uncommitted');
     const [bound] = await ask<{ below: number; still_open: string }>(`select * from ${rig.schema}.settled_changes`);

@@ -2,7 +2,7 @@ import { StoreOpenError } from '@holdfast/contract';
 import { foreignTablesError } from '@holdfast/sql-store';
 import type { Queries } from './connection/database.js';
 import { SYSTEM_ID } from './connection/diagnostics.js';
-import { MADE_NAMES, MIGRATIONS, type Migration } from './migrations/index.js';
+import { MIGRATIONS, type Migration, OBJECT_NAMES } from './migrations/index.js';
 import { inSchema, quoted } from './sql/schema.js';
 
 /** What it takes to bring a schema up to date. */
@@ -50,7 +50,7 @@ export function upgradeText({ hasSchema, missing }: Upgrade, { schema, systemId 
 
 /** @throws StoreOpenError if the schema is from a newer version, or has foreign objects with the store's names */
 export async function neededUpgrade(queries: Queries, schema: string, location: string): Promise<Upgrade> {
-  const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, MADE_NAMES]);
+  const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, OBJECT_NAMES]);
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
   if (isOwn) return { hasSchema: true, missing: await notRun(queries, schema, location) };
   if (found.length > 0)

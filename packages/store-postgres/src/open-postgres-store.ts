@@ -4,7 +4,7 @@ import { checkConnections } from './connection/connection-checks.js';
 import { Database } from './connection/database.js';
 import { postgresErrors } from './connection/database-errors.js';
 import { Diagnostics } from './connection/diagnostics.js';
-import { lackedRight } from './connection/missing-privileges.js';
+import { privilegeAdvice } from './connection/missing-privileges.js';
 import type { PostgresPool } from './connection/pool.js';
 import { checkServer } from './connection/server-checks.js';
 import { PostgresLink } from './connection/session-link.js';
@@ -100,7 +100,7 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
     return await openingOn(database, options, async () => {
       await checkServer(database, location, options.acceptDataLoss);
       const systemId = await new Diagnostics(database).systemId();
-      await bringUpToDate(database, options, systemId);
+      await upgradeIfAllowed(database, options, systemId);
       return begin(options, { database, systemId, condition, sessionPool: ofSession?.pool, ends });
     });
   } catch (error) {
@@ -141,7 +141,7 @@ async function begin(
 }
 
 /** @throws StoreOpenError if migrations are missing and `migrate` is false */
-async function bringUpToDate(database: Database, options: CheckedOptions, systemId: string | null) {
+async function upgradeIfAllowed(database: Database, options: CheckedOptions, systemId: string | null) {
   const { schema, location, migrate: mayMigrate } = options;
   const { missing } = await neededUpgrade(database, schema, location);
   if (missing.length === 0) return;
@@ -154,7 +154,7 @@ async function bringUpToDate(database: Database, options: CheckedOptions, system
 
 /** Like `withOpenErrors`, and adds advice on missing privileges. */
 function openingOn<Answer>(database: Database, connection: CheckedConnection, open: () => Promise<Answer>) {
-  return opening(connection, open, (cause) => lackedRight(database, connection.schema, cause));
+  return opening(connection, open, (cause) => privilegeAdvice(database, connection.schema, cause));
 }
 
 /** Converts any database error to a `StoreOpenError`. */

@@ -58,7 +58,7 @@ export function checkedConnection(options: PostgresConnection): CheckedConnectio
     pool: (connectionsMax, isSession) =>
       pool === undefined
         ? ownPool(config, connectionsMax, { connectTimeoutMs, callTimeoutMs }, isSession)
-        : givenPool(pool, callTimeoutMs),
+        : providedPool(pool, callTimeoutMs),
   };
 }
 
@@ -100,7 +100,7 @@ function ownPool(config: () => pg.PoolConfig, max: number, limits: TimeLimits, i
   return { pool, end: () => sockets.closeAfter(pool.end()) };
 }
 
-function givenPool(pool: PostgresPool, waitMs: number) {
+function providedPool(pool: PostgresPool, waitMs: number) {
   ignoreErrorEvents(pool);
   const connect = () => acquireWithTimeout(waitMs, pool.connect());
   return { pool: { options: pool.options ?? {}, on: pool.on.bind(pool), connect }, end: async () => {} };

@@ -1,4 +1,4 @@
 import { exerciseDashboard } from '@holdfast/store-tests/suites';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
-exerciseDashboard(rigTests(), 'postgres');
+exerciseDashboard(databaseTests(), 'postgres');

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
 const BULKS = 4;
 const JOBS = 1000;
 const LOOKED_AT = [0, 1, JOBS / 2, JOBS - 1];
-const it = rigTests({ sweepMs: 60_000 });
+const it = databaseTests({ sweepMs: 60_000 });
 
 // Concurrent calls can interleave their job numbers, so the ids cannot be derived from the first one.
 it('returns the right ids for concurrent bulk enqueues', async (rig) => {

@@ -1,7 +1,7 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { exerciseJobStore } from '@holdfast/testing/conformance';
 import { afterAll, describe, it } from 'vitest';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from './harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 
@@ -13,10 +13,10 @@ function quickly(url: string): string {
 }
 
 /** Emptied schemas, for reuse by later tests. */
-const empty: PostgresRig[] = [];
+const empty: PostgresHarness[] = [];
 
-async function openRig(url: string, retention: RetentionOptions) {
-  const rig = empty.pop() ?? new PostgresRig(quickly(url), { retention, sweepMs: 200, acceptDataLoss: true });
+async function openHarness(url: string, retention: RetentionOptions) {
+  const rig = empty.pop() ?? new PostgresHarness(quickly(url), { retention, sweepMs: 200, acceptDataLoss: true });
   const close = async () => {
     await rig.empty();
     empty.push(rig);
@@ -37,6 +37,6 @@ else {
     exerciseJobStore({
       name: 'the PostgreSQL store',
       timeoutMs: 60_000,
-      open: ({ retention }) => openRig(url, retention),
+      open: ({ retention }) => openHarness(url, retention),
     }));
 }

@@ -3,7 +3,7 @@ import { TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-test
 import { chooseSeed, type VirtualClock } from '@holdfast/testing';
 import { expect, it } from 'vitest';
 import { migratePostgresStore } from '../src/index.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from './harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-database.js';
 
 /** HOLDFAST_SEED replays the first life of a run; HOLDFAST_RUNS makes more of them. */
 const seed = chooseSeed();
@@ -21,7 +21,7 @@ it(`the store on PostgreSQL and the store in memory answer alike (seed ${seed}, 
 
 async function live(url: string, seedOfLife: number): Promise<void> {
   // The sweeps are made by hand.
-  const rig = new PostgresRig(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
+  const rig = new PostgresHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
   const twins = await TwinLife.begin((clock) => openOn(clock, rig), seedOfLife);
   try {
     for (let step = 0; step < STEPS; step++) await twins.step();
@@ -33,7 +33,7 @@ async function live(url: string, seedOfLife: number): Promise<void> {
 }
 
 /** The time is what a table says, and chance is even. */
-async function openOn(clock: VirtualClock, rig: PostgresRig): Promise<TwinSubject> {
+async function openOn(clock: VirtualClock, rig: PostgresHarness): Promise<TwinSubject> {
   const { schema } = rig;
   await migratePostgresStore({ connectionString: rig.url, schema });
   await rig.query(`

@@ -1,13 +1,13 @@
 import { InvalidArgumentError } from '@holdfast/contract';
 import { exercisePlans } from '@holdfast/store-tests/suites';
 import { expect } from 'vitest';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 exercisePlans(overRig);
 

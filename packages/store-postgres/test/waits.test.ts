@@ -1,4 +1,4 @@
 import { exerciseWaits } from '@holdfast/store-tests/suites';
-import { rigTests } from './harness/test-database.js';
+import { databaseTests } from './harness/test-database.js';
 
-exerciseWaits(rigTests());
+exerciseWaits(databaseTests());

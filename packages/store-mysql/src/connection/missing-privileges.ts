@@ -6,7 +6,7 @@ import { isDenied } from './database-errors.js';
 const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE'];
 
 /** Returns the GRANT statement that fixes a permission error, or `undefined` for any other error. */
-export async function lackedRight(database: Database, schema: Schema, cause: unknown): Promise<string | undefined> {
+export async function privilegeAdvice(database: Database, schema: Schema, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
     const [row] = await database.ask<{ user: string }>(sql`select current_user() as user`);

@@ -15,7 +15,7 @@ export const MIGRATIONS: readonly Migration[] = [
 ];
 
 /** The tables that the store creates, for detecting name conflicts. */
-export const MADE_NAMES: readonly string[] = [
+export const OBJECT_NAMES: readonly string[] = [
   'migration',
   ...MIGRATIONS.flatMap(({ statements }) =>
     statements.flatMap((text) => /^create table if not exists hf\.(\w+)/.exec(text)?.[1] ?? []),

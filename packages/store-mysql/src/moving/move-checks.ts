@@ -22,7 +22,7 @@ function nextOf(schema: Schema, table: string, column: string): SqlText {
   return sql`cast(greatest(coalesce(${told}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
 }
 
-export function storeLooks(ask: Work['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
+export function moveChecks(ask: Work['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
   return {
     async reach() {
       const schema = await findSchema();

@@ -16,9 +16,9 @@ import { findSchema } from '../schema/discovery.js';
 import { type MigrationPlan, missingMigrations } from '../schema/migrator.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
-import { serverName, storeLooks } from './move-checks.js';
-import { wholeRows } from './table-reader.js';
-import { wholeTables } from './table-writer.js';
+import { moveChecks, serverName } from './move-checks.js';
+import { tableReader } from './table-reader.js';
+import { tableWriter } from './table-writer.js';
 
 type Ask = Work['rows'];
 
@@ -93,7 +93,7 @@ export class MysqlMoving implements MovingDatabase {
           await holder(sql`select 1`);
           return looks.reach();
         };
-        return work({ looks: { ...looks, reach }, rows: wholeRows(ask) });
+        return work({ looks: { ...looks, reach }, rows: tableReader(ask) });
       }),
     );
   }
@@ -103,8 +103,8 @@ export class MysqlMoving implements MovingDatabase {
     const found = await this.#find();
     return this.#transaction(found, WRITE, async (ask) => {
       await this.#locking(() => ask(sql`select 1 from hf.meta for update`));
-      const tables = (atMs: number) => wholeTables({ ...REAL, rows: ask }, atMs);
-      return work({ looks: this.#looks(ask), rows: wholeRows(ask), tables });
+      const tables = (atMs: number) => tableWriter({ ...REAL, rows: ask }, atMs);
+      return work({ looks: this.#looks(ask), rows: tableReader(ask), tables });
     });
   }
 
@@ -156,7 +156,7 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   #looks(ask: Ask): MoveChecks {
-    return storeLooks(ask, async () => (await this.#find()).schema, this.location);
+    return moveChecks(ask, async () => (await this.#find()).schema, this.location);
   }
 
   /** Settings that could lose jobs matter only for a target. */

@@ -16,7 +16,7 @@ import { NOTE_COLUMNS } from '../steps/notes.js';
 /**
  * Indexes are forced because freshly filled tables have no statistics, and the server would scan them for every batch.
  */
-const WHOLE_JOBS = sql`
+const EXPORT_JOBS = sql`
 select straight_join j.number, q.name as queue, j.name,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
     when l.number is not null then 'leased' else e.state end as state,
@@ -54,7 +54,7 @@ function atMost(limit: number): SqlText {
   return sql`limit ${new SqlText(String(limit))}`;
 }
 
-export function wholeRows(ask: Work['rows']): TableReader {
+export function tableReader(ask: Work['rows']): TableReader {
   return {
     counts: () => ask(COUNTS),
     queues: () => ask<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),
@@ -63,7 +63,7 @@ export function wholeRows(ask: Work['rows']): TableReader {
         where number > ${after} order by number ${atMost(limit)}`),
     async jobs(first, last) {
       const rows = await ask<ExportRow>(
-        sql`${WHOLE_JOBS} where j.number between ${first} and ${last} order by j.number`,
+        sql`${EXPORT_JOBS} where j.number between ${first} and ${last} order by j.number`,
       );
       return rows.map((row) => ({ ...row, backoff_doubles: Number(row.backoff_doubles) === 1 }));
     },

@@ -77,7 +77,7 @@ const NOWHERE = {
 const NO_LEASE = { ...NOWHERE, rank_ms: 0, keyed: 0, worker: '', leased_at_ms: 0, lease_ms: 0, deadline_ms: 0 };
 const NO_END = { ...NOWHERE, state: 'cancelled', ended_at_ms: 0 };
 
-export function wholeTables(work: Work, atMs: number): TableWriter {
+export function tableWriter(work: Work, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {

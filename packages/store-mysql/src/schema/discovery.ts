@@ -1,5 +1,5 @@
 import { StoreOpenError } from '@holdfast/contract';
-import { DEFAULT_SCHEMA, isOfDatabase } from '@holdfast/sql-store';
+import { DEFAULT_SCHEMA, isSystemSchema } from '@holdfast/sql-store';
 import type { Database } from '../connection/database.js';
 import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
@@ -57,7 +57,7 @@ async function sharedSchema(ask: Ask): Promise<Schema | undefined> {
   const [row] = await ask<{ name: string | null }>(sql`select database() as name`);
   const name = row?.name ?? DEFAULT_SCHEMA;
   // Drivers would take a question mark in the name for a placeholder.
-  return name === DEFAULT_SCHEMA || isOfDatabase(name) || name.includes('?') ? undefined : Schema.shared(name);
+  return name === DEFAULT_SCHEMA || isSystemSchema(name) || name.includes('?') ? undefined : Schema.shared(name);
 }
 
 async function choose(ask: Ask, shared: Schema, location: string): Promise<Schema> {

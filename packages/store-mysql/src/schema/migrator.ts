@@ -2,7 +2,7 @@ import { StoreOpenError } from '@holdfast/contract';
 import { foreignTablesError } from '@holdfast/sql-store';
 import { type Database, SERVER_NOW } from '../connection/database.js';
 import type { Server } from '../connection/server-checks.js';
-import { MADE_NAMES, MIGRATIONS, type Migration } from '../migrations/index.js';
+import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import type { Work } from '../sql/step-context.js';
 import { withNamedLock } from './named-lock.js';
@@ -79,7 +79,7 @@ function filledIn(text: string, { schema, server }: MigrationPlan): string {
 
 /** @throws StoreOpenError if the schema is from a newer version, or has foreign tables with the store's names */
 async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
-  const tables = MADE_NAMES.map((name) => schema.prefix + name);
+  const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
   const found = await ask<{ name: string }>(sql`
     select table_name as name from information_schema.tables
     where table_schema = ${schema.database} and table_name in (${tables}) order by table_name`);

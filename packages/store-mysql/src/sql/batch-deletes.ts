@@ -20,7 +20,7 @@ type Table = keyof typeof KEYS;
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
  */
-export async function forgetPiece(work: Work, table: Table, condition: SqlText) {
+export async function deleteBatch(work: Work, table: Table, condition: SqlText) {
   const keys = await work.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
@@ -34,7 +34,7 @@ export function forgetWhere<Values>(table: Table, isOld: (work: Work, values: Va
     scope: 'transaction',
     isWorth: async (work: Work, values: Values) =>
       (await work.rows(sql`${keysOf(table, isOld(work, values))} limit 1`)).length > 0,
-    run: (work: Work, values: Values) => forgetPiece(work, table, isOld(work, values)),
+    run: (work: Work, values: Values) => deleteBatch(work, table, isOld(work, values)),
   } as const;
 }
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { KeyHolderRow, KeyRow } from '@holdfast/sql-store';
-import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
+import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { insertRows, updating } from '../sql/inserts.js';
 import { anyOf, slices } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -165,7 +165,7 @@ export const forgetRequests: Step<'forgetRequests'> = {
       where at_ms <= ${work.now} - ${keptMs} or place > ${kept} or all_jobs > ${jobsKept} order by place limit 1`);
     if (newest === undefined) return [];
     const { id, at_ms } = newest;
-    return forgetPiece(work, 'request', sql`at_ms <= ${at_ms} and (at_ms < ${at_ms} or id >= ${id})`);
+    return deleteBatch(work, 'request', sql`at_ms <= ${at_ms} and (at_ms < ${at_ms} or id >= ${id})`);
   },
 };
 

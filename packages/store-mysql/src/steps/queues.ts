@@ -18,7 +18,7 @@ export const COUNTED = new SqlText(
 );
 
 /** In a longer queue, the oldest ready job is sought only among this many at the front. */
-const OLDEST_OF = 10_000;
+const OLDEST_SCAN_MAX = 10_000;
 /** Queues per `union`. Large unions become slow long before they reach the server's limits. */
 const LOOKED_AT_MAX = 100;
 
@@ -59,7 +59,7 @@ async function oldestReady(work: Work, queueIds: readonly number[]): Promise<Rea
     const each = slice.map(
       (id) => sql`(select ${id} as queue_id, min(run_at_ms) as at_ms from (
         select run_at_ms from hf.ready force index (primary) where queue_id = ${id}
-        order by priority, rank_ms, number limit ${new SqlText(String(OLDEST_OF))}) x)`,
+        order by priority, rank_ms, number limit ${new SqlText(String(OLDEST_SCAN_MAX))}) x)`,
     );
     const rows = await work.rows<{ queue_id: number; at_ms: number | null }>(joined(each, ' union all '));
     for (const { queue_id, at_ms } of rows) oldest.set(queue_id, at_ms);

@@ -1,7 +1,7 @@
 import type { JobState } from '@holdfast/contract';
 import { keptUntilMs } from '@holdfast/contract/rules';
 import type { OldestEndedRow, OverdueRow } from '@holdfast/sql-store';
-import { forgetPiece, forgetWhere } from '../sql/batch-deletes.js';
+import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
 import { Tally } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
@@ -164,7 +164,7 @@ export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
   isWorth: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
   async run(work, [kept]) {
     const [last] = await newestOldExpiry(work, kept);
-    return last === undefined ? [] : forgetPiece(work, 'lease_expiry', sql`id <= ${last.id}`);
+    return last === undefined ? [] : deleteBatch(work, 'lease_expiry', sql`id <= ${last.id}`);
   },
 };
 

@@ -5,7 +5,7 @@ import { Schema } from '../../src/schema/schema.js';
 import type { SqlText } from '../../src/sql/sql-text.js';
 import { boundValues } from '../../src/sql/values.js';
 import { claim } from '../../src/steps/claim.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const JOBS = 2000;
 const LIMIT = 10;
@@ -35,7 +35,7 @@ async function openClaim(
 
 it.concurrent('concurrent claims take consecutive jobs without blocking each other', MANY, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url, { sweepMs: 60_000 });
+  const rig = new MysqlHarness(database.url, { sweepMs: 60_000 });
   const connections = await Promise.all([0, 1, 2].map(() => mysql.createConnection({ uri: rig.url })));
   try {
     const store = await rig.open();

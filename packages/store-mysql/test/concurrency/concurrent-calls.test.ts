@@ -1,9 +1,9 @@
 import { exerciseAtOnce } from '@holdfast/store-tests/suites';
 import type { MysqlTransaction } from '../../src/index.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 exerciseAtOnce<MysqlTransaction>({
-  overRig: rigTests(),
+  overRig: databaseTests(),
   endConnections: async (rig) => {
     const { schema } = rig;
     const connections = await rig.query<{ id: number }>(

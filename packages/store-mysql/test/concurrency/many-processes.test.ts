@@ -1,4 +1,4 @@
 import { exerciseManyProcesses } from '@holdfast/store-tests/suites';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-exerciseManyProcesses(rigTests(), { tells: false });
+exerciseManyProcesses(databaseTests(), { tells: false });

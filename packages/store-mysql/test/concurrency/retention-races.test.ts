@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import { overheardPool } from '../harness/intercepted-pool.js';
-import { rigTests } from '../harness/test-database.js';
+import { interceptedPool } from '../harness/intercepted-pool.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const it = rigTests({ session: false, retention: { completed: { count: 2 } } });
+const it = databaseTests({ session: false, retention: { completed: { count: 2 } } });
 
 it('concurrent sweeps retain as many jobs as a single one', async (rig) => {
   let overtaken = 0;
-  const pool = overheardPool(rig.url, async (text) => {
+  const pool = interceptedPool(rig.url, async (text) => {
     if (/select number from \S+ended /.test(text) && overtaken++ === 0) await (await rig.open()).sweepNow();
   });
   const store = await rig.open({ pool });
@@ -28,7 +28,7 @@ it('removing a job keeps the dedupe window that a later job has just taken over'
   };
   const [first, later] = [await started(), await started()];
   await other.ack(first);
-  const pool = overheardPool(rig.url, (text) => /^delete from \S+key_window /.test(text) && other.ack(later));
+  const pool = interceptedPool(rig.url, (text) => /^delete from \S+key_window /.test(text) && other.ack(later));
   await (await rig.open({ pool })).remove({ ids: first.map(({ id }) => id) }, { actor: 'olga' });
   expect(await other.enqueue([job])).toEqual([{ id: later[0]?.id, state: 'completed', outcome: 'duplicate' }]);
 });

@@ -1,10 +1,10 @@
 import mysql from 'mysql2/promise';
 import { expect, onTestFinished } from 'vitest';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
-const it = rigTests({ session: false });
+const it = databaseTests({ session: false });
 
 function poolOfOne(uri: string) {
   const pool = mysql.createPool({ uri, connectionLimit: 1 });

@@ -3,7 +3,7 @@ import { exerciseConnection } from '@holdfast/store-tests/suites';
 import mysql from 'mysql2/promise';
 import { describe, expect, it } from 'vitest';
 import { type MysqlTransaction, mysqlStore, openMysqlStore } from '../../src/index.js';
-import { type MysqlRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, type MysqlHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -33,9 +33,9 @@ describe('an unusable database', () => {
   });
 });
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
-exerciseConnection<MysqlTransaction, MysqlRig>(overRig, {
+exerciseConnection<MysqlTransaction, MysqlHarness>(overRig, {
   port: 3306,
   tells: false,
   async endSession(rig) {
@@ -111,7 +111,7 @@ overRig('replaces a connection that has become read-only', async (rig) => {
   }
 });
 
-rigTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
+databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
   await (await rig.open()).close();
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
   const store = await rig.open({ pool, session: false, callTimeoutMs: 1000 });

@@ -1,12 +1,12 @@
 import mysql from 'mysql2/promise';
 import { expect } from 'vitest';
 import { mysqlTransaction } from '../../src/index.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '"🙂"' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetNumber=8']) {
   overRig(`is not affected by ${options} in a URL shared with the application`, async (rig) => {

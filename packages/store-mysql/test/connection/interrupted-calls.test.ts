@@ -1,4 +1,4 @@
 import { exerciseCuts } from '@holdfast/store-tests/suites';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-exerciseCuts(rigTests(), 3306);
+exerciseCuts(databaseTests(), 3306);

@@ -1,4 +1,4 @@
 import { exercisePools } from '@holdfast/store-tests/suites';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-exercisePools(rigTests(), 3306);
+exercisePools(databaseTests(), 3306);

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { openMysqlStore } from '../../src/index.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
 const database = await findTestDatabase();
 
-function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
+function overRig(name: string, test: (rig: MysqlHarness) => Promise<void>): void {
   it(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new MysqlRig(database.url);
+    const rig = new MysqlHarness(database.url);
     try {
       await test(rig);
     } finally {
@@ -19,7 +19,10 @@ function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
 }
 
 /** Runs a test as a user without any privileges. */
-async function asUser(rig: MysqlRig, test: (user: string, connectionString: string) => Promise<void>): Promise<void> {
+async function asUser(
+  rig: MysqlHarness,
+  test: (user: string, connectionString: string) => Promise<void>,
+): Promise<void> {
   const name = `hf_${Math.random().toString(36).slice(2, 12)}`;
   const user = `'${name}'@'%'`;
   await rig.query(`create user ${user} identified by 'secret'`);
@@ -33,7 +36,7 @@ async function asUser(rig: MysqlRig, test: (user: string, connectionString: stri
   }
 }
 
-async function expectWorking(rig: MysqlRig, connectionString: string): Promise<void> {
+async function expectWorking(rig: MysqlHarness, connectionString: string): Promise<void> {
   const store = await rig.open({ connectionString });
   await store.enqueue([JOB, { ...JOB, dedupe: { key: 'one' } }, { ...JOB, delayMs: 1 }], { requestId: 'one' });
   const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });

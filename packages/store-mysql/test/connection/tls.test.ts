@@ -4,12 +4,12 @@ import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type MysqlConnection, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
-import { NO_SERVER, OwnServer } from '../harness/private-server.js';
+import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const UNTRUSTED = /self-signed certificate.*sslrootcert/;
 
-const server = hasOpenssl() ? await OwnServer.create() : undefined;
+const server = hasOpenssl() ? await PrivateServer.create() : undefined;
 beforeEach((context) => context.skip(server === undefined, hasOpenssl() ? NO_SERVER : NO_OPENSSL));
 afterAll(() => server?.close());
 

@@ -3,7 +3,7 @@ import { onTestFinished } from 'vitest';
 import type { MysqlPool } from '../../src/connection/pool.js';
 
 /** A pool for one test that calls `before` ahead of each statement. */
-export function overheardPool(uri: string, before: (text: string) => unknown): MysqlPool {
+export function interceptedPool(uri: string, before: (text: string) => unknown): MysqlPool {
   const shared = mysql.createPool({ uri });
   onTestFinished(() => shared.end());
   return {

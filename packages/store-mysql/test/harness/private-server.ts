@@ -13,17 +13,17 @@ import mysql from 'mysql2/promise';
 export const NO_SERVER = 'no mariadbd and mariadb-install-db in PATH or /usr/sbin';
 
 /** A MariaDB server that belongs to one test file, which can restart it with other settings. */
-export class OwnServer {
+export class PrivateServer {
   readonly directory: string;
   readonly port: number;
   readonly #program: string;
   #process: ChildProcess | undefined;
 
   /** @returns a server that is not running yet, or `undefined` if MariaDB is not installed */
-  static async create(): Promise<OwnServer | undefined> {
+  static async create(): Promise<PrivateServer | undefined> {
     const [program, installer] = [findProgram('mariadbd'), findProgram('mariadb-install-db')];
     if (program === undefined || installer === undefined) return undefined;
-    const server = new OwnServer(await mkdtemp(join(tmpdir(), 'holdfast-server-')), await freePort(), program);
+    const server = new PrivateServer(await mkdtemp(join(tmpdir(), 'holdfast-server-')), await freePort(), program);
     const root = '--auth-root-authentication-method=normal';
     await promisify(execFile)(installer, [...server.#commonArguments, root, '--skip-test-db']);
     process.once('exit', server.#kill);

@@ -55,11 +55,11 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
 type Layout = 'dedicated' | 'shared';
 
 /** Reuses emptied databases, because creating one takes longer than most tests. */
-export class RigPool {
+export class HarnessPool {
   readonly #url: string | undefined;
   readonly #options: Partial<MysqlStoreOptions>;
   readonly #layout: Layout;
-  readonly #free: MysqlRig[] = [];
+  readonly #free: MysqlHarness[] = [];
 
   /** @param database `undefined` if the tests are skipped */
   constructor(
@@ -72,16 +72,16 @@ export class RigPool {
     this.#options = options;
   }
 
-  take(): MysqlRig {
-    return this.#free.pop() ?? new MysqlRig(this.#url ?? '', this.#options, this.#layout);
+  take(): MysqlHarness {
+    return this.#free.pop() ?? new MysqlHarness(this.#url ?? '', this.#options, this.#layout);
   }
 
-  async giveBack(rig: MysqlRig): Promise<void> {
+  async giveBack(rig: MysqlHarness): Promise<void> {
     await rig.empty();
     this.#free.push(rig);
   }
 
-  async use(test: (rig: MysqlRig) => Promise<void>): Promise<void> {
+  async use(test: (rig: MysqlHarness) => Promise<void>): Promise<void> {
     const rig = this.take();
     try {
       await test(rig);
@@ -96,14 +96,14 @@ export class RigPool {
 }
 
 /** Returns a function that registers sequential tests, each with an empty database. */
-export function rigTests(options: Partial<MysqlStoreOptions> = {}) {
-  let rigs: RigPool | undefined;
+export function databaseTests(options: Partial<MysqlStoreOptions> = {}) {
+  let rigs: HarnessPool | undefined;
   afterAll(() => rigs?.close());
-  return (name: string, test: (rig: MysqlRig) => Promise<void>, timeoutMs?: number): void =>
+  return (name: string, test: (rig: MysqlHarness) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      rigs ??= new RigPool(database, options);
+      rigs ??= new HarnessPool(database, options);
       await rigs.use(test);
     });
 }
@@ -111,7 +111,7 @@ export function rigTests(options: Partial<MysqlStoreOptions> = {}) {
 let schemas = 0;
 
 /** A test database in which stores can be opened and reopened. */
-export class MysqlRig implements TrialRig<MysqlTransaction> {
+export class MysqlHarness implements TrialRig<MysqlTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<MysqlStoreOptions>;

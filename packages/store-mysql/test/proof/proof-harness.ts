@@ -1,8 +1,8 @@
 import type { ProofRig } from '@holdfast/store-tests';
-import type { MysqlRig } from '../harness/test-database.js';
+import type { MysqlHarness } from '../harness/test-database.js';
 
 /** The workers run the built package. Their connections are identified by their default database. */
-export function proofRig(rig: MysqlRig): ProofRig {
+export function proofRig(rig: MysqlHarness): ProofRig {
   const { schema } = rig;
   const url = new URL(rig.url);
   url.pathname = `/${schema}`;

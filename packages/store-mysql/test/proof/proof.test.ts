@@ -1,7 +1,7 @@
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { expect, it } from 'vitest';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 import { proofRig } from './proof-harness.js';
 
 const database = await findTestDatabase();
@@ -10,7 +10,7 @@ const seed = chooseSeed();
 for (const fault of ['none', 'kill', 'terminate'] satisfies Fault[]) {
   it.concurrent(`200 jobs and 3 processes, faults: ${fault} (seed ${seed})`, { timeout: 120_000 }, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new MysqlRig(database.url, { retention: { completed: { count: 1000 } } });
+    const rig = new MysqlHarness(database.url, { retention: { completed: { count: 1000 } } });
     const plan = { jobs: 200, workers: 3, fault, seed };
     try {
       const figures = await prove(proofRig(rig), plan);

@@ -1,14 +1,14 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { type MysqlStore, type MysqlStoreOptions, migrateMysqlStore, openMysqlStore } from '../../src/index.js';
 import { movableMysqlStore } from '../../src/moving.js';
-import { NO_SERVER, OwnServer } from '../harness/private-server.js';
+import { NO_SERVER, PrivateServer } from '../harness/private-server.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 /** Needs quoting, and is not a valid value of the `schema` option. */
 const ODD = "My-app's.db";
 
 /** The default schema is the database `holdfast`, which tests must not touch on a shared server. */
-const server = await OwnServer.create();
+const server = await PrivateServer.create();
 const query = async <Row>(text: string) => (await server?.query<Row>(text)) ?? [];
 let stores: MysqlStore[] = [];
 

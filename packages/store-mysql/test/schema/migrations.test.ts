@@ -2,15 +2,15 @@ import { StoreOpenError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { migrateMysqlStore } from '../../src/index.js';
 import { MIGRATIONS } from '../../src/migrations/index.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 
 /** Registers a test with its own database, which is dropped afterwards. */
-function overRig(name: string, test: (rig: MysqlRig) => Promise<void>): void {
+function overRig(name: string, test: (rig: MysqlHarness) => Promise<void>): void {
   it.concurrent(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new MysqlRig(database.url);
+    const rig = new MysqlHarness(database.url);
     try {
       await test(rig);
     } finally {

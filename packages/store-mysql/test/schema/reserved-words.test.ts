@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { findTestDatabase, MysqlRig, NO_DATABASE } from '../harness/test-database.js';
+import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 
 /** Creates the database, or returns false if it exists: it may belong to someone else, and must not be dropped. */
-async function make(rig: MysqlRig, schema: string): Promise<boolean> {
+async function make(rig: MysqlHarness, schema: string): Promise<boolean> {
   try {
     await rig.query(`create database \`${schema}\``);
     return true;
@@ -16,7 +16,7 @@ async function make(rig: MysqlRig, schema: string): Promise<boolean> {
 
 it.for(['order', 'key'])('keeps jobs in a schema named %s', async (schema, context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url, { schema });
+  const rig = new MysqlHarness(database.url, { schema });
   context.skip(!(await make(rig, schema)), `a schema named ${schema} already exists`);
   context.onTestFinished(async () => {
     await rig.close();

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import type { MysqlTransaction } from '../../src/index.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
 const TABLES = 'job ready scheduled lease ended attempt key_holder key_window request ledger'.split(' ');
 const WRITES = /^\s*(insert|update|delete)(?! into \S+job_change)/;
 
-const it = rigTests();
+const it = databaseTests();
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
 for (const [behind, ending] of [

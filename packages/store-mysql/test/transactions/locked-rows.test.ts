@@ -1,9 +1,9 @@
 import { exerciseHeldRows } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
-import { overheardPool } from '../harness/intercepted-pool.js';
-import { rigTests } from '../harness/test-database.js';
+import { interceptedPool } from '../harness/intercepted-pool.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 exerciseHeldRows(overRig);
 
@@ -18,11 +18,11 @@ overRig('retention skips a locked job', async (rig) => {
   expect(await rig.query(`select name from ${rig.schema}.job`)).toEqual([{ name: 'held' }]);
 });
 
-rigTests({ pollMs: 60_000, pollMsMin: 60_000 })(
+databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
   'a commit wakes a claim that waits for a job which the transaction locked',
   async (rig) => {
     let looks = 0;
-    const pool = overheardPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
+    const pool = interceptedPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
     const store = await rig.open({ pool });
     const job = {
       queue: 'mail',
@@ -42,7 +42,7 @@ rigTests({ pollMs: 60_000, pollMsMin: 60_000 })(
 
 overRig('an extension does not mistake a slow sweep for an ack', async (rig) => {
   const seen = { looks: 0, isOverdue: false, isEnding: false, isAnswered: false };
-  const pool = overheardPool(rig.url, async (text) => {
+  const pool = interceptedPool(rig.url, async (text) => {
     if (seen.isEnding && text.includes('read uncommitted')) seen.looks++;
     if (!/insert into \S+ledger/.test(text) || !seen.isOverdue) return;
     seen.isEnding = true;
@@ -64,7 +64,7 @@ overRig('an extension does not mistake a slow sweep for an ack', async (rig) => 
 
 overRig('an extension does not mistake a slow note for a rolled-back ack', async (rig) => {
   const seen = { looks: 0, isNoting: false, isAnswered: false };
-  const pool = overheardPool(rig.url, async (text) => {
+  const pool = interceptedPool(rig.url, async (text) => {
     if (seen.isNoting && text.includes('read uncommitted')) seen.looks++;
     if (!/insert into \S+note/.test(text)) return;
     seen.isNoting = true;

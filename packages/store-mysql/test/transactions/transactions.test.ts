@@ -23,7 +23,7 @@ import {
   mysqlTransaction,
   typeormTransaction,
 } from '../../src/index.js';
-import { findTestDatabase, MysqlRig, NO_DATABASE, rigTests } from '../harness/test-database.js';
+import { databaseTests, findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const KEYED = { ...JOB, dedupe: { key: 'once' } };
@@ -34,7 +34,7 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const database = await findTestDatabase();
 
 // Polling is so slow that only a commit can wake a claim.
-const overRig = rigTests({ pollMs: 60_000, pollMsMin: 60_000 });
+const overRig = databaseTests({ pollMs: 60_000, pollMsMin: 60_000 });
 
 function plain(level: string): Library<MysqlTransaction> {
   return async (uri) => {
@@ -261,7 +261,7 @@ overRig('transactions block each other only on the same dedupe key', async (rig)
 
 it('does not deadlock when transactions exhaust the pool', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url);
+  const rig = new MysqlHarness(database.url);
   const pool = mysql.createPool({ uri: rig.url, connectionLimit: 2 });
   try {
     const store = await rig.open({ pool });
@@ -291,7 +291,7 @@ it('rejects a pool in place of a connection', async () => {
 
 it('without a session, creates a new queue inside the transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url, { session: false });
+  const rig = new MysqlHarness(database.url, { session: false });
   const connection = await mysql.createConnection({ uri: rig.url });
   try {
     const store = await rig.open();
@@ -315,7 +315,7 @@ it('without a session, creates a new queue inside the transaction', async (conte
 
 it("without a session, rejects a queue that is newer than the transaction's snapshot", async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlRig(database.url, { session: false });
+  const rig = new MysqlHarness(database.url, { session: false });
   const connection = await mysql.createConnection({ uri: rig.url });
   try {
     const [store, another] = [await rig.open(), await rig.open()];
@@ -335,7 +335,7 @@ it("without a session, rejects a queue that is newer than the transaction's snap
   }
 });
 
-rigTests()('rejects a connection without an open transaction', async (rig) => {
+databaseTests()('rejects a connection without an open transaction', async (rig) => {
   const store = await rig.open();
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const [other] = await store.claim({ ...CLAIM, queues: ['other'] });

@@ -21,7 +21,7 @@ export async function checkConnections(options: CheckedOptions): Promise<void> {
       throw new InvalidArgumentError('pool', 'a pg.native pool', allowed);
     }
     if (!options.session) return;
-    checkRoom(pool);
+    checkPoolSize(pool);
     if (await areShared(first, await taken(pool, clients), options.connectTimeoutMs))
       throw sharedError(options.location);
   } finally {
@@ -38,7 +38,7 @@ async function taken(pool: PostgresPool, clients: PostgresPoolClient[]): Promise
   return client;
 }
 
-function checkRoom({ options }: PostgresPool): void {
+function checkPoolSize({ options }: PostgresPool): void {
   if (options?.max !== 1) return;
   const allowed = 'at least 2, because the store reserves one connection';
   throw new InvalidArgumentError('pool.max', options.max, allowed, 'Alternatively, set session: false.');

@@ -1,4 +1,4 @@
-import { MADE_NAMES } from '../migrations/index.js';
+import { OBJECT_NAMES } from '../migrations/index.js';
 import { quoted } from '../sql/schema.js';
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
@@ -27,10 +27,10 @@ select quote_ident(current_user) as role, quote_ident(current_database()) as dat
     as may_use_sequences`;
 
 /** Returns the GRANT statements that fix a permission error, or `undefined` for any other error. */
-export async function lackedRight(database: Database, schema: string, cause: unknown): Promise<string | undefined> {
+export async function privilegeAdvice(database: Database, schema: string, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
-    const [rights] = await database.run<Rights>({ text: RIGHTS }, [schema, MADE_NAMES]);
+    const [rights] = await database.run<Rights>({ text: RIGHTS }, [schema, OBJECT_NAMES]);
     return rights && adviceOn(rights, quoted(schema));
   } catch {
     // The caller still reports the original error.

@@ -14,7 +14,7 @@ export const MIGRATIONS: readonly Migration[] = [
 ];
 
 /** The tables and sequences that the store creates, for detecting name conflicts. */
-export const MADE_NAMES: readonly string[] = [
+export const OBJECT_NAMES: readonly string[] = [
   'migration',
   ...MIGRATIONS.flatMap(({ sql }) =>
     [...sql.matchAll(/create (?:table|sequence) hf\.(\w+)/g)].map(([, name]) => name!),

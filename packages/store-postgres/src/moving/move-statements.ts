@@ -62,7 +62,7 @@ export const SIZES = `
 select p.number, j.payload_size from (select number, queue_id from ${PLACED} p where number > $1 order by number limit $2) p
 join hf.job j on j.queue_id = p.queue_id and j.number = p.number order by p.number`;
 
-export const WHOLE_JOBS = `
+export const EXPORT_JOBS = `
 select j.number, q.name as queue, j.name, ${STATE} as state,
   coalesce(r.priority, s.priority, l.priority, e.priority) as priority,
   coalesce(r.attempts, s.attempts, l.attempts, e.attempts) as attempts, j.max_attempts, j.enqueued_at_ms,

@@ -13,8 +13,8 @@ import { neededUpgrade } from '../migrator.js';
 import { migratePostgresStore } from '../open-postgres-store.js';
 import type { CheckedConnection, PostgresConnection } from '../options.js';
 import * as text from './move-statements.js';
-import { type Ask, asking, storeLooks, wholeRows } from './table-reader.js';
-import { wholeTables } from './table-writer.js';
+import { type Ask, asking, moveChecks, tableReader } from './table-reader.js';
+import { tableWriter } from './table-writer.js';
 
 /** Reads or writes a whole PostgreSQL store in one transaction, with its tables locked. */
 export class PostgresMoving implements MovingDatabase {
@@ -36,7 +36,7 @@ export class PostgresMoving implements MovingDatabase {
     this.end = end;
     this.#database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
     this.#ask = asking(this.#database, connection.schema, failures);
-    this.looks = storeLooks(this.#ask, location);
+    this.looks = moveChecks(this.#ask, location);
   }
 
   async place(): Promise<string> {
@@ -71,12 +71,12 @@ export class PostgresMoving implements MovingDatabase {
 
   writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
     return this.#transaction('read committed', [text.HOLD_ALL], (ask) =>
-      work({ ...this.#held(ask), tables: (atMs) => wholeTables(ask, atMs) }),
+      work({ ...this.#held(ask), tables: (atMs) => tableWriter(ask, atMs) }),
     );
   }
 
   #held(ask: Ask): LockedStore {
-    return { looks: storeLooks(ask, this.location), rows: wholeRows(ask) };
+    return { looks: moveChecks(ask, this.location), rows: tableReader(ask) };
   }
 
   #transaction<Answer>(

@@ -22,7 +22,7 @@ export function asking(queries: Queries, schema: string, failures: MoveFailures)
     failures.told(() => queries.run<Row>({ text: inSchema(sql, schema) }, values));
 }
 
-export function storeLooks(ask: Ask, location: string): MoveChecks {
+export function moveChecks(ask: Ask, location: string): MoveChecks {
   return {
     async reach() {
       const [reach] = await ask<StoreCounters>(text.REACH);
@@ -38,12 +38,12 @@ export function storeLooks(ask: Ask, location: string): MoveChecks {
   };
 }
 
-export function wholeRows(ask: Ask): TableReader {
+export function tableReader(ask: Ask): TableReader {
   return {
     counts: () => ask(text.COUNT_JOBS),
     queues: () => ask(text.ALL_QUEUES),
     sizes: (after, limit) => ask(text.SIZES, [after, limit]),
-    jobs: (first, last) => ask<ExportRow>(text.WHOLE_JOBS, [first, last]),
+    jobs: (first, last) => ask<ExportRow>(text.EXPORT_JOBS, [first, last]),
     attempts: (first, last) => ask(text.ATTEMPTS, [first, last]),
     notes: (first, last) => ask(text.NOTES, [first, last]),
     acts: (first, last) => ask(text.ACTS, [first, last]),

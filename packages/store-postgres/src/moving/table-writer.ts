@@ -18,7 +18,7 @@ select setval('hf.job_number', $1::int8, false), setval('hf.token', $2::int8, fa
 /** The maximum JSON per statement, unless a single row is larger. */
 const PIECE_CHARACTERS = 16 * 1024 * 1024;
 
-export function wholeTables(ask: Ask, atMs: number): TableWriter {
+export function tableWriter(ask: Ask, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {

@@ -1,4 +1,4 @@
-import { forgetPiece, MOMENT } from './fragments.js';
+import { deleteBatch, MOMENT } from './fragments.js';
 
 /** $1 job numbers, $2 process id, $3 duration in milliseconds. */
 export const HOLD_AWAITED = `
@@ -9,7 +9,7 @@ on conflict (number, process_id) do update set until_ms = excluded.until_ms`;
 
 export const RELEASE_AWAITED = 'delete from hf.awaited where number = any($1::int8[]) and process_id = $2::int4';
 
-export const FORGET_AWAITED = forgetPiece('hf.awaited', 'until_ms < (select hf.now_ms())');
+export const FORGET_AWAITED = deleteBatch('hf.awaited', 'until_ms < (select hf.now_ms())');
 
 export const ENDS = `
 select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,

@@ -1,4 +1,4 @@
-import { forgetPiece } from './fragments.js';
+import { deleteBatch } from './fragments.js';
 import { PIECE_LINES, takenFrom } from './queues.js';
 
 /** Folds a batch of `death_ledger` into `death_count`. Concurrent calls take different rows. */
@@ -16,7 +16,7 @@ on conflict (fingerprint, queue_id, name) do update set
 select count(*) = ${PIECE_LINES} as more from gone`;
 
 /** Deletes empty groups. A concurrent fold recreates the row that it needs. */
-export const FORGET_DEATHS = forgetPiece('hf.death_count', 'count = 0');
+export const FORGET_DEATHS = deleteBatch('hf.death_count', 'count = 0');
 
 /** $1 queue, or null for all except internal ones; $2 job name or null; $3 error class or null. */
 export const DEATHS = `

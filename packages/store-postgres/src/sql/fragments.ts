@@ -75,7 +75,7 @@ export function undied(from: string): string {
 }
 
 /** Deletes a batch of matching rows, skipping locked ones. A concurrently updated row has a new `ctid` and is kept. */
-export function forgetPiece(table: string, condition: string): string {
+export function deleteBatch(table: string, condition: string): string {
   return `
 with gone as (
   delete from ${table} where ctid = any(array(

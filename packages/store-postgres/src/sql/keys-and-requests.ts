@@ -1,4 +1,4 @@
-import { forgetPiece, MOMENT, STILL_OPEN } from './fragments.js';
+import { deleteBatch, MOMENT, STILL_OPEN } from './fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
 const TURN_OF_MANY = "'-9223372036854775808'::int8";
@@ -70,7 +70,7 @@ export function areStored(first: number): string {
 }
 
 /** Deletes requests that are older than $1 ms, or beyond the newest $2 requests or $3 jobs. */
-export const FORGET_REQUESTS = forgetPiece(
+export const FORGET_REQUESTS = deleteBatch(
   'hf.request',
   `ctid = any(array(
   select at from (
@@ -79,4 +79,4 @@ export const FORGET_REQUESTS = forgetPiece(
   where at_ms <= (select hf.now_ms()) - $1::int8 or place > $2 or x.jobs > $3))`,
 );
 
-export const FORGET_WINDOWS = forgetPiece('hf.key_window', 'until_ms <= (select hf.now_ms())');
+export const FORGET_WINDOWS = deleteBatch('hf.key_window', 'until_ms <= (select hf.now_ms())');

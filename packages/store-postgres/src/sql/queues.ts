@@ -1,5 +1,5 @@
 import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { forgetPiece, LISTENED, MOMENT } from './fragments.js';
+import { deleteBatch, LISTENED, MOMENT } from './fragments.js';
 
 /** Exact counts: the folded counters plus the ledger, read in one snapshot. */
 export const SUMS = `sums as (
@@ -10,7 +10,7 @@ export const SUMS = `sums as (
 export const COUNTS_IN_STATES = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'] as const;
 
 /** In a longer queue, the oldest ready job is sought only among this many at the front. */
-const OLDEST_OF = 10_000;
+const OLDEST_SCAN_MAX = 10_000;
 
 /** The ledger column behind each throughput series. */
 const SERIES = { enqueued: 'total_enqueued', completed: 'total_completed', failed: 'total_failed' } as const;
@@ -53,7 +53,7 @@ select q.*, ${COUNTS.map((count) => `s.${count}`).join(', ')}, m.at_ms,
   coalesce(q.paused_since_ms is not null and (q.paused_until_ms is null or q.paused_until_ms > m.at_ms), false) as is_paused,
   case when s.ready > 0 then (
     select min(run_at_ms) from (
-      select run_at_ms from hf.ready r where r.queue_id = q.id order by priority, rank_ms, number limit ${OLDEST_OF}) x)
+      select run_at_ms from hf.ready r where r.queue_id = q.id order by priority, rank_ms, number limit ${OLDEST_SCAN_MAX}) x)
     end as oldest_ready_at_ms,
   s.throughput
 from sums s cross join lateral (select * from hf.queue where id = s.queue_id offset 0) q cross join moment m`;
@@ -93,7 +93,7 @@ series as (
 select count(*) = ${PIECE_LINES} as more from gone`;
 
 /** Keeps the latest $1 buckets. */
-export const FORGET_THROUGHPUT = forgetPiece(
+export const FORGET_THROUGHPUT = deleteBatch(
   'hf.throughput',
   `step < (select hf.now_ms()) / ${THROUGHPUT_STEP_MS} - $1::int8`,
 );

@@ -1,5 +1,5 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
-import { counted, forgetPiece, MOMENT, PLACE, place } from './fragments.js';
+import { counted, deleteBatch, MOMENT, PLACE, place } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const LOOK = `
@@ -77,8 +77,8 @@ select number from (
   from hf.ended e join hf.job j using (queue_id, number) where e.queue_id = $1 and e.state = $2) x
 where bytes > $3::int8 order by end_number limit $4`);
 
-export const FORGET_EVENTS = forgetPiece('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');
-export const FORGET_LEASE_EXPIRIES = forgetPiece(
+export const FORGET_EVENTS = deleteBatch('hf.event', 'at_ms < (select hf.now_ms()) - $1::int8');
+export const FORGET_LEASE_EXPIRIES = deleteBatch(
   'hf.lease_expiry',
   'id <= (select id from hf.lease_expiry order by id desc offset $1 limit 1)',
 );

@@ -1,9 +1,9 @@
 import pg from 'pg';
 import { expect } from 'vitest';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 const GATE = 7_340_011;
-const it = rigTests({ sweepMs: 60_000 });
+const it = databaseTests({ sweepMs: 60_000 });
 
 // A claim takes its snapshot, reads the clock and then locks rows. A lock in `now_ms()` pauses it in between.
 it("a job updated or deleted between a claim's snapshot and its lock ends up in at most one state table", async (rig) => {

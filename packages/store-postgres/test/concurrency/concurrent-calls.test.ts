@@ -1,9 +1,9 @@
 import { exerciseAtOnce } from '@holdfast/store-tests/suites';
 import type { PostgresTransaction } from '../../src/index.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 exerciseAtOnce<PostgresTransaction>({
-  overRig: rigTests(),
+  overRig: databaseTests(),
   endConnections: async (rig) => {
     const { schema } = rig;
     await rig.query(`select pg_terminate_backend(pid) from pg_stat_activity

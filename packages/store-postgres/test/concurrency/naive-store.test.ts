@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { expect, it } from 'vitest';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 
@@ -30,7 +30,7 @@ class NaiveStore {
 
 it('concurrent workers start a job twice with a naive table, but never with the store', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url);
+  const rig = new PostgresHarness(database.url);
   const clients = [0, 1].map(() => new pg.Client({ connectionString: rig.url }));
   try {
     const store = await rig.open();

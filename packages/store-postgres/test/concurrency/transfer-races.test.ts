@@ -2,9 +2,9 @@ import { exerciseReplacing } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect } from 'vitest';
 import type { PostgresStore } from '../../src/index.js';
-import { type PostgresRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
 
-const it = rigTests({ sweepMs: 60_000 });
+const it = databaseTests({ sweepMs: 60_000 });
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 
@@ -79,7 +79,7 @@ async function enqueueOne(store: PostgresStore, job: Parameters<PostgresStore['e
 }
 
 /** Transfers the only job in a transaction that commits once the action blocks on it. */
-function whileItGoes<Outcome>(rig: PostgresRig, queue: string, act: () => Promise<Outcome>): Promise<Outcome> {
+function whileItGoes<Outcome>(rig: PostgresHarness, queue: string, act: () => Promise<Outcome>): Promise<Outcome> {
   const goes = ['ready', 'job'].map(
     (table) =>
       `update ${rig.schema}.${table} set queue_id = (select id from ${rig.schema}.queue where name = '${queue}')`,
@@ -88,7 +88,7 @@ function whileItGoes<Outcome>(rig: PostgresRig, queue: string, act: () => Promis
 }
 
 /** Reprioritises the only job in a transaction that commits once the action blocks on it. */
-function whileItIsRanked<Outcome>(rig: PostgresRig, act: () => Promise<Outcome>): Promise<Outcome> {
+function whileItIsRanked<Outcome>(rig: PostgresHarness, act: () => Promise<Outcome>): Promise<Outcome> {
   const ranks = [
     `update ${rig.schema}.ready set priority = 1`,
     `insert into ${rig.schema}.act (number, act, at_ms, actor, priority)
@@ -98,7 +98,7 @@ function whileItIsRanked<Outcome>(rig: PostgresRig, act: () => Promise<Outcome>)
 }
 
 async function whileItChanges<Outcome>(
-  rig: PostgresRig,
+  rig: PostgresHarness,
   before: readonly string[],
   changes: readonly string[],
   act: () => Promise<Outcome>,

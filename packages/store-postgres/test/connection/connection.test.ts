@@ -3,7 +3,7 @@ import { exerciseConnection } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { openPostgresStore, type PostgresTransaction, postgresStore } from '../../src/index.js';
-import { findTestDatabase, NO_DATABASE, type PostgresRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, findTestDatabase, NO_DATABASE, type PostgresHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
@@ -48,7 +48,7 @@ describe('an unusable database', () => {
   });
 });
 
-exerciseConnection<PostgresTransaction, PostgresRig>(rigTests(), {
+exerciseConnection<PostgresTransaction, PostgresHarness>(databaseTests(), {
   port: 5432,
   tells: true,
   endSession: (rig) =>
@@ -68,7 +68,7 @@ exerciseConnection<PostgresTransaction, PostgresRig>(rigTests(), {
   },
 });
 
-rigTests()('replaces a connection that has become read-only', async (rig) => {
+databaseTests()('replaces a connection that has become read-only', async (rig) => {
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
   try {
     const store = await rig.open({ pool, connectionString: undefined, session: false });
@@ -82,7 +82,7 @@ rigTests()('replaces a connection that has become read-only', async (rig) => {
   }
 });
 
-rigTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
+databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
   await (await rig.open()).close();
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
   const store = await openPostgresStore({ pool, schema: rig.schema, session: false, callTimeoutMs: 1000 });

@@ -1,5 +1,5 @@
 import { exerciseCuts } from '@holdfast/store-tests/suites';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
 // The suite runs without a session, which would turn prepared statements off.
-exerciseCuts(rigTests({ prepare: true }), 5432);
+exerciseCuts(databaseTests({ prepare: true }), 5432);

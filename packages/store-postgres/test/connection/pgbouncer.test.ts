@@ -9,7 +9,7 @@ import pg from 'pg';
 import { expect, it, vi } from 'vitest';
 import { pgTransaction } from '../../src/index.js';
 import { serverDirectory, serverIdentity } from '../harness/private-cluster.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const NO_BOUNCER = 'no pgbouncer in PATH, or no user to run it as';
 const WITHIN = { timeout: 15_000, interval: 20 };
@@ -87,7 +87,12 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresRig(database.url, { connectionString: bouncer.url, session: false, pollMs: 50, sweepMs: 50 });
+  const rig = new PostgresHarness(database.url, {
+    connectionString: bouncer.url,
+    session: false,
+    pollMs: 50,
+    sweepMs: 50,
+  });
   const client = new pg.Client({ connectionString: bouncer.url });
   try {
     const [producer, consumer] = [await rig.open(), await rig.open()];
@@ -138,7 +143,7 @@ it('rejects a transaction-mode pooler with session: true, before changing anythi
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresRig(database.url);
+  const rig = new PostgresHarness(database.url);
   const pool = new pg.Pool({ connectionString: bouncer.url });
   try {
     // Detection must work despite other traffic on the pooler.
@@ -162,7 +167,7 @@ it('keeps a session through a session-mode pooler', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url), 'session');
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresRig(database.url, { connectionString: bouncer.url, pollMs: 60_000 });
+  const rig = new PostgresHarness(database.url, { connectionString: bouncer.url, pollMs: 60_000 });
   try {
     const [one, other] = [await rig.open(), await rig.open()];
     await one.enqueue([{ ...JOB, queue: 'known' }]);
@@ -177,7 +182,7 @@ it('keeps a session through a session-mode pooler', async (context) => {
 
 it('rejects a provided pool of one connection unless session is false', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url, { connectionString: undefined });
+  const rig = new PostgresHarness(database.url, { connectionString: undefined });
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
   try {
     await expect(rig.open({ pool })).rejects.toThrow(/pool\.max is 1, .*session: false/);

@@ -1,8 +1,8 @@
 import { exercisePools } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 exercisePools(overRig, 5432);
 

@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
 import type { PostgresStoreOptions } from '../../src/index.js';
 import { migratePostgresStore } from '../../src/index.js';
-import { type PostgresRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
-const overRig = rigTests();
+const overRig = databaseTests();
 
 /** Runs a test as a role without any privileges. */
 async function asRole(
-  rig: PostgresRig,
+  rig: PostgresHarness,
   test: (role: string, options: Partial<PostgresStoreOptions>) => Promise<void>,
 ): Promise<void> {
   const role = `${rig.schema}_role`;
@@ -29,7 +29,7 @@ function granted(schema: string, role: string): string {
     grant usage on all sequences in schema ${schema} to ${role}`;
 }
 
-async function expectWorking(rig: PostgresRig, options: Partial<PostgresStoreOptions>): Promise<void> {
+async function expectWorking(rig: PostgresHarness, options: Partial<PostgresStoreOptions>): Promise<void> {
   const store = await rig.open(options);
   await store.enqueue([JOB, { ...JOB, dedupe: { key: 'one' } }, { ...JOB, delayMs: 1 }], { requestId: 'one' });
   const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });

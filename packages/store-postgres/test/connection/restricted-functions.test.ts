@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
 import { movablePostgresStore } from '../../src/moving.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'operator' };
@@ -22,7 +22,7 @@ else describe('a role that cannot execute diagnostic functions', () => restricte
 
 /** Function privileges are per database, so these tests create their own. */
 function restrictedRoleTests(serverUrl: string): void {
-  const admin = new PostgresRig(serverUrl);
+  const admin = new PostgresHarness(serverUrl);
   const name = admin.schema;
   const ownerUrl = new URL(serverUrl);
   ownerUrl.pathname = name;
@@ -34,16 +34,16 @@ function restrictedRoleTests(serverUrl: string): void {
     await admin.query(`create role ${name}`);
     await admin.query(`create database ${name} owner ${name}`);
     const revoke = `revoke execute on function ${REVOKED.join(', ')} from public; revoke all on pg_settings from public`;
-    await new PostgresRig(ownerUrl.href).query(revoke);
+    await new PostgresHarness(ownerUrl.href).query(revoke);
   });
   afterAll(async () => {
     await admin.query(`drop database if exists ${name} with (force)`);
     await admin.query(`drop role ${name}`);
   });
 
-  const test = it.extend<{ rig: PostgresRig }>({
+  const test = it.extend<{ rig: PostgresHarness }>({
     rig: async ({ task: _ }, use) => {
-      const rig = new PostgresRig(roleUrl.href);
+      const rig = new PostgresHarness(roleUrl.href);
       await use(rig);
       await rig.close();
     },

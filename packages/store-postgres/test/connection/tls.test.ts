@@ -6,7 +6,7 @@ import { hasOpenssl, NO_OPENSSL, writeCertificate } from '@holdfast/store-tests'
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { migratePostgresStore, openPostgresStore, type PostgresConnection } from '../../src/index.js';
 import { movablePostgresStore } from '../../src/moving.js';
-import { type Identity, NO_CLUSTER, OwnCluster } from '../harness/private-cluster.js';
+import { type Identity, NO_CLUSTER, PrivateCluster } from '../harness/private-cluster.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const UNTRUSTED = /self-signed certificate.*sslrootcert/;
@@ -21,7 +21,7 @@ async function prepare(directory: string, { uid, gid }: Identity): Promise<void>
   await writeFile(join(directory, 'pg_hba.conf'), rules.join('\n'));
 }
 
-const cluster = hasOpenssl() ? await OwnCluster.start(['ssl=on', 'ssl_ca_file=client.crt'], prepare) : undefined;
+const cluster = hasOpenssl() ? await PrivateCluster.start(['ssl=on', 'ssl_ca_file=client.crt'], prepare) : undefined;
 beforeEach((context) => context.skip(cluster === undefined, hasOpenssl() ? NO_CLUSTER : NO_OPENSSL));
 afterAll(() => cluster?.close());
 

@@ -20,7 +20,7 @@ export interface Identity {
 }
 
 /** A PostgreSQL server that belongs to one test, which can configure, stop and restart it. */
-export class OwnCluster {
+export class PrivateCluster {
   readonly directory: string;
   readonly port: number;
   readonly #bin: string;
@@ -34,11 +34,11 @@ export class OwnCluster {
   static async start(
     settings: readonly string[] = [],
     prepare: (directory: string, identity: Identity) => Promise<void> = async () => {},
-  ): Promise<OwnCluster | undefined> {
+  ): Promise<PrivateCluster | undefined> {
     const [bin, identity] = [await binaries(), serverIdentity()];
     if (bin === undefined || identity === undefined) return undefined;
     const directory = await serverDirectory(identity);
-    const cluster = new OwnCluster(directory, await freePort(), bin, identity);
+    const cluster = new PrivateCluster(directory, await freePort(), bin, identity);
     await cluster.#run('initdb', '-A', 'trust', '-U', 'postgres', '-E', 'UTF8', '--locale=C', '--no-sync');
     process.once('exit', cluster.#atExit);
     await prepare(directory, identity);

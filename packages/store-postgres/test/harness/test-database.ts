@@ -42,12 +42,12 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
 }
 
 /** Returns a function that registers tests, each with its own schema. */
-export function rigTests(options: Partial<PostgresStoreOptions> = {}) {
-  return (name: string, test: (rig: PostgresRig) => Promise<void>, timeoutMs?: number): void =>
+export function databaseTests(options: Partial<PostgresStoreOptions> = {}) {
+  return (name: string, test: (rig: PostgresHarness) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      const rig = new PostgresRig(database.url, options);
+      const rig = new PostgresHarness(database.url, options);
       try {
         await test(rig);
       } finally {
@@ -59,7 +59,7 @@ export function rigTests(options: Partial<PostgresStoreOptions> = {}) {
 let schemas = 0;
 
 /** A test schema in which stores can be opened and reopened. */
-export class PostgresRig implements TrialRig<PostgresTransaction> {
+export class PostgresHarness implements TrialRig<PostgresTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<PostgresStoreOptions>;

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { type Fault, faultsOf, prove } from '@holdfast/store-tests';
 import { chooseSeed } from '@holdfast/testing';
 import { NO_CLUSTER } from '../harness/private-cluster.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 import { faultsOfOutage, type OutageFigures } from './outage.js';
 import { allConnectionsKilled, cutOff, serverCrashed } from './outages.js';
 import { proofRig } from './proof-harness.js';
@@ -37,7 +37,7 @@ export async function main(programArguments: readonly string[]): Promise<number>
   );
   let problems = 0;
   for (const fault of FAULTS) {
-    const rig = new PostgresRig(database.url, { retention: { completed: { count: jobs } } });
+    const rig = new PostgresHarness(database.url, { retention: { completed: { count: jobs } } });
     try {
       const plan = { jobs, workers, fault, seed };
       const figures = await prove(proofRig(rig), plan);

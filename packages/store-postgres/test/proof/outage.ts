@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeaseRef, type StoreHealth } from '@holdfast/contract';
 import { startWorker } from '@holdfast/core';
 import { type StoreAccount, storeAccount } from '@holdfast/store-tests';
-import type { PostgresRig } from '../harness/test-database.js';
+import type { PostgresHarness } from '../harness/test-database.js';
 import { proofRig } from './proof-harness.js';
 
 export interface OutageFigures extends StoreAccount {
@@ -34,7 +34,7 @@ const FROZEN = { ...JOB, queue: 'frozen' };
  * @param app the store that both use, which the outage affects
  * @param outage resolves when the outage is over
  */
-export async function endure(app: JobStore, rig: PostgresRig, outage: () => Promise<void>): Promise<OutageFigures> {
+export async function endure(app: JobStore, rig: PostgresHarness, outage: () => Promise<void>): Promise<OutageFigures> {
   const watch = new HealthWatch(app);
   const producer = new Producer(app);
   const starts: { readonly token: string; readonly atMs: number }[] = [];
@@ -83,7 +83,7 @@ export function faultsOfOutage(figures: OutageFigures): string[] {
   return claims.filter(([holds]) => !holds).map(([, problem]) => problem);
 }
 
-function account(rig: PostgresRig): Promise<StoreAccount> {
+function account(rig: PostgresHarness): Promise<StoreAccount> {
   return storeAccount(proofRig(rig), JOB.queue);
 }
 

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { TcpProxy } from '@holdfast/store-tests';
-import { OwnCluster } from '../harness/private-cluster.js';
-import { PostgresRig } from '../harness/test-database.js';
+import { PrivateCluster } from '../harness/private-cluster.js';
+import { PostgresHarness } from '../harness/test-database.js';
 import { endure, type OutageFigures } from './outage.js';
 
 const OPTIONS = { retention: { completed: { count: 1_000_000 } }, sweepMs: 100, connectTimeoutMs: 1000 };
@@ -10,7 +10,7 @@ const KILL_MS = 100;
 
 /** Terminates all connections of the application, several times. */
 export async function allConnectionsKilled(url: string): Promise<OutageFigures> {
-  return withRig(url, async (rig) => {
+  return withHarness(url, async (rig) => {
     const named = new URL(url);
     named.searchParams.set('application_name', rig.schema);
     const app = await rig.open({ connectionString: named.href });
@@ -28,7 +28,7 @@ export async function allConnectionsKilled(url: string): Promise<OutageFigures> 
 export async function cutOff(url: string, forMs: number): Promise<OutageFigures> {
   const { proxy, url: through } = await TcpProxy.before(url, 5432);
   try {
-    return await withRig(url, async (rig) => {
+    return await withHarness(url, async (rig) => {
       const app = await rig.open({ connectionString: through });
       return endure(app, rig, async () => {
         proxy.down();
@@ -43,10 +43,10 @@ export async function cutOff(url: string, forMs: number): Promise<OutageFigures>
 
 /** Crashes and restarts a private server. Returns `undefined` if none can be started. */
 export async function serverCrashed(downMs: number): Promise<OutageFigures | undefined> {
-  const cluster = await OwnCluster.start();
+  const cluster = await PrivateCluster.start();
   if (cluster === undefined) return undefined;
   try {
-    return await withRig(cluster.url, async (rig) => {
+    return await withHarness(cluster.url, async (rig) => {
       const app = await rig.open();
       return endure(app, rig, async () => {
         await cluster.down();
@@ -59,8 +59,8 @@ export async function serverCrashed(downMs: number): Promise<OutageFigures | und
   }
 }
 
-async function withRig(url: string, use: (rig: PostgresRig) => Promise<OutageFigures>): Promise<OutageFigures> {
-  const rig = new PostgresRig(url, OPTIONS);
+async function withHarness(url: string, use: (rig: PostgresHarness) => Promise<OutageFigures>): Promise<OutageFigures> {
+  const rig = new PostgresHarness(url, OPTIONS);
   try {
     return await use(rig);
   } finally {

@@ -1,8 +1,8 @@
 import type { ProofRig } from '@holdfast/store-tests';
-import type { PostgresRig } from '../harness/test-database.js';
+import type { PostgresHarness } from '../harness/test-database.js';
 
 /** The workers run the built package. Their connections are identified by `application_name`. */
-export function proofRig(rig: PostgresRig): ProofRig {
+export function proofRig(rig: PostgresHarness): ProofRig {
   const { schema, url } = rig;
   const connection = { connectionString: url, application_name: schema };
   return {

@@ -6,7 +6,7 @@ import { EXPIRE_JOBS } from '../../src/sql/actions.js';
 import { CLAIM } from '../../src/sql/claim.js';
 import { inSchema } from '../../src/sql/schema.js';
 import { PROMOTE } from '../../src/sql/sweep.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 const JOBS = 5000;
@@ -36,7 +36,7 @@ function blocksOf(node: PlanNode | undefined, index: string): number {
 for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
   it(`a claim reads only the rows it takes, even with stale statistics (${mode})`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
+    const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
     const client = new pg.Client({ connectionString: rig.url });
     try {
       const store = await rig.open();
@@ -63,7 +63,7 @@ for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
 
 it('promotion and expiry use indexes', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
+  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
   const client = new pg.Client({ connectionString: rig.url });
   try {
     const store = await rig.open();
@@ -99,7 +99,7 @@ it('promotion and expiry use indexes', async (context) => {
 
 it('a claim that starts at a cursor skips the dead tuples that vacuum cannot remove', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
+  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
   const [client, reader] = [new pg.Client({ connectionString: rig.url }), new pg.Client({ connectionString: rig.url })];
   try {
     const store = await rig.open();

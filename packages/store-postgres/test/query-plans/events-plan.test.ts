@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { storeStatements } from '../../src/execution/statements.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const it = rigTests();
+const it = databaseTests();
 
 it('looks up seen events in a hash table, however many there are', async (rig) => {
   await rig.open();

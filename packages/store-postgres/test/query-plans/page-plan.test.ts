@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { PLANNER } from '../../src/options.js';
 import { pageText } from '../../src/sql/job-queries.js';
 import { inSchema } from '../../src/sql/schema.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 const JOBS = 20_000;
@@ -31,7 +31,7 @@ for (const [name, statistics] of [
 ] as const) {
   it(`a page reads a bounded number of rows with ${name} statistics`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
+    const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
     const client = new pg.Client({ connectionString: rig.url });
     try {
       const store = await rig.open();
@@ -74,7 +74,7 @@ for (const [name, statistics] of [
 
 it('pages through both a small and a large queue', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url, { sweepMs: 60_000 });
+  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
   try {
     const store = await rig.open();
     const job = { queue: 'mail', name: 'send', payload: '{}' };

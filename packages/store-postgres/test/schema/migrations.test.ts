@@ -3,9 +3,9 @@ import pg from 'pg';
 import { expect, vi } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
 import { MIGRATIONS } from '../../src/migrations/index.js';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const overRig = rigTests();
+const overRig = databaseTests();
 const WITHIN = { timeout: 15_000, interval: 20 };
 
 overRig('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (rig) => {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { migratePostgresStore } from '../../src/index.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig } from '../harness/test-database.js';
+import { findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const database = await findTestDatabase();
 
 /** Creates the schema, or returns false if it exists: it may belong to someone else, and must not be dropped. */
-async function make(rig: PostgresRig, schema: string): Promise<boolean> {
+async function make(rig: PostgresHarness, schema: string): Promise<boolean> {
   try {
     if ((await rig.query('select from pg_namespace where nspname = $1', [schema])).length > 0) return false;
     const planned = await migratePostgresStore({ connectionString: rig.url, schema, dryRun: true });
@@ -20,7 +20,7 @@ async function make(rig: PostgresRig, schema: string): Promise<boolean> {
 
 it.for(['order', 'user'])('keeps jobs in a schema named %s', async (schema, context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url, { schema });
+  const rig = new PostgresHarness(database.url, { schema });
   context.skip(!(await make(rig, schema)), `a schema named ${schema} already exists`);
   context.onTestFinished(async () => {
     await rig.close();

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { expect } from 'vitest';
 import { type PostgresTransaction, pgTransaction } from '../../src/index.js';
-import { type PostgresRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, type PostgresHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 3, leaseMs: 60_000, worker: 'one' };
@@ -10,8 +10,8 @@ const REJECTED = { code: 'STORE_FAILED', outcome: 'rejected' };
 
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
-function it(name: string, test: (rig: PostgresRig, client: pg.Client) => Promise<void>): void {
-  rigTests()(name, async (rig) => {
+function it(name: string, test: (rig: PostgresHarness, client: pg.Client) => Promise<void>): void {
+  databaseTests()(name, async (rig) => {
     const client = new pg.Client({ connectionString: rig.url });
     await client.connect();
     await test(rig, client).finally(() => client.end());

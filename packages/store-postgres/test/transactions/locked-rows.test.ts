@@ -1,9 +1,9 @@
 import { exerciseHeldRows } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { expect, onTestFinished, vi } from 'vitest';
-import { rigTests } from '../harness/test-database.js';
+import { databaseTests } from '../harness/test-database.js';
 
-const overRig = rigTests();
+const overRig = databaseTests();
 
 exerciseHeldRows(overRig);
 

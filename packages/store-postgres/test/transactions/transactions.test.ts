@@ -23,7 +23,7 @@ import {
   pgTransaction,
   typeormTransaction,
 } from '../../src/index.js';
-import { findTestDatabase, NO_DATABASE, PostgresRig, rigTests } from '../harness/test-database.js';
+import { databaseTests, findTestDatabase, NO_DATABASE, PostgresHarness } from '../harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -112,13 +112,13 @@ if (NO_PRISMA === undefined) {
 
 const suite = { libraries, adapter: 'pgTransaction', hears: 'everybody' } as const;
 
-exerciseTransactions(rigTests({ pollMs: 60_000 }), suite);
+exerciseTransactions(databaseTests({ pollMs: 60_000 }), suite);
 
 it.for([true, false])(
   'does not deadlock when transactions exhaust the pool (session: %s)',
   async (session, context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresRig(database.url);
+    const rig = new PostgresHarness(database.url);
     const connections = session ? 3 : 2;
     const pool = new pg.Pool({ connectionString: rig.url, max: connections });
     try {
@@ -159,7 +159,7 @@ it.for([true, false])(
 
 it('rejects a pool, and a client without an open transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresRig(database.url);
+  const rig = new PostgresHarness(database.url);
   const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
   const store = await rig.open();
   try {
@@ -182,7 +182,7 @@ it('rejects a pool, and a client without an open transaction', async (context) =
   }
 });
 
-rigTests()('rejects a dedupe key above READ COMMITTED', async (rig) => {
+databaseTests()('rejects a dedupe key above READ COMMITTED', async (rig) => {
   const store = await rig.open();
   const keyed = { ...JOB, dedupe: { key: 'report' } };
   for (const level of ['repeatable read', 'serializable']) {
@@ -202,7 +202,7 @@ function keyedJobs(name: string, length: number) {
   return Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
 }
 
-rigTests()('transactions whose keys fit into the lock table together do not deadlock', async (rig) => {
+databaseTests()('transactions whose keys fit into the lock table together do not deadlock', async (rig) => {
   const store = await rig.open();
   const [one, other] = [await rig.begin(), await rig.begin()];
   await store.enqueue(keyedJobs('one', 1001), { transaction: one.transaction });
@@ -214,7 +214,7 @@ rigTests()('transactions whose keys fit into the lock table together do not dead
   expect(shared).toMatchObject([{ outcome: 'duplicate' }]);
 });
 
-rigTests()('calls with very many keys run one at a time, without blocking small calls', async (rig) => {
+databaseTests()('calls with very many keys run one at a time, without blocking small calls', async (rig) => {
   const store = await rig.open();
   const half = "current_setting('max_locks_per_transaction')::int4 * current_setting('max_connections')::int4 / 2";
   const many = (await rig.query<{ many: number }>(`select least(${half}, 9999) + 1 as many`))[0]?.many ?? 0;
