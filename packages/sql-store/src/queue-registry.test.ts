@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { QueueNames } from './queue-registry.js';
+import { QueueRegistry } from './queue-registry.js';
 import type { Queries } from './statements.js';
 
 /** A fake of the committed queue table. */
@@ -38,7 +38,7 @@ class QueueTable implements Queries {
 describe("queues in an application's transaction, without a session connection", () => {
   it('does not cache a queue that the transaction created, even after two lookups', async () => {
     const table = new QueueTable();
-    const names = new QueueNames(table);
+    const names = new QueueRegistry(table);
     const rolledBack = table.transaction();
     expect([...(await names.idsIn(rolledBack, undefined, ['mail']))]).toEqual([['mail', 1]]);
     expect([...(await names.idsIn(rolledBack, undefined, ['mail']))]).toEqual([['mail', 1]]);
@@ -49,7 +49,7 @@ describe("queues in an application's transaction, without a session connection",
   it('reuses existing queues', async () => {
     const table = new QueueTable();
     await table.run('addQueues', [['mail']]);
-    const ids = await new QueueNames(table).idsIn(table.transaction(), undefined, ['mail', 'new']);
+    const ids = await new QueueRegistry(table).idsIn(table.transaction(), undefined, ['mail', 'new']);
     expect([...ids]).toEqual([
       ['mail', 1],
       ['new', 2],
@@ -60,7 +60,7 @@ describe("queues in an application's transaction, without a session connection",
     const table = new QueueTable();
     const early = table.transaction({ seesOthers: false });
     await table.run('addQueues', [['mail']]);
-    const ids = new QueueNames(table).idsIn(early, undefined, ['mail']);
+    const ids = new QueueRegistry(table).idsIn(early, undefined, ['mail']);
     await expect(ids).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
     await expect(ids).rejects.toThrow(/mail.*Roll back/);
   });

@@ -2,7 +2,7 @@ import { type JobFilter, StoreFailedError } from '@holdfast/contract';
 import type { JobScope, Queries } from './statements.js';
 
 /** Caches queue ids by name. Ids never change and queues are never deleted, so entries are valid until a failover. */
-export class QueueNames {
+export class QueueRegistry {
   readonly #database: Queries;
   #ids = new Map<string, number>();
   readonly #names = new Map<number, string>();
@@ -68,7 +68,7 @@ export class QueueNames {
   }
 
   /** The indexed part of a filter, or `undefined` if its queue does not exist. */
-  async placeOf(filter: JobFilter): Promise<JobScope | undefined> {
+  async scopeOf(filter: JobFilter): Promise<JobScope | undefined> {
     const { state, queue, name, errorFingerprint } = filter;
     const [queueId] = queue === undefined ? [] : await this.known([queue]);
     if (queue !== undefined && queueId === undefined) return undefined;

@@ -6,10 +6,10 @@ export const DEFAULT_SCHEMA = 'holdfast';
 const SCHEMA = /^[a-z_][a-z0-9_]{0,40}$/;
 
 /** System schemas are rejected: some of the store's errors advise dropping the schema. */
-const OF_DATABASE = /^(information_schema|mysql|performance_schema|sys|pg_.*)$/;
+const SYSTEM_SCHEMA = /^(information_schema|mysql|performance_schema|sys|pg_.*)$/;
 
 export function isSystemSchema(schema: string): boolean {
-  return OF_DATABASE.test(schema);
+  return SYSTEM_SCHEMA.test(schema);
 }
 
 export function isSchemaName(schema: unknown): schema is string {

@@ -63,33 +63,33 @@ import {
   requestFingerprint,
   STORE_LIMITS,
 } from '@holdfast/contract/rules';
-import type { Act } from './actions/action-runner.js';
+import type { Action } from './actions/action-runner.js';
 import { checkedJobs } from './enqueue/new-jobs.js';
 import type { SettleCall } from './leases/settlement.js';
 import { BROWSING_CAPABILITIES } from './queries/job-browser.js';
-import { type SqlStoreParts, StoreRun } from './store-runtime.js';
+import { type SqlStoreParts, StoreRuntime } from './store-runtime.js';
 
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly capabilities: StoreCapabilities;
-  readonly #run: StoreRun<Transaction>;
+  readonly #run: StoreRuntime<Transaction>;
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
   /** Called by the dialect packages. Applications use `openPostgresStore` or `openMysqlStore`. */
   static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<SqlStore<Transaction>> {
-    return new SqlStore(parts.kind, await StoreRun.begin(parts));
+    return new SqlStore(parts.kind, await StoreRuntime.begin(parts));
   }
 
-  private constructor(kind: string, run: StoreRun<Transaction>) {
+  private constructor(kind: string, run: StoreRuntime<Transaction>) {
     const { payloadBytesMax, enqueueJobsMax, claimJobsMax } = STORE_LIMITS;
     this.capabilities = { kind, payloadBytesMax, enqueueJobsMax, claimJobsMax, ...BROWSING_CAPABILITIES };
     this.#run = run;
   }
 
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const id = checkedRequestId(options);
     const checked = checkedJobs(jobs);
     const request = id === undefined ? undefined : { id, fingerprint: requestFingerprint(jobs) };
@@ -102,7 +102,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   async claim(request: ClaimRequest): Promise<LeasedJob[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const checked = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
@@ -120,7 +120,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]> {
     const transaction = options?.transaction;
     if (transaction === undefined) return this.#settle(() => this.#run.checks.ack(items));
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const call = this.#run.checks.ack(items);
     return this.#call(() => this.#run.settleIn(transaction, call));
   }
@@ -138,13 +138,13 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const call = this.#run.noteCall(items);
     return this.#call(() => this.#run.note(call));
   }
 
   onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#run.onLeasesCancelled(listener);
   }
 
@@ -173,87 +173,87 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const checked = checkedClone(id, by, changes?.payload);
     return this.#call(() => this.#run.clone(checked));
   }
 
   async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const checked = checkedPause(queue, by, options);
     return this.#call(() => this.#run.pause(checked));
   }
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const checked = checkedPause(queue, by);
     return this.#call(() => this.#run.resume(checked));
   }
 
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const wanted = checkedQueueNames(names);
     return this.#call(() => this.#run.reading.queues(wanted));
   }
 
   async job(id: JobId): Promise<JobDetail | undefined> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
     return this.#call(() => this.#run.reading.job(id));
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     checkEndWait(queue, id, signal);
     return this.#run.waitForEnd(queue, id, signal);
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const [wanted, checked] = [checkedFilter(filter), checkedPage(page)];
     return this.#call(() => this.#run.reading.browse(wanted, checked));
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const [wanted, checked] = [checkedDeadGroupFilter(filter), checkedPage(page)];
     return this.#call(() => this.#run.deadGroups(wanted, checked));
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const planned = checkedPlanned(jobs);
-    return this.#call(() => this.#run.planning.plan(planned, options.scanMax));
+    return this.#call(() => this.#run.planner.plan(planned, options.scanMax));
   }
 
   async workers(): Promise<WorkerSummary[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#call(() => this.#run.workers.list());
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
     return this.#call(() => this.#run.reading.leases(limit));
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#call(() => this.#run.reading.leaseExpiries(this.#run.before));
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#run.events.listen(checkedEvents(request), request.signal);
   }
 
   async metrics(): Promise<StoreMetrics> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#call(() => this.#run.metrics());
   }
 
   async storage(): Promise<StorageReport> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     return this.#call(() => this.#run.storage());
   }
 
@@ -281,19 +281,19 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
    * @internal
    */
   sweepNow(): Promise<number> {
-    return this.#run.sweepByHand();
+    return this.#run.sweepManually();
   }
 
   #settle(check: () => SettleCall): Promise<SettleResult[]> {
-    this.#refuseIfClosed();
+    this.#requireOpen();
     const call = check();
     return this.#call(() => this.#run.settle(call));
   }
 
-  #act(act: () => Act, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    this.#refuseIfClosed();
+  #act(act: () => Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+    this.#requireOpen();
     const [checked, actedBy, what] = [checkedSelection(selection), checkedActor(by), act()];
-    return this.#call(() => this.#run.acting.act(what, checked, actedBy));
+    return this.#call(() => this.#run.actions.act(what, checked, actedBy));
   }
 
   async #call<Answer>(call: () => Promise<Answer>): Promise<Answer> {
@@ -312,7 +312,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     while (this.#calls.size > 0) await Promise.allSettled(this.#calls);
   }
 
-  #refuseIfClosed(): void {
+  #requireOpen(): void {
     if (this.#closing !== undefined) throw new StoreClosedError();
   }
 }

@@ -51,7 +51,7 @@ export type CheckedSqlOptions = Required<Omit<SqlStoreOptions, 'retention'>> & {
 const CONNECT_TIMEOUT_MS = 5000;
 const CALL_TIMEOUT_MS = 30_000;
 const CALL_TIMEOUT_MS_MAX = 3_600_000;
-const LOOK_MS_MAX = 60_000;
+const POLL_INTERVAL_MS_MAX = 60_000;
 /** The lower bound of the polling and sweep intervals. */
 export const POLL_INTERVAL_MS_MIN = 10;
 
@@ -62,8 +62,8 @@ export function checkedSqlOptions(options: SqlStoreOptions): CheckedSqlOptions {
   return {
     connectionsMax,
     session,
-    pollMs: checkedMs('pollMs', pollMs, POLL_INTERVAL_MS_MIN, LOOK_MS_MAX),
-    sweepMs: checkedMs('sweepMs', sweepMs, POLL_INTERVAL_MS_MIN, LOOK_MS_MAX),
+    pollMs: checkedMs('pollMs', pollMs, POLL_INTERVAL_MS_MIN, POLL_INTERVAL_MS_MAX),
+    sweepMs: checkedMs('sweepMs', sweepMs, POLL_INTERVAL_MS_MIN, POLL_INTERVAL_MS_MAX),
     migrate: options.migrate ?? true,
     retention: checkedRetention(options.retention),
     acceptDataLoss: options.acceptDataLoss ?? false,
@@ -87,7 +87,7 @@ export function checkedSqlConnection<Pool>(options: SqlConnectionOptions<Pool>) 
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS, callTimeoutMs = CALL_TIMEOUT_MS } = options;
   return {
     schema,
-    connectTimeoutMs: checkedMs('connectTimeoutMs', connectTimeoutMs, 1, LOOK_MS_MAX),
+    connectTimeoutMs: checkedMs('connectTimeoutMs', connectTimeoutMs, 1, POLL_INTERVAL_MS_MAX),
     callTimeoutMs: checkedMs('callTimeoutMs', callTimeoutMs, 1, CALL_TIMEOUT_MS_MAX),
   };
 }

@@ -7,7 +7,7 @@ import { SqlStore } from './sql-store.js';
 import type { MetaRow, SqlDatabase } from './statements.js';
 
 const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_000_000_000, is_new: false };
-const ACTS = ['session ended', 'pool ended'];
+const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 /** A database that lets the store open, and stops responding when `isGone` is set. */
-class Vanishing implements SqlDatabase {
+class UnresponsiveDatabase implements SqlDatabase {
   readonly silenceMs = 30_000;
   isGone = false;
   readonly done: string[] = [];
@@ -64,7 +64,7 @@ class Vanishing implements SqlDatabase {
 }
 
 it('closes within seconds and releases its connections if the database is unresponsive', async () => {
-  const database = new Vanishing();
+  const database = new UnresponsiveDatabase();
   const store = await database.open();
   database.isGone = true;
   void store.queues();
@@ -74,6 +74,6 @@ it('closes within seconds and releases its connections if the database is unresp
   });
   await vi.advanceTimersByTimeAsync(21_000);
   expect(isClosed).toBe(true);
-  expect(database.done).toEqual(ACTS);
+  expect(database.done).toEqual(SHUTDOWN_STEPS);
   expect(store.health().status).toBe('closed');
 });

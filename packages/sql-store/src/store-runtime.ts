@@ -23,30 +23,30 @@ import {
   Listeners,
   payloadBytes,
 } from '@holdfast/contract/rules';
-import { Acting } from './actions/action-runner.js';
-import { momentPlace } from './actions/as-of.js';
-import { Planning } from './actions/selection-planner.js';
+import { ActionRunner } from './actions/action-runner.js';
+import { asOfPrefix } from './actions/as-of.js';
+import { SelectionPlanner } from './actions/selection-planner.js';
 import type { ConnectionHealth } from './connection/connection-health.js';
 import { Session } from './connection/session.js';
 import type { SessionLink } from './connection/session-link.js';
 import { within } from './connection/timeouts.js';
 import type { CallerTransactions } from './enqueue/caller-transactions.js';
 import { CommitWatch } from './enqueue/commit-watch.js';
-import { type EnqueueRequest, Enqueuing } from './enqueue/enqueuer.js';
+import { type EnqueueRequest, Enqueuer } from './enqueue/enqueuer.js';
 import type { CheckedJob } from './enqueue/new-jobs.js';
 import { EndWaits } from './events/end-waits.js';
 import { EventFeed } from './events/event-feed.js';
 import { checkedNotes, keepNotes, type NoteCall } from './leases/notes.js';
 import { type SettleCall, SettleChecks, settle } from './leases/settlement.js';
 import { WaitingClaims } from './leases/waiting-claims.js';
-import { WorkerBook } from './leases/worker-registry.js';
-import { Sweeping } from './maintenance/sweep.js';
-import { Sweeper } from './maintenance/sweep-scheduler.js';
+import { WorkerRegistry } from './leases/worker-registry.js';
+import { Sweep } from './maintenance/sweep.js';
+import { SweepScheduler } from './maintenance/sweep-scheduler.js';
 import { deadGroupList } from './queries/dead-groups.js';
-import { type Before, pauseOf, Reading, storageFigures } from './queries/store-reader.js';
-import { QueueNames } from './queue-registry.js';
+import { type Baseline, pauseOf, StoreReader, storageFigures } from './queries/store-reader.js';
+import { QueueRegistry } from './queue-registry.js';
 import { payloadColumns, payloadOf } from './rows/columns.js';
-import { JobNames, MISSING_STORE_ID, NOBODY, tokenText } from './rows/job-ids.js';
+import { JobIds, MISSING_STORE_ID, NO_MATCH, tokenText } from './rows/job-ids.js';
 import { headersOf, RowReader } from './rows/job-rows.js';
 import type { LeaseKey } from './rows/lease-rows.js';
 import type { ClaimRow, MetaRow, SqlDatabase } from './statements.js';
@@ -79,37 +79,37 @@ export type LeasesListener = (leases: readonly LeaseRef[]) => void;
 type Start = { readonly queue_id: number; readonly waits_ms: number | null };
 
 /** Connects the components of an open store. Its inputs have been validated by `SqlStore`. */
-export class StoreRun<Transaction> {
+export class StoreRuntime<Transaction> {
   readonly condition: ConnectionHealth;
   readonly checks: SettleChecks;
-  readonly reading: Reading;
-  readonly planning: Planning;
-  readonly acting: Acting;
+  readonly reading: StoreReader;
+  readonly planner: SelectionPlanner;
+  readonly actions: ActionRunner;
   readonly events: EventFeed;
-  readonly workers: WorkerBook;
+  readonly workers: WorkerRegistry;
   readonly waiting: WaitingClaims;
-  readonly sweeping: Sweeping;
+  readonly sweep: Sweep;
   /** Set by `begin`. */
-  before!: Before;
+  before!: Baseline;
   readonly #parts: SqlStoreParts<Transaction>;
   readonly #storeId: string;
   readonly #recovery: RecoveryReport;
-  readonly #jobIds: JobNames;
-  readonly #queues: QueueNames;
-  readonly #enqueuing: Enqueuing;
+  readonly #jobIds: JobIds;
+  readonly #queues: QueueRegistry;
+  readonly #enqueuer: Enqueuer;
   readonly #session: Session | undefined;
-  readonly #sweeper: Sweeper;
+  readonly #scheduler: SweepScheduler;
   readonly #commits: CommitWatch;
   readonly #ends: EndWaits;
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
 
-  static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<StoreRun<Transaction>> {
+  static async begin<Transaction>(parts: SqlStoreParts<Transaction>): Promise<StoreRuntime<Transaction>> {
     const { database } = parts;
     const startedAtMs = performance.now();
     const [meta] = await database.run('meta', []);
     const [process] = await database.run('nextProcess', []);
     if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, MISSING_STORE_ID);
-    const run = new StoreRun(parts, meta, process.id);
+    const run = new StoreRuntime(parts, meta, process.id);
     parts.condition.failures.add(() => run.#queues.forget());
     run.before = { lastExpiry: meta.last_expiry, totals: await run.reading.totals() };
     await run.#session?.connect();
@@ -118,7 +118,7 @@ export class StoreRun<Transaction> {
       kind: meta.is_new ? 'new' : lost > 0 ? 'unclean' : 'clean',
       tookMs: performance.now() - startedAtMs,
     });
-    run.#sweeper.start();
+    run.#scheduler.start();
     return run;
   }
 
@@ -127,25 +127,25 @@ export class StoreRun<Transaction> {
     this.#parts = parts;
     this.condition = condition;
     this.#storeId = meta.store_id;
-    this.#jobIds = new JobNames(meta.store_id, parts.location);
-    this.#queues = new QueueNames(database);
+    this.#jobIds = new JobIds(meta.store_id, parts.location);
+    this.#queues = new QueueRegistry(database);
     this.checks = new SettleChecks(this.#jobIds);
     const rows = new RowReader(this.#jobIds, retention);
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
-    this.reading = new Reading({ ...common, rows });
-    const { browsing } = this.reading;
-    this.planning = new Planning({ ...common, browsing, place: momentPlace(meta) });
-    this.acting = new Acting(
-      { ...common, browsing, planning: this.planning },
+    this.reading = new StoreReader({ ...common, rows });
+    const { browser } = this.reading;
+    this.planner = new SelectionPlanner({ ...common, browser, place: asOfPrefix(meta) });
+    this.actions = new ActionRunner(
+      { ...common, browser, planner: this.planner },
       {
         changed: (queueIds) => this.#ready(queueIds),
         ended: (leases) => {
-          this.#tellCancelled(leases);
+          this.#emitCancelled(leases);
           this.#session?.announceCancelled(leases);
         },
       },
     );
-    this.#enqueuing = new Enqueuing(database, this.#queues, this.#jobIds);
+    this.#enqueuer = new Enqueuer(database, this.#queues, this.#jobIds);
     this.#commits = new CommitWatch();
     this.#ends = new EndWaits(database, processId);
     this.events = new EventFeed(database, this.#jobIds, processId);
@@ -155,8 +155,8 @@ export class StoreRun<Transaction> {
       take: (request) => this.take(request),
       handBack: (jobs) => this.handBack(jobs),
     });
-    this.workers = new WorkerBook({ database, processId, waiting: () => this.waiting.workers });
-    this.sweeping = new Sweeping({ database, retention, ready: (queueIds) => this.#ready(queueIds) });
+    this.workers = new WorkerRegistry({ database, processId, waiting: () => this.waiting.workers });
+    this.sweep = new Sweep({ database, retention, ready: (queueIds) => this.#ready(queueIds) });
     this.#session =
       link === undefined
         ? undefined
@@ -166,13 +166,13 @@ export class StoreRun<Transaction> {
               reached: condition.reached,
               pinged: () => void condition.checkAgain(() => database.run('time', [])),
               heard: (ids) => this.#heard(ids),
-              cancelled: (leases) => this.#tellCancelled(leases),
+              cancelled: (leases) => this.#emitCancelled(leases),
             },
             processId,
           );
-    this.#sweeper = new Sweeper({
+    this.#scheduler = new SweepScheduler({
       sweepMs: parts.sweepMs,
-      sweeping: this.sweeping,
+      sweep: this.sweep,
       leads: async () => this.#session?.leads() ?? true,
     });
     const noLeases = { retried: 0, dead: 0 };
@@ -181,7 +181,7 @@ export class StoreRun<Transaction> {
   }
 
   async enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
-    const { answers, starts } = await this.#enqueuing.enqueue(jobs, request);
+    const { answers, starts } = await this.#enqueuer.enqueue(jobs, request);
     this.#starting(starts);
     return answers;
   }
@@ -195,7 +195,7 @@ export class StoreRun<Transaction> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
     const { answers, starts } = await transactions.inTurn(transaction, queries, () =>
-      this.#enqueuing.enqueueIn(queries, this.#session?.queries, jobs, request),
+      this.#enqueuer.enqueueIn(queries, this.#session?.queries, jobs, request),
     );
     const last = starts.at(-1);
     if (last !== undefined) {
@@ -256,7 +256,7 @@ export class StoreRun<Transaction> {
 
   async clone({ id, by, payload }: CheckedClone): Promise<Enqueued | undefined> {
     const number = this.#jobIds.number(id);
-    if (number === NOBODY) return undefined;
+    if (number === NO_MATCH) return undefined;
     const [text, bytes] = payload === undefined ? [null, null] : payloadColumns(payload);
     const size = payload === undefined ? null : payloadBytes([payload]);
     const values = [number, text, bytes, size, by.actor, by.reason ?? null] as const;
@@ -267,7 +267,7 @@ export class StoreRun<Transaction> {
   }
 
   async pause({ queue, by, forMs }: CheckedPause): Promise<QueuePause> {
-    const id = (await this.#queues.idsOf([queue])).get(queue) ?? NOBODY;
+    const id = (await this.#queues.idsOf([queue])).get(queue) ?? NO_MATCH;
     const [row] = await this.#parts.database.run('pause', [id, forMs ?? null, by.actor, by.reason ?? null]);
     if (row === undefined) throw new Error(`Queue ${queue} is missing from the queue table.`);
     return pauseOf(row);
@@ -295,9 +295,9 @@ export class StoreRun<Transaction> {
     return { kind, location, storeId: this.#storeId, segments: [], ...storageFigures(row), recovery: this.#recovery };
   }
 
-  async sweepByHand(): Promise<number> {
-    await this.#sweeper.stop();
-    return this.sweeping.runAll(null);
+  async sweepManually(): Promise<number> {
+    await this.#scheduler.stop();
+    return this.sweep.runAll(null);
   }
 
   /**
@@ -309,7 +309,7 @@ export class StoreRun<Transaction> {
     this.events.end();
     this.#commits.stop();
     this.workers.stop();
-    await within(CLOSE_MS_MAX, Promise.all([calls().then(() => this.#ends.close()), waits, this.#sweeper.stop()]));
+    await within(CLOSE_MS_MAX, Promise.all([calls().then(() => this.#ends.close()), waits, this.#scheduler.stop()]));
     this.#ends.abandon();
     await within(LEAVE_MS_MAX, this.#session?.close());
     this.#session?.abandon();
@@ -324,12 +324,12 @@ export class StoreRun<Transaction> {
     void this.waiting.endAll();
     this.#ends.abandon();
     this.events.end();
-    await this.#sweeper.stop();
+    await this.#scheduler.stop();
     this.condition.closed();
     await this.#parts.ends();
   }
 
-  #tellCancelled(leases: readonly LeaseKey[]): void {
+  #emitCancelled(leases: readonly LeaseKey[]): void {
     const refs = leases.map(({ number, token }) => ({ id: this.#jobIds.id(number), token: tokenText(token) }));
     if (refs.length > 0) this.#cancelled.emit(refs);
   }
@@ -355,7 +355,7 @@ export class StoreRun<Transaction> {
   /** Wakes waiting claims for the jobs that are ready, and schedules a sweep for the earliest delayed one. */
   #starting(starts: readonly Start[]): void {
     const later = starts.map(({ waits_ms }) => waits_ms ?? 0).filter((waitsMs) => waitsMs > 0);
-    if (later.length > 0) this.#sweeper.request(later.reduce((one, other) => Math.min(one, other)));
+    if (later.length > 0) this.#scheduler.request(later.reduce((one, other) => Math.min(one, other)));
     this.#ready(starts.filter(({ waits_ms }) => (waits_ms ?? 0) <= 0).map(({ queue_id }) => queue_id));
   }
 

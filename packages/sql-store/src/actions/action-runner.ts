@@ -1,13 +1,13 @@
 import { type ActionOrigin, type ActionOutcome, type JobState, LIFECYCLE, type Selection } from '@holdfast/contract';
 import { locate } from '../leases/settlement.js';
-import type { Browsing } from '../queries/job-browser.js';
-import type { QueueNames } from '../queue-registry.js';
-import { type JobNames, NOBODY } from '../rows/job-ids.js';
+import type { JobBrowser } from '../queries/job-browser.js';
+import type { QueueRegistry } from '../queue-registry.js';
+import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import type { ActionValues, AffectedRow, SqlDatabase } from '../statements.js';
-import type { Piece, Planning } from './selection-planner.js';
+import type { Batch, SelectionPlanner } from './selection-planner.js';
 
-export type Act =
+export type Action =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
@@ -15,46 +15,46 @@ export type Act =
 /** Jobs per statement. Short statements let claims run between batches. */
 const SLICE = 500;
 /** A job that changes state during an action is retried, up to this many attempts. */
-const LOOKS_MAX = 20;
+const ATTEMPTS_MAX = 20;
 /** With a snapshot, one retry is enough: the job has either left its planned state or was updated in place. */
-const PLANNED_LOOKS_MAX = 2;
+const PLANNED_ATTEMPTS_MAX = 2;
 
 /** A `null` snapshot selects the jobs whether or not they have changed. */
-type Selected = Omit<Piece, 'snapshot'> & { readonly snapshot: string | null };
+type Selected = Omit<Batch, 'snapshot'> & { readonly snapshot: string | null };
 
 /** No queue has this id, so a transfer to it moves nothing. */
 const NO_QUEUE = 0;
 
 type Skipped = Partial<Record<JobState | 'missing', number>>;
 
-export interface ActListeners {
+export interface ActionListeners {
   /** Called with the queues in which jobs may have become ready. */
   readonly changed: (queueIds: readonly number[]) => void;
   /** Called with the leases that the action ended. */
   readonly ended: (leases: readonly LeaseKey[]) => void;
 }
 
-export interface ActingParts {
+export interface ActionRunnerParts {
   readonly database: SqlDatabase;
-  readonly queues: QueueNames;
-  readonly jobIds: JobNames;
-  readonly browsing: Browsing;
-  readonly planning: Planning;
+  readonly queues: QueueRegistry;
+  readonly jobIds: JobIds;
+  readonly browser: JobBrowser;
+  readonly planner: SelectionPlanner;
 }
 
-export class Acting {
-  readonly #parts: ActingParts;
-  readonly #told: ActListeners;
+export class ActionRunner {
+  readonly #parts: ActionRunnerParts;
+  readonly #told: ActionListeners;
 
-  constructor(parts: ActingParts, told: ActListeners) {
+  constructor(parts: ActionRunnerParts, told: ActionListeners) {
     this.#parts = parts;
     this.#told = told;
   }
 
   /** Applies an action to the selected jobs whose state allows it, and counts the others as skipped. */
-  async act(act: Act, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+  async act(act: Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const { numbers, snapshot, next } = await this.#selected(selection);
-    const known = numbers.filter((number) => number !== NOBODY);
+    const known = numbers.filter((number) => number !== NO_MATCH);
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
     let done = 0;
     for (let from = 0; from < known.length; from += SLICE) {
@@ -64,8 +64,8 @@ export class Acting {
   }
 
   /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
-  async #step(act: Act, { numbers, snapshot }: Selected, by: ActionOrigin, skipped: Skipped): Promise<number> {
-    const looksMax = snapshot === null ? LOOKS_MAX : PLANNED_LOOKS_MAX;
+  async #step(act: Action, { numbers, snapshot }: Selected, by: ActionOrigin, skipped: Skipped): Promise<number> {
+    const attemptsMax = snapshot === null ? ATTEMPTS_MAX : PLANNED_ATTEMPTS_MAX;
     let left = numbers;
     let done = 0;
     const queueId = act.kind === 'transfer' ? await this.#target(act.queue, numbers) : NO_QUEUE;
@@ -84,7 +84,7 @@ export class Acting {
         const state = located.get(number)?.state ?? 'missing';
         const isThere = act.kind === 'transfer' && located.get(number)?.queue === act.queue;
         const fits = state !== 'missing' && LIFECYCLE[state][act.kind] !== 'refused' && !isThere;
-        if (fits && look < looksMax) return true;
+        if (fits && look < attemptsMax) return true;
         skipped[state] = (skipped[state] ?? 0) + 1;
         return false;
       });
@@ -92,7 +92,7 @@ export class Acting {
     return done;
   }
 
-  async #run(act: Act, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
+  async #run(act: Action, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
     const { database } = this.#parts;
     const [numbers, snapshot] = values;
     if (act.kind === 'remove') return database.run('remove', [numbers, snapshot]);
@@ -116,13 +116,13 @@ export class Acting {
 
   /** Resolves a selection to job numbers. Duplicate ids count once. */
   async #selected(selection: Selection): Promise<Selected> {
-    const { browsing, jobIds, planning } = this.#parts;
+    const { browser, jobIds, planner } = this.#parts;
     if ('ids' in selection) {
       const numbers = [...new Set(selection.ids)].map((id) => jobIds.number(id));
-      return { numbers, snapshot: selection.asOf === undefined ? null : await planning.snapshotAt(selection.asOf) };
+      return { numbers, snapshot: selection.asOf === undefined ? null : await planner.snapshotAt(selection.asOf) };
     }
-    if ('asOf' in selection) return planning.piece(selection);
-    const snapshot = await planning.snapshot();
-    return { numbers: await browsing.numbers(selection.all, snapshot), snapshot };
+    if ('asOf' in selection) return planner.batch(selection);
+    const snapshot = await planner.snapshot();
+    return { numbers: await browser.numbers(selection.all, snapshot), snapshot };
   }
 }

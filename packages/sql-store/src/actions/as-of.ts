@@ -9,7 +9,7 @@ const AS_OF = /^([a-z0-9]+)\.([0-9a-z]{1,13})\.([0-9a-z]{1,13})\.((?:[0-9a-z]{1,
 const RADIX = 36;
 
 /** Ties an `asOf` token to one store on one database server. */
-export function momentPlace({ store_id, cluster = '0' }: Pick<MetaRow, 'store_id' | 'cluster'>): string {
+export function asOfPrefix({ store_id, cluster = '0' }: Pick<MetaRow, 'store_id' | 'cluster'>): string {
   return `${store_id}${BigInt(cluster).toString(RADIX)}`;
 }
 
@@ -18,7 +18,7 @@ export function momentPlace({ store_id, cluster = '0' }: Pick<MetaRow, 'store_id
  * the snapshot cannot see the transaction that changed it. If the open transactions do not all fit, `xmax` is lowered
  * to the first one left out, which can only remove jobs from the plan.
  */
-export function asOfText(snapshot: string, place: string): string {
+export function encodeAsOf(snapshot: string, place: string): string {
   const [first = '0', end = '0', open = ''] = snapshot.split(':');
   const base = BigInt(first);
   const bytesMax = STORE_LIMITS.searchTextBytesMax - place.length - 2 * 14;
@@ -34,9 +34,9 @@ export function asOfText(snapshot: string, place: string): string {
 }
 
 /** Decodes an `asOf` token. Returns `undefined` if this store cannot have issued it. */
-export function snapshotOf(asOf: string, place: string): { readonly text: string; readonly end: string } | undefined {
-  const [, ofPlace, base = '', since = '', open = ''] = asOf.match(AS_OF) ?? [];
-  if (ofPlace !== place) return undefined;
+export function decodeAsOf(asOf: string, place: string): { readonly text: string; readonly end: string } | undefined {
+  const [, tokenPrefix, base = '', since = '', open = ''] = asOf.match(AS_OF) ?? [];
+  if (tokenPrefix !== place) return undefined;
   const first = numberIn(base);
   const transactions = open === '' ? [] : open.split('-').map((text) => first + numberIn(text));
   const end = first + numberIn(since);

@@ -10,39 +10,39 @@ import {
 } from '@holdfast/contract';
 import { isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
-import type { Browsing } from '../queries/job-browser.js';
-import type { QueueNames } from '../queue-registry.js';
-import { type JobNames, NOBODY } from '../rows/job-ids.js';
+import type { JobBrowser } from '../queries/job-browser.js';
+import type { QueueRegistry } from '../queue-registry.js';
+import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { Queries } from '../statements.js';
-import { asOfText, snapshotOf } from './as-of.js';
+import { decodeAsOf, encodeAsOf } from './as-of.js';
 
 const SAMPLES_MAX = 5;
 /** A batch that has searched this long returns its cursor, even if it has found no jobs. */
-const PIECE_MS_MAX = 1000;
+const BATCH_MS_MAX = 1000;
 
 type Counted = { readonly state: JobState | 'missing'; readonly queue?: string; readonly count: number };
 
 /** Jobs that an action applies to, unless they have changed since the snapshot. */
-export interface Piece {
+export interface Batch {
   readonly numbers: readonly number[];
   readonly snapshot: string;
   readonly next?: string;
 }
 
-export interface PlanningParts {
+export interface SelectionPlannerParts {
   readonly database: Queries;
-  readonly queues: QueueNames;
-  readonly jobIds: JobNames;
-  readonly browsing: Browsing;
+  readonly queues: QueueRegistry;
+  readonly jobIds: JobIds;
+  readonly browser: JobBrowser;
   /** The prefix of this store's `asOf` tokens. */
   readonly place: string;
 }
 
 /** Previews the jobs that a selection matches, and splits them into batches. */
-export class Planning {
-  readonly #parts: PlanningParts;
+export class SelectionPlanner {
+  readonly #parts: SelectionPlannerParts;
 
-  constructor(parts: PlanningParts) {
+  constructor(parts: SelectionPlannerParts) {
     this.#parts = parts;
   }
 
@@ -54,7 +54,7 @@ export class Planning {
     if (filter.name !== undefined) {
       const snapshot = await this.snapshot();
       const states = filter.state === undefined ? JOB_STATES : [filter.state];
-      return this.#planOf(filter, snapshot, await this.#parts.browsing.count(filter, snapshot, states));
+      return this.#planOf(filter, snapshot, await this.#parts.browser.count(filter, snapshot, states));
     }
     const [queueId] = filter.queue === undefined ? [null] : await queues.known([filter.queue]);
     if (queueId === undefined) return this.#planOf(filter, await this.snapshot(), []);
@@ -77,7 +77,7 @@ export class Planning {
    */
   async snapshotAt(asOf: string): Promise<string> {
     const { database, place } = this.#parts;
-    const moment = snapshotOf(asOf, place);
+    const moment = decodeAsOf(asOf, place);
     const [row] = moment === undefined ? [] : await database.run('hasBeen', [moment.end]);
     if (moment === undefined || row?.has_been !== true) {
       throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
@@ -86,13 +86,13 @@ export class Planning {
   }
 
   /** @throws InvalidArgumentError, CursorInvalidError */
-  async piece({ all, asOf, limit, cursor }: PlannedBatch): Promise<Piece> {
-    const { jobIds, browsing } = this.#parts;
+  async batch({ all, asOf, limit, cursor }: PlannedBatch): Promise<Batch> {
+    const { jobIds, browser } = this.#parts;
     const snapshot = await this.snapshotAt(asOf);
     const below = cursor === undefined ? null : jobIds.cursor(cursor);
     const numbers: number[] = [];
-    const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: PIECE_MS_MAX };
-    const { next } = await browsing.find(all, snapshot, below, bounds, ({ number }) => numbers.push(number));
+    const bounds = { limit, scanMax: Number.POSITIVE_INFINITY, longestMs: BATCH_MS_MAX };
+    const { next } = await browser.find(all, snapshot, below, bounds, ({ number }) => numbers.push(number));
     return { numbers, snapshot, ...(next === undefined ? {} : { next: jobIds.id(next) }) };
   }
 
@@ -109,7 +109,7 @@ export class Planning {
       if (job === undefined) return { state: 'missing', count: 1 };
       return { state: job.state, queue: job.queue, count: 1 };
     });
-    const samples = numbers.filter((number) => number !== NOBODY && located.has(number)).slice(0, SAMPLES_MAX);
+    const samples = numbers.filter((number) => number !== NO_MATCH && located.has(number)).slice(0, SAMPLES_MAX);
     return this.#toPlan(snapshot, counts, samples, true);
   }
 
@@ -118,7 +118,7 @@ export class Planning {
     const counts = new Map<string, Counted>();
     const samples: number[] = [];
     const bounds = { limit: Number.POSITIVE_INFINITY, scanMax, longestMs: Number.POSITIVE_INFINITY };
-    const { next } = await this.#parts.browsing.find(filter, snapshot, null, bounds, ({ number, state, queue }) => {
+    const { next } = await this.#parts.browser.find(filter, snapshot, null, bounds, ({ number, state, queue }) => {
       if (samples.length < SAMPLES_MAX) samples.push(number);
       const key = `${state} ${queue}`;
       counts.set(key, { state, queue, count: (counts.get(key)?.count ?? 0) + 1 });
@@ -128,14 +128,14 @@ export class Planning {
 
   async #planOf(filter: JobFilter, snapshot: string, counts: readonly Counted[]): Promise<SelectionPlan> {
     const samples: number[] = [];
-    const bounds = { limit: SAMPLES_MAX, scanMax: SAMPLES_MAX, longestMs: PIECE_MS_MAX };
+    const bounds = { limit: SAMPLES_MAX, scanMax: SAMPLES_MAX, longestMs: BATCH_MS_MAX };
     if (counts.length > 0) {
-      await this.#parts.browsing.find(filter, snapshot, null, bounds, ({ number }) => samples.push(number));
+      await this.#parts.browser.find(filter, snapshot, null, bounds, ({ number }) => samples.push(number));
     }
     return this.#toPlan(snapshot, counts, samples, true);
   }
 
-  #toPlan(snapshot: string, counts: readonly Counted[], samples: readonly number[], isWhole: boolean): SelectionPlan {
+  #toPlan(snapshot: string, counts: readonly Counted[], samples: readonly number[], isExact: boolean): SelectionPlan {
     const { place, jobIds } = this.#parts;
     const states: Partial<Record<JobState | 'missing', number>> = {};
     const queues = new Map<string, number>();
@@ -144,8 +144,8 @@ export class Planning {
       if (queue !== undefined) queues.set(queue, (queues.get(queue) ?? 0) + count);
     }
     return {
-      asOf: asOfText(snapshot, place),
-      matched: { value: counts.reduce((sum, { count }) => sum + count, 0), relation: isWhole ? 'exact' : 'atLeast' },
+      asOf: encodeAsOf(snapshot, place),
+      matched: { value: counts.reduce((sum, { count }) => sum + count, 0), relation: isExact ? 'exact' : 'atLeast' },
       states,
       queues: [...queues]
         .map(([queue, count]) => ({ queue, count }))

@@ -9,37 +9,37 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-interface Line {
+interface FakeConnection {
   readonly name: number;
   isSilent: boolean;
-  asked: number;
+  pings: number;
 }
 
 /** A fake pool. Like real ones, it hands out the most recently returned connection first. */
-class Lines {
-  readonly free: Line[] = [];
+class FakePool {
+  readonly free: FakeConnection[] = [];
   made = 0;
-  readonly idle = new IdleConnections<Line>({
-    take: async () => this.free.pop() ?? { name: this.made++, isSilent: false, asked: 0 },
+  readonly idle = new IdleConnections<FakeConnection>({
+    take: async () => this.free.pop() ?? { name: this.made++, isSilent: false, pings: 0 },
     sameOf: (line) => line,
     ask: (line) => {
-      line.asked++;
+      line.pings++;
       return line.isSilent ? new Promise(() => {}) : Promise.resolve();
     },
     close: () => {},
   });
 
-  giveBack(line: Line): void {
+  giveBack(line: FakeConnection): void {
     this.idle.used(line);
     this.free.push(line);
   }
 }
 
 it('pings a connection before use only if it was idle for ten seconds', async () => {
-  const lines = new Lines();
+  const lines = new FakePool();
   const line = await lines.idle.take();
-  expect(line.asked).toBe(0);
-  for (const [idleMs, asked] of [
+  expect(line.pings).toBe(0);
+  for (const [idleMs, pings] of [
     [9_999, 0],
     [10_000, 1],
     [5_000, 1],
@@ -47,12 +47,12 @@ it('pings a connection before use only if it was idle for ten seconds', async ()
     lines.giveBack(line);
     await vi.advanceTimersByTimeAsync(idleMs);
     expect(await lines.idle.take()).toBe(line);
-    expect(line.asked).toBe(asked);
+    expect(line.pings).toBe(pings);
   }
 });
 
 it('replaces connections that stopped responding', async () => {
-  const lines = new Lines();
+  const lines = new FakePool();
   const all = [await lines.idle.take(), await lines.idle.take()];
   for (const line of all) lines.giveBack(line);
   for (const line of all) line.isSilent = true;

@@ -1,8 +1,8 @@
 import { withTimeout } from './timeouts.js';
 
 /** A connection that was idle for less than this is used without a ping. */
-const ASKED_AFTER_MS = 10_000;
-const ANSWER_MS = 5000;
+const PING_AFTER_MS = 10_000;
+const PING_TIMEOUT_MS = 5000;
 
 export interface IdleConnectionsOptions<Connection> {
   /** Takes a connection from the pool. */
@@ -45,8 +45,8 @@ export class IdleConnections<Connection> {
   async #answers(connection: Connection): Promise<boolean> {
     const { sameOf, ask } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));
-    if (usedAtMs === undefined || performance.now() - usedAtMs < ASKED_AFTER_MS) return true;
-    return withTimeout(ANSWER_MS, ask(connection)).then(
+    if (usedAtMs === undefined || performance.now() - usedAtMs < PING_AFTER_MS) return true;
+    return withTimeout(PING_TIMEOUT_MS, ask(connection)).then(
       () => true,
       () => false,
     );

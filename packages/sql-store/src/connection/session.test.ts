@@ -40,7 +40,7 @@ it('closes a connection that was lost while connecting', async () => {
 });
 
 /** Broadcasts messages, and enforces PostgreSQL's limit on their size. */
-class TellingLink implements SessionLink {
+class BroadcastLink implements SessionLink {
   readonly silenceMs = 30_000;
   readonly told: string[] = [];
   readonly #listeners: SessionListener[] = [];
@@ -64,7 +64,7 @@ it.each([
   ['by id', 3, [2_000_000_000, 2_000_000_001, 2_000_000_002]],
   ['as a wildcard if there are too many for one message', 5000, undefined],
 ] as const)('announces queues with ready jobs to other processes %s', async (_, count, heard) => {
-  const link = new TellingLink();
+  const link = new BroadcastLink();
   const heardBy: (readonly number[] | undefined)[] = [];
   const sessions = [1, 2].map((process) => {
     const hear = process === 2 ? (ids: readonly number[] | undefined) => heardBy.push(ids) : () => {};

@@ -7,7 +7,7 @@ import { withTimeout } from './timeouts.js';
 const RECONNECT_MS_MIN = 100;
 const RECONNECT_MS_MAX = 3000;
 /** How often a follower tries to become the leader. */
-const LEAD_AGAIN_MS = 3000;
+const LEADER_RETRY_MS = 3000;
 /** Pings per session timeout. They detect a connection that was dropped silently. */
 const PINGS = 3;
 /** The prefix of a cancellation message, and the leases per message. PostgreSQL limits a message to 8,000 bytes. */
@@ -39,7 +39,7 @@ export class Session {
   readonly #processId: number;
   #connection: SessionConnection | undefined;
   #leads = false;
-  #askedAtMs = Number.NEGATIVE_INFINITY;
+  #triedAtMs = Number.NEGATIVE_INFINITY;
   #closed = false;
   #retry: NodeJS.Timeout | undefined;
   #ping: NodeJS.Timeout | undefined;
@@ -67,7 +67,7 @@ export class Session {
     this.lost = connection.lostProcesses;
     this.#connection = connection;
     this.#ping = this.#pinging(connection, lost);
-    this.#askedAtMs = Number.NEGATIVE_INFINITY;
+    this.#triedAtMs = Number.NEGATIVE_INFINITY;
   }
 
   /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
@@ -79,8 +79,8 @@ export class Session {
   async leads(): Promise<boolean> {
     const connection = this.#connection;
     if (connection === undefined) return false;
-    if (this.#leads || performance.now() - this.#askedAtMs < LEAD_AGAIN_MS) return this.#leads;
-    this.#askedAtMs = performance.now();
+    if (this.#leads || performance.now() - this.#triedAtMs < LEADER_RETRY_MS) return this.#leads;
+    this.#triedAtMs = performance.now();
     const leads = await connection.leads();
     this.#leads = this.#connection === connection && leads;
     return this.#leads;
@@ -166,10 +166,10 @@ export class Session {
     this.#leads = false;
     connection.end();
     this.#options.reached(error ?? lostConnection());
-    this.#connectAgain(RECONNECT_MS_MIN);
+    this.#reconnect(RECONNECT_MS_MIN);
   }
 
-  #connectAgain(afterMs: number): void {
+  #reconnect(afterMs: number): void {
     if (this.#closed) return;
     this.#retry = setTimeout(() => {
       this.connect().then(
@@ -180,7 +180,7 @@ export class Session {
         },
         (error: unknown) => {
           this.#options.reached(error);
-          this.#connectAgain(Math.min(afterMs * 2, RECONNECT_MS_MAX));
+          this.#reconnect(Math.min(afterMs * 2, RECONNECT_MS_MAX));
         },
       );
     }, afterMs);

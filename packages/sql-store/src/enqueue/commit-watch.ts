@@ -1,5 +1,5 @@
 const POLL_INTERVAL_MS_MIN = 10;
-const LOOK_MS_MAX = 500;
+const POLL_INTERVAL_MS_MAX = 500;
 /** By then, waiting claims find the jobs by polling anyway. */
 const WATCH_MS_MAX = 60_000;
 /**
@@ -28,19 +28,19 @@ export class CommitWatch {
     if (middle !== undefined) this.#end(middle);
     const watch = { look, committed, untilMs: performance.now() + WATCH_MS_MAX };
     this.#watches.add(watch);
-    this.#lookIn(POLL_INTERVAL_MS_MIN, watch);
+    this.#checkIn(POLL_INTERVAL_MS_MIN, watch);
   }
 
   stop(): void {
     for (const watch of this.#watches) this.#end(watch);
   }
 
-  #lookIn(ms: number, watch: Watch): void {
+  #checkIn(ms: number, watch: Watch): void {
     watch.timer = setTimeout(async () => {
       const status = await watch.look().catch(() => undefined);
       if (status === 'committed') watch.committed();
       const goesOn = status === 'open' && this.#watches.has(watch) && performance.now() < watch.untilMs;
-      if (goesOn) this.#lookIn(Math.min(ms * 2, LOOK_MS_MAX), watch);
+      if (goesOn) this.#checkIn(Math.min(ms * 2, POLL_INTERVAL_MS_MAX), watch);
       else this.#end(watch);
     }, ms).unref();
   }

@@ -10,7 +10,7 @@ interface Holder {
 }
 
 /** The result for one input job: the number of an existing job, or the index of the insert that will assign one. */
-export interface PlannedAnswer extends Pick<Enqueued, 'state' | 'outcome'> {
+export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
   readonly place?: number;
 }
@@ -21,7 +21,7 @@ export class DedupePlan {
   readonly replaces = new Map<number, CheckedJob>();
   /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
-  readonly answers: PlannedAnswer[] = [];
+  readonly answers: PlannedResult[] = [];
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, number>();
   readonly #nowMs: number;

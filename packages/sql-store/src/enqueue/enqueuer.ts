@@ -1,7 +1,7 @@
 import { type Enqueued, RequestMismatchError } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import type { QueueNames } from '../queue-registry.js';
-import type { JobNames } from '../rows/job-ids.js';
+import type { QueueRegistry } from '../queue-registry.js';
+import type { JobIds } from '../rows/job-ids.js';
 import type { EnqueuedRow, Queries, SqlDatabase } from '../statements.js';
 import { DedupePlan, keyName } from './dedupe-plan.js';
 import { type CheckedJob, jobRow, jobRows } from './new-jobs.js';
@@ -26,12 +26,12 @@ interface OpenTransaction {
 const PLANS_MAX = 50;
 
 /** Stores jobs in one statement, or in a transaction if dedupe keys or a request id must be checked first. */
-export class Enqueuing {
+export class Enqueuer {
   readonly #database: SqlDatabase;
-  readonly #queues: QueueNames;
-  readonly #jobIds: JobNames;
+  readonly #queues: QueueRegistry;
+  readonly #jobIds: JobIds;
 
-  constructor(database: SqlDatabase, queues: QueueNames, jobIds: JobNames) {
+  constructor(database: SqlDatabase, queues: QueueRegistry, jobIds: JobIds) {
     this.#database = database;
     this.#queues = queues;
     this.#jobIds = jobIds;
@@ -88,7 +88,7 @@ export class Enqueuing {
     jobs: readonly CheckedJob[],
     queueIds: ReadonlyMap<string, number>,
   ): Promise<Stored> {
-    const { plan, taken } = await this.#lastingPlan(open, jobs, queueIds);
+    const { plan, taken } = await this.#lockedPlan(open, jobs, queueIds);
     const inserted =
       plan.inserts.length === 0 ? [] : await open.queries.run('enqueueKeyed', [jobRows(plan.inserts, queueIds)]);
     // Inserted jobs go last, because the commit check may look for the last job.
@@ -104,7 +104,7 @@ export class Enqueuing {
    * Builds a plan, then locks and replaces its waiting jobs. A round continues past a job that was claimed: if it
    * restarted at once, workers could take another job during every new plan.
    */
-  async #lastingPlan(
+  async #lockedPlan(
     { queries, owner }: OpenTransaction,
     jobs: readonly CheckedJob[],
     queueIds: ReadonlyMap<string, number>,

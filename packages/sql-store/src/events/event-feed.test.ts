@@ -1,10 +1,10 @@
 import type { StoreEvent } from '@holdfast/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { JobNames } from '../rows/job-ids.js';
+import { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 import { EventFeed } from './event-feed.js';
 
-const NAMES = new JobNames('0'.repeat(32), 'a test');
+const NAMES = new JobIds('0'.repeat(32), 'a test');
 const EVERYTHING = {};
 
 beforeEach(() => {
@@ -18,7 +18,7 @@ afterEach(() => {
 /** A fake of the event table. */
 class EventTable implements SqlDatabase {
   isDown = false;
-  questions = 0;
+  queries = 0;
   readonly #rows: EventRow[] = [];
 
   pause(queue: string): void {
@@ -28,7 +28,7 @@ class EventTable implements SqlDatabase {
   }
 
   async run(name: string, values: readonly unknown[]): Promise<never[]> {
-    this.questions++;
+    this.queries++;
     if (this.isDown) throw new Error('database is down');
     return this.#answer(name, values) as never[];
   }
@@ -62,11 +62,11 @@ function told(events: AsyncIterable<StoreEvent>): readonly string[] {
 }
 
 /** Counts the queries in one minute, starting after the linger period. */
-async function questionsLater(table: EventTable): Promise<number> {
+async function queriesLater(table: EventTable): Promise<number> {
   await vi.advanceTimersByTimeAsync(120_000);
-  table.questions = 0;
+  table.queries = 0;
   await vi.advanceTimersByTimeAsync(60_000);
-  return table.questions;
+  return table.queries;
 }
 
 it('polls for events from the call to listen() for as long as there is a listener', async () => {
@@ -76,14 +76,14 @@ it('polls for events from the call to listen() for as long as there is a listene
   const kinds = told(events);
   await vi.advanceTimersByTimeAsync(1000);
   expect(kinds).toEqual(['paused mail']);
-  expect(await questionsLater(table)).toBeGreaterThan(100);
+  expect(await queriesLater(table)).toBeGreaterThan(100);
   feed.end();
 });
 
 it('stops polling if the listener returns before reading an event', async () => {
   const { table, feed, events } = listening();
   await events.return?.();
-  expect(await questionsLater(table)).toBe(0);
+  expect(await queriesLater(table)).toBe(0);
   feed.end();
 });
 
@@ -91,7 +91,7 @@ it('stops polling if the signal aborts before the listener reads an event', asyn
   const stop = new AbortController();
   const { table, feed } = listening(stop.signal);
   stop.abort();
-  expect(await questionsLater(table)).toBe(0);
+  expect(await queriesLater(table)).toBe(0);
   feed.end();
 });
 
@@ -101,7 +101,7 @@ it('lets a listener return while it waits for an event', async () => {
   await vi.advanceTimersByTimeAsync(1000);
   await events.return?.();
   expect(await next).toEqual({ done: true, value: undefined });
-  expect(await questionsLater(table)).toBe(0);
+  expect(await queriesLater(table)).toBe(0);
   feed.end();
 });
 

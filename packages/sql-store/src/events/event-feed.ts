@@ -1,6 +1,6 @@
 import type { StoreEvent, StoreEventData } from '@holdfast/contract';
 import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdfast/contract/rules';
-import type { JobNames } from '../rows/job-ids.js';
+import type { JobIds } from '../rows/job-ids.js';
 import type { EventRow, SqlDatabase } from '../statements.js';
 
 const PAGE_EVENTS_MAX = 500;
@@ -20,7 +20,7 @@ const RUNS_MAX = 0xffffff;
  */
 export class EventFeed {
   readonly #database: SqlDatabase;
-  readonly #jobIds: JobNames;
+  readonly #jobIds: JobIds;
   readonly #buffer: EventBuffer;
   /** Events up to this id are no longer queried. */
   #floor = 0;
@@ -36,7 +36,7 @@ export class EventFeed {
   #poll: NodeJS.Timeout | undefined;
   #waiting: (() => void)[] = [];
 
-  constructor(database: SqlDatabase, jobIds: JobNames, processId: number) {
+  constructor(database: SqlDatabase, jobIds: JobIds, processId: number) {
     this.#database = database;
     this.#jobIds = jobIds;
     this.#buffer = new EventBuffer(processId % RUNS_MAX, STORE_LIMITS.eventsKept);

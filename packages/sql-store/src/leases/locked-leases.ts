@@ -11,7 +11,7 @@ interface LockWaits {
    * How long to wait for a transaction that is ending a lease. A sweep is awaited beyond this, because it hands the job
    * to another worker.
    */
-  readonly patienceMs: number;
+  readonly graceMs: number;
   /** How long to wait for any other lock before the call fails. */
   readonly waitMs: number;
 }
@@ -23,10 +23,10 @@ interface LockWaits {
  * @param attempt skips locked leases, and returns all live ones
  * @returns the live leases; those that are still locked are being ended
  */
-export async function pastLocks<Lease extends LeaseKey, Row extends LeaseLockRow>(
+export async function skippingLocks<Lease extends LeaseKey, Row extends LeaseLockRow>(
   queries: Queries,
   leases: readonly Lease[],
-  { patienceMs, waitMs }: LockWaits,
+  { graceMs, waitMs }: LockWaits,
   attempt: (leases: readonly Lease[]) => Promise<readonly Row[]>,
 ): Promise<readonly Row[]> {
   let rows = await attempt(leases);
@@ -35,7 +35,7 @@ export async function pastLocks<Lease extends LeaseKey, Row extends LeaseLockRow
     if (tokens.size === 0) return rows;
     const locked = leases.filter(({ number, token }) => tokens.get(number) === token);
     // Even the last round makes one more attempt, because a lease may have ended since the previous one.
-    const isLast = waitedMs >= patienceMs && (await queries.run('leasesToAwait', [locked])).length === 0;
+    const isLast = waitedMs >= graceMs && (await queries.run('leasesToAwait', [locked])).length === 0;
     const pauseMs = Math.min(PAUSE_MS_MIN + waitedMs, PAUSE_MS_MAX);
     if (!isLast) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     waitedMs += pauseMs;

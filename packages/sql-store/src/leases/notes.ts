@@ -1,13 +1,13 @@
 import type { NoteItem, SettleResult } from '@holdfast/contract';
 import { type CheckedNote, checkedNote, checkItems, checkLease, LineAllowance } from '@holdfast/contract/rules';
-import { type JobNames, tokenNumber } from '../rows/job-ids.js';
+import { type JobIds, tokenNumber } from '../rows/job-ids.js';
 import type { LeaseKey } from '../rows/lease-rows.js';
 import { type NotesOfAttempt, notesOf } from '../rows/note-rows.js';
 import type { Queries, SqlDatabase } from '../statements.js';
-import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
-import { answerOf, leaseName, locate } from './settlement.js';
+import { skippingLocks, WAIT_MS_MAX } from './locked-leases.js';
+import { leaseName, locate, resultOf } from './settlement.js';
 
-const LOCK_WAITS = { patienceMs: 100, waitMs: WAIT_MS_MAX };
+const LOCK_WAITS = { graceMs: 100, waitMs: WAIT_MS_MAX };
 
 export interface NoteCall {
   readonly leases: readonly LeaseKey[];
@@ -15,7 +15,7 @@ export interface NoteCall {
 }
 
 /** @throws InvalidArgumentError */
-export function checkedNotes(items: readonly NoteItem[], jobIds: JobNames): NoteCall {
+export function checkedNotes(items: readonly NoteItem[], jobIds: JobIds): NoteCall {
   checkItems('note', items);
   const notes = items.map((item, index) => {
     checkLease('note', index, item);
@@ -32,7 +32,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
   const { leases } = call;
   if (leases.length === 0) return [];
   const pairs = [...new Map(leases.map((lease) => [leaseName(lease), lease])).values()];
-  const rows = await pastLocks(database, pairs, LOCK_WAITS, (left) =>
+  const rows = await skippingLocks(database, pairs, LOCK_WAITS, (left) =>
     database.transaction(async (queries) => {
       const tried = await queries.run('holdLeases', [left]);
       const held = tried.filter((row) => !row.is_locked);
@@ -46,7 +46,7 @@ export async function keepNotes(database: SqlDatabase, call: NoteCall): Promise<
   const live = new Set(rows.map(leaseName));
   const others = leases.filter((lease) => !live.has(leaseName(lease)));
   const located = await locate(database, others);
-  return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : answerOf(located.get(lease.number), undefined)));
+  return leases.map((lease) => (live.has(leaseName(lease)) ? 'ok' : resultOf(located.get(lease.number), undefined)));
 }
 
 async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, notes }: NoteCall): Promise<void> {

@@ -11,10 +11,10 @@ import {
   shortened,
 } from '@holdfast/contract/rules';
 import { resultColumns } from '../rows/columns.js';
-import { type JobNames, NOBODY, tokenNumber } from '../rows/job-ids.js';
+import { type JobIds, NO_MATCH, tokenNumber } from '../rows/job-ids.js';
 import type { CompletedLease, ExtendedLease, FailedLease, LeaseKey, SettledRow } from '../rows/lease-rows.js';
 import type { LocatedRow, Queries } from '../statements.js';
-import { pastLocks, WAIT_MS_MAX } from './locked-leases.js';
+import { skippingLocks, WAIT_MS_MAX } from './locked-leases.js';
 
 export interface Settled {
   readonly answers: SettleResult[];
@@ -38,9 +38,9 @@ export interface SettleCall {
 }
 
 export class SettleChecks {
-  readonly #jobIds: JobNames;
+  readonly #jobIds: JobIds;
 
-  constructor(jobIds: JobNames) {
+  constructor(jobIds: JobIds) {
     this.#jobIds = jobIds;
   }
 
@@ -127,7 +127,7 @@ export class SettleChecks {
   }
 }
 
-const PATIENCE_MS_MAX = 1000;
+const GRACE_MS_MAX = 1000;
 /** On a busy server even a brief lock can last this long. */
 const WAIT_MS_MIN = 3000;
 
@@ -135,10 +135,10 @@ const WAIT_MS_MIN = 3000;
 function extendLeases(queries: Queries, leases: readonly ExtendedLease[]) {
   const leaseMs = leases.reduce((least, { lease_ms }) => Math.min(least, lease_ms), Number.POSITIVE_INFINITY);
   // Ends well before the other leases need their next extension.
-  const patienceMs = Math.min(leaseMs / 10, PATIENCE_MS_MAX);
+  const graceMs = Math.min(leaseMs / 10, GRACE_MS_MAX);
   // Ends when the next extension is due, because a worker sends none while this one is pending.
   const waitMs = Math.min(Math.max(Math.floor(leaseMs / 3), WAIT_MS_MIN), WAIT_MS_MAX);
-  return pastLocks(queries, leases, { patienceMs, waitMs }, (left) => queries.run('extend', [left]));
+  return skippingLocks(queries, leases, { graceMs, waitMs }, (left) => queries.run('extend', [left]));
 }
 
 type ErrorColumns = Pick<
@@ -160,16 +160,16 @@ export function errorColumns(error: JobError): ErrorColumns {
 
 /** Settles leases, and looks up the reason for each one that could not be settled. */
 export async function settle(queries: Queries, call: SettleCall): Promise<Settled> {
-  const places = firstPlaces(call.leases);
+  const places = firstPositions(call.leases);
   const rows = places.length === 0 ? [] : await call.run(queries, places);
   const answers =
-    rows.length === call.leases.length ? rows.map(() => 'ok' as const) : await answersOf(queries, call, places, rows);
+    rows.length === call.leases.length ? rows.map(() => 'ok' as const) : await resultsOf(queries, call, places, rows);
   const workers = new Set(rows.map(({ worker }) => worker).filter((worker) => worker !== undefined));
   return { answers, starts: rows.filter(isStart), workers: [...workers] };
 }
 
 /** The slow path, for a call with a duplicate lease or one that was not settled. */
-async function answersOf(
+async function resultsOf(
   queries: Queries,
   call: SettleCall,
   places: readonly number[],
@@ -183,7 +183,7 @@ async function answersOf(
     call.leases.filter((_, place) => !areOk[place]),
   );
   return call.leases.map(({ number, token }, place) =>
-    areOk[place] ? 'ok' : answerOf(located.get(number), call.isAck ? token : undefined),
+    areOk[place] ? 'ok' : resultOf(located.get(number), call.isAck ? token : undefined),
   );
 }
 
@@ -195,26 +195,26 @@ export async function locate(
   queries: Queries,
   jobs: readonly { readonly number: number }[],
 ): Promise<ReadonlyMap<number, LocatedRow>> {
-  const numbers = jobs.map(({ number }) => number).filter((number) => number !== NOBODY);
+  const numbers = jobs.map(({ number }) => number).filter((number) => number !== NO_MATCH);
   if (numbers.length === 0) return new Map();
   const rows = await queries.run('locate', [numbers]);
   return new Map(rows.map((row) => [row.number, row]));
 }
 
 /** @param ackedWith the token of an ack. Repeating the ack that completed the job returns `ok`. */
-export function answerOf(located: LocatedRow | undefined, ackedWith: number | undefined): SettleResult {
+export function resultOf(located: LocatedRow | undefined, ackedWith: number | undefined): SettleResult {
   if (located === undefined) return 'missing';
   if (located.state === 'cancelled') return 'cancelled';
   return located.state === 'completed' && located.token === ackedWith ? 'ok' : 'stale';
 }
 
 /** The index of the first occurrence of each lease, skipping malformed ones. */
-function firstPlaces(leases: readonly LeaseKey[]): number[] {
+function firstPositions(leases: readonly LeaseKey[]): number[] {
   if (areInOrder(leases)) return leases.map((_, place) => place);
   const seen = new Set<string>();
   return leases.flatMap((lease, place) => {
     const name = leaseName(lease);
-    if (lease.number === NOBODY || lease.token === NOBODY || seen.has(name)) return [];
+    if (lease.number === NO_MATCH || lease.token === NO_MATCH || seen.has(name)) return [];
     seen.add(name);
     return [place];
   });
@@ -223,7 +223,7 @@ function firstPlaces(leases: readonly LeaseKey[]): number[] {
 /** The fast path: a claim returns strictly increasing tokens, which rules out duplicates. */
 function areInOrder(leases: readonly LeaseKey[]): boolean {
   return leases.every(
-    ({ number, token }, place) => number !== NOBODY && token > (place === 0 ? NOBODY : leases[place - 1]!.token),
+    ({ number, token }, place) => number !== NO_MATCH && token > (place === 0 ? NO_MATCH : leases[place - 1]!.token),
   );
 }
 

@@ -25,13 +25,13 @@ afterEach(() => {
 
 /** Waiting claims over a fake queue that records when it is polled. */
 function waitingClaims(pollMsMin: number) {
-  const looksAtMs: number[] = [];
+  const pollsAtMs: number[] = [];
   const jobs: LeasedJob[] = [];
   const claims = new WaitingClaims({
     pollMs: 1000,
     pollMsMin,
     take: async () => {
-      looksAtMs.push(performance.now());
+      pollsAtMs.push(performance.now());
       return jobs.splice(0, 1);
     },
     handBack: async (given) => {
@@ -40,9 +40,9 @@ function waitingClaims(pollMsMin: number) {
   });
   /** Advances time by `ms`, and returns the intervals between polls. */
   const pauses = async (ms: number) => {
-    looksAtMs.length = 0;
+    pollsAtMs.length = 0;
     await vi.advanceTimersByTimeAsync(ms);
-    return looksAtMs.slice(1).map((atMs, index) => Math.round(atMs - (looksAtMs[index] ?? 0)));
+    return pollsAtMs.slice(1).map((atMs, index) => Math.round(atMs - (pollsAtMs[index] ?? 0)));
   };
   return { claims, jobs, pauses };
 }

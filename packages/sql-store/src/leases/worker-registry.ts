@@ -3,10 +3,10 @@ import { type CheckedClaim, STORE_LIMITS as LIMITS } from '@holdfast/contract/ru
 import type { BusyWorkerRow, SqlDatabase } from '../statements.js';
 
 /** The heartbeat interval, and the delay of the extra heartbeat for a new worker. */
-const TELL_MS = 10_000;
-const TELL_NEW_MS = 500;
+const HEARTBEAT_MS = 10_000;
+const NEW_WORKER_HEARTBEAT_MS = 500;
 /** After this long without a heartbeat, the workers of a process no longer count as waiting. */
-const SILENT_MS = 3 * TELL_MS;
+const SILENT_MS = 3 * HEARTBEAT_MS;
 
 interface SeenWorker {
   readonly queues: readonly string[];
@@ -17,7 +17,7 @@ interface SeenWorker {
 }
 
 /** A worker in a heartbeat. This is a stored format. */
-interface ToldWorker {
+interface ReportedWorker {
   readonly name: WorkerName;
   readonly queues: readonly string[];
   readonly names?: readonly string[];
@@ -29,7 +29,7 @@ interface ToldWorker {
 
 type Shown = Omit<WorkerSummary, 'busy' | 'free'> & { readonly slots: number };
 
-export interface WorkerBookOptions {
+export interface WorkerRegistryOptions {
   readonly database: SqlDatabase;
   readonly processId: number;
   /** The workers of this process that have a waiting claim. */
@@ -37,15 +37,15 @@ export interface WorkerBookOptions {
 }
 
 /** Tracks workers: local ones from their claims, and those of other processes from heartbeats. */
-export class WorkerBook {
-  readonly #options: WorkerBookOptions;
+export class WorkerRegistry {
+  readonly #options: WorkerRegistryOptions;
   /** Ordered from least to most recently seen. */
   readonly #seen = new Map<WorkerName, SeenWorker>();
   #timer: NodeJS.Timeout | undefined;
   #isNew = false;
   #stopped = false;
 
-  constructor(options: WorkerBookOptions) {
+  constructor(options: WorkerRegistryOptions) {
     this.#options = options;
   }
 
@@ -61,7 +61,7 @@ export class WorkerBook {
     if (this.#seen.size > LIMITS.workersMax) this.#dropFirst();
     if (known === undefined && !this.#isNew) {
       this.#isNew = true;
-      this.#tellIn(TELL_NEW_MS);
+      this.#scheduleHeartbeat(NEW_WORKER_HEARTBEAT_MS);
     }
   }
 
@@ -84,7 +84,7 @@ export class WorkerBook {
     const shown = new Map<WorkerName, Shown>();
     for (const { workers, told_at_ms } of crews) {
       const isSilent = told_at_ms < nowMs - SILENT_MS;
-      for (const worker of JSON.parse(workers) as ToldWorker[]) {
+      for (const worker of JSON.parse(workers) as ReportedWorker[]) {
         add(shown, summary(worker, told_at_ms, worker.waiting && !isSilent));
       }
     }
@@ -100,12 +100,12 @@ export class WorkerBook {
   }
 
   /** Heartbeats are sent even without changes, because a silent process is considered gone. */
-  #tellIn(ms: number): void {
+  #scheduleHeartbeat(ms: number): void {
     clearTimeout(this.#timer);
     if (this.#stopped) return;
     this.#timer = setTimeout(() => {
       this.#isNew = false;
-      this.#tellIn(TELL_MS);
+      this.#scheduleHeartbeat(HEARTBEAT_MS);
       void this.#tell();
     }, ms).unref();
   }
@@ -116,7 +116,7 @@ export class WorkerBook {
     await database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]).catch(() => {});
   }
 
-  #own(): ToldWorker[] {
+  #own(): ReportedWorker[] {
     const waiting = this.#options.waiting();
     const nowMs = performance.now();
     return [...this.#seen].map(([name, { queues, names, slots, seenAtMs }]) => ({
@@ -142,7 +142,7 @@ export class WorkerBook {
   }
 }
 
-function summary({ seenAgoMs, free: slots, ...worker }: ToldWorker, atMs: number, waiting: boolean): Shown {
+function summary({ seenAgoMs, free: slots, ...worker }: ReportedWorker, atMs: number, waiting: boolean): Shown {
   return { ...worker, slots, waiting, lastSeenAtMs: atMs - seenAgoMs };
 }
 

@@ -5,7 +5,7 @@ import type { FailedLease } from '../rows/lease-rows.js';
 import type { DueWorkRow, OverdueRow, SqlDatabase } from '../statements.js';
 
 /** Due work is checked at least this often during other maintenance. */
-const LOOK_AGAIN_MS = 100;
+const RECHECK_MS = 100;
 
 export interface DueWorkOptions {
   readonly database: SqlDatabase;
@@ -21,7 +21,7 @@ export class DueWork {
   /** Milliseconds until the next item is due, as of the last check. */
   nextInMs = Number.POSITIVE_INFINITY;
   readonly #options: DueWorkOptions;
-  #lookedAtMs = Number.NEGATIVE_INFINITY;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: DueWorkOptions) {
     this.#options = options;
@@ -30,7 +30,7 @@ export class DueWork {
   async check(): Promise<DueWorkRow> {
     const [look] = await this.#options.database.run('look', []);
     if (look === undefined) throw new Error('The database returned no row for the due-work query.');
-    this.#lookedAtMs = performance.now();
+    this.#checkedAtMs = performance.now();
     this.nextInMs = nextOf(look);
     return look;
   }
@@ -38,7 +38,7 @@ export class DueWork {
   /** Processes the work that `due` reports, and any that becomes due in the meantime. */
   async process(look: DueWorkRow): Promise<void> {
     for (let steps = this.#stepsOf(look); steps.length > 0; ) {
-      const isDone = await inTurns(steps);
+      const isDone = await roundRobin(steps);
       // A check only sees the earliest item of each kind, so the next one is visible only now.
       const later = await this.check();
       // Anything still due is locked by another transaction, and is left to the next sweep.
@@ -48,7 +48,7 @@ export class DueWork {
 
   /** Call this between the batches of other maintenance, so that due work is not delayed. */
   async processIfDue(): Promise<void> {
-    if (performance.now() - this.#lookedAtMs >= LOOK_AGAIN_MS) await this.process(await this.check());
+    if (performance.now() - this.#checkedAtMs >= RECHECK_MS) await this.process(await this.check());
   }
 
   #stepsOf(look: DueWorkRow): DueStep[] {
@@ -86,8 +86,8 @@ export class DueWork {
  * Runs the steps round-robin for a limited time, so that a backlog of one kind cannot starve the others.
  * @returns whether all steps finished
  */
-async function inTurns(steps: readonly DueStep[]): Promise<boolean> {
-  const untilMs = performance.now() + LOOK_AGAIN_MS;
+async function roundRobin(steps: readonly DueStep[]): Promise<boolean> {
+  const untilMs = performance.now() + RECHECK_MS;
   let left = steps;
   while (left.length > 0 && performance.now() < untilMs) {
     const more: DueStep[] = [];

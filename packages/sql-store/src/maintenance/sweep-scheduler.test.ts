@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Sweeping } from './sweep.js';
-import { Sweeper } from './sweep-scheduler.js';
+import type { Sweep } from './sweep.js';
+import { SweepScheduler } from './sweep-scheduler.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -15,33 +15,33 @@ afterEach(() => {
  * @param dueInMs the results of successive sweeps; later sweeps find nothing due
  */
 function follower(dueInMs: number[]) {
-  const looksAtMs: number[] = [];
+  const pollsAtMs: number[] = [];
   const startedAtMs = performance.now();
   const due = async () => {
-    looksAtMs.push(Math.round(performance.now() - startedAtMs));
+    pollsAtMs.push(Math.round(performance.now() - startedAtMs));
     return dueInMs.shift() ?? Number.POSITIVE_INFINITY;
   };
   // A follower only calls `runDue`.
-  const sweeping = { runDue: due } as unknown as Sweeping;
-  const sweeper = new Sweeper({ sweepMs: 1000, sweeping, leads: async () => false });
-  sweeper.start();
-  return { sweeper, looksAtMs };
+  const sweep = { runDue: due } as unknown as Sweep;
+  const scheduler = new SweepScheduler({ sweepMs: 1000, sweep, leads: async () => false });
+  scheduler.start();
+  return { scheduler, pollsAtMs };
 }
 
 it('sweeps once on a follower when a job that it scheduled is due', async () => {
-  const { sweeper, looksAtMs } = follower([]);
+  const { scheduler, pollsAtMs } = follower([]);
   await vi.advanceTimersByTimeAsync(3000);
-  expect(looksAtMs).toEqual([]);
-  sweeper.request(500);
+  expect(pollsAtMs).toEqual([]);
+  scheduler.request(500);
   await vi.advanceTimersByTimeAsync(600_000);
-  expect(looksAtMs).toEqual([3500]);
-  await sweeper.stop();
+  expect(pollsAtMs).toEqual([3500]);
+  await scheduler.stop();
 });
 
 it('sweeps again on a follower when the next known job is due', async () => {
-  const { sweeper, looksAtMs } = follower([2500]);
-  sweeper.request(500);
+  const { scheduler, pollsAtMs } = follower([2500]);
+  scheduler.request(500);
   await vi.advanceTimersByTimeAsync(600_000);
-  expect(looksAtMs).toEqual([500, 3000]);
-  await sweeper.stop();
+  expect(pollsAtMs).toEqual([500, 3000]);
+  await scheduler.stop();
 });

@@ -1,28 +1,28 @@
-import type { Sweeping } from './sweep.js';
+import type { Sweep } from './sweep.js';
 
 /** Prevents a busy loop when due work is locked by another transaction. */
 const WAIT_MS_MIN = 5;
 /** Work that is due later than this is left to the leader. */
-const NOTED_MS_MAX = 60_000;
+const REQUEST_MS_MAX = 60_000;
 
-export interface SweeperOptions {
+export interface SweepSchedulerOptions {
   readonly sweepMs: number;
-  readonly sweeping: Sweeping;
+  readonly sweep: Sweep;
   /** Whether this process is the leader. */
   readonly leads: () => Promise<boolean>;
 }
 
 /** Schedules sweeps. The leader runs all maintenance; other processes sweep only when a job they scheduled is due. */
-export class Sweeper {
-  readonly #options: SweeperOptions;
+export class SweepScheduler {
+  readonly #options: SweepSchedulerOptions;
   #timer: NodeJS.Timeout | undefined;
   #atMs = Number.POSITIVE_INFINITY;
   /** When the earliest job that this process scheduled is due. */
-  #notedAtMs = Number.POSITIVE_INFINITY;
+  #requestedAtMs = Number.POSITIVE_INFINITY;
   #turning: Promise<void> | undefined;
   #stopped = false;
 
-  constructor(options: SweeperOptions) {
+  constructor(options: SweepSchedulerOptions) {
     this.#options = options;
   }
 
@@ -32,8 +32,8 @@ export class Sweeper {
 
   /** Requests a sweep in `inMs` milliseconds. */
   request(inMs: number): void {
-    if (inMs > NOTED_MS_MAX) return;
-    this.#notedAtMs = Math.min(this.#notedAtMs, performance.now() + inMs);
+    if (inMs > REQUEST_MS_MAX) return;
+    this.#requestedAtMs = Math.min(this.#requestedAtMs, performance.now() + inMs);
     this.#wakeIn(inMs);
   }
 
@@ -64,14 +64,14 @@ export class Sweeper {
 
   /** Errors are reported through the store's health, and the next sweep retries. */
   async #turn(): Promise<void> {
-    const { sweepMs, sweeping, leads } = this.#options;
+    const { sweepMs, sweep, leads } = this.#options;
     let nextMs = sweepMs;
     try {
-      const isNoted = this.#notedAtMs <= performance.now();
-      if (isNoted) this.#notedAtMs = Number.POSITIVE_INFINITY;
+      const isRequested = this.#requestedAtMs <= performance.now();
+      if (isRequested) this.#requestedAtMs = Number.POSITIVE_INFINITY;
       const leading = await leads();
-      if (leading || isNoted) {
-        const dueInMs = await (leading ? sweeping.runAll() : sweeping.runDue());
+      if (leading || isRequested) {
+        const dueInMs = await (leading ? sweep.runAll() : sweep.runDue());
         nextMs = Math.min(nextMs, dueInMs);
         // If nothing else is due, `dueInMs` is infinite and no sweep is requested.
         if (!leading) this.request(dueInMs);
@@ -80,6 +80,6 @@ export class Sweeper {
       nextMs = sweepMs;
     }
     // An earlier sweep must not postpone a requested one.
-    this.#wakeIn(Math.min(nextMs, this.#notedAtMs - performance.now()));
+    this.#wakeIn(Math.min(nextMs, this.#requestedAtMs - performance.now()));
   }
 }

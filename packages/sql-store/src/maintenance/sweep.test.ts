@@ -2,7 +2,7 @@ import { DEFAULT_RETENTION } from '@holdfast/contract/rules';
 import { afterEach, expect, it, vi } from 'vitest';
 import { BATCH_ROWS } from '../rows/counts.js';
 import type { DueWorkRow, OldestEndedRow, Queries, SqlDatabase } from '../statements.js';
-import { Sweeping } from './sweep.js';
+import { Sweep } from './sweep.js';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -50,11 +50,11 @@ class OldJob implements SqlDatabase {
 
 it('retries retention on the next sweep after a failure, even if nothing has changed', async () => {
   const database = new OldJob();
-  const sweeping = new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} });
+  const sweep = new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} });
   database.isDown = true;
-  await expect(sweeping.runAll()).rejects.toThrow('connection is lost');
+  await expect(sweep.runAll()).rejects.toThrow('connection is lost');
   database.isDown = false;
-  await sweeping.runAll();
+  await sweep.runAll();
   expect(database.isKept).toBe(false);
 });
 
@@ -64,19 +64,19 @@ it('does not loop over old jobs that are locked', async () => {
   const held = Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
   const find = vi.fn().mockResolvedValueOnce(held).mockResolvedValue([]);
   database.run = (name) => (name === 'beyondCount' ? find() : run(name));
-  await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
+  await new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
   expect(find).toHaveBeenCalledOnce();
 });
 
-const PIECE_MS = 50;
-const PIECES = 40;
+const BATCH_MS = 50;
+const BATCHES = 40;
 
 /** A database with a long backlog of one kind, during which a lease expires. */
-class MuchToDo implements SqlDatabase {
+class Backlog implements SqlDatabase {
   readonly done: string[] = [];
   isOverdue = false;
   readonly #kind: string;
-  #left = PIECES;
+  #left = BATCHES;
 
   /** @param kind the statement that processes a batch of the backlog */
   constructor(kind: string) {
@@ -110,14 +110,14 @@ class MuchToDo implements SqlDatabase {
     if (name === 'beyondCount' && this.#kind === 'forget' && isLeft) {
       return Array.from({ length: BATCH_ROWS }, (_, number) => ({ number }));
     }
-    return name === this.#kind && isLeft ? this.#piece(name) : [];
+    return name === this.#kind && isLeft ? this.#batch(name) : [];
   }
 
-  async #piece(name: string): Promise<readonly object[]> {
-    await vi.advanceTimersByTimeAsync(PIECE_MS);
+  async #batch(name: string): Promise<readonly object[]> {
+    await vi.advanceTimersByTimeAsync(BATCH_MS);
     this.#left--;
     this.done.push(name);
-    if (this.#left === PIECES / 2) this.isOverdue = true;
+    if (this.#left === BATCHES / 2) this.isOverdue = true;
     const more = this.#left > 0;
     return name === 'expireJobs'
       ? Array.from({ length: more ? BATCH_ROWS : 1 }, () => ({}))
@@ -129,11 +129,11 @@ it.each(['forget', 'forgetEvents', 'forgetRequests', 'fold', 'catchUp', 'promote
   'ends an overdue lease during a backlog of %s, and then finishes the backlog',
   async (kind) => {
     vi.useFakeTimers();
-    const database = new MuchToDo(kind);
-    await new Sweeping({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
-    expect(database.done.filter((name) => name === kind)).toHaveLength(PIECES);
-    expect(database.done.indexOf('overdueLeases')).toBeGreaterThan(PIECES / 2 - 1);
+    const database = new Backlog(kind);
+    await new Sweep({ database, retention: DEFAULT_RETENTION, ready: () => {} }).runAll();
+    expect(database.done.filter((name) => name === kind)).toHaveLength(BATCHES);
+    expect(database.done.indexOf('overdueLeases')).toBeGreaterThan(BATCHES / 2 - 1);
     // The lease ends within a few batches.
-    expect(database.done.indexOf('overdueLeases')).toBeLessThan(PIECES / 2 + 4);
+    expect(database.done.indexOf('overdueLeases')).toBeLessThan(BATCHES / 2 + 4);
   },
 );

@@ -13,9 +13,11 @@ const MIN_AGE_MS = 1000;
 const GRAIN_MS_MAX = 60_000;
 
 /** The statements that process one batch and report whether more remain. */
-type PieceName = { [Name in StatementName]: Statements[Name]['row'] extends BatchRow ? Name : never }[StatementName];
+type BatchStatement = {
+  [Name in StatementName]: Statements[Name]['row'] extends BatchRow ? Name : never;
+}[StatementName];
 
-export interface SweepingOptions {
+export interface SweepOptions {
   readonly database: SqlDatabase;
   readonly retention: Retention;
   /** Called with the queues in which jobs became ready. */
@@ -26,14 +28,14 @@ export interface SweepingOptions {
  * One round of maintenance. Every statement skips locked rows, so several processes can sweep at once. Cleanup runs in
  * batches, and yields to due jobs and leases between them.
  */
-export class Sweeping {
-  readonly #options: SweepingOptions;
+export class Sweep {
+  readonly #options: SweepOptions;
   readonly #due: DueWork;
   #slowAtMs = Number.NEGATIVE_INFINITY;
   /** The database time at which the next job reaches its retention age. */
   #retainAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(options: SweepingOptions) {
+  constructor(options: SweepOptions) {
     this.#options = options;
     this.#due = new DueWork(options);
   }
@@ -63,8 +65,8 @@ export class Sweeping {
   /**
    * Runs the statement until nothing is left, however large the backlog: unfolded ledger rows slow down every count.
    */
-  async #finish<Name extends PieceName>(name: Name, values: Statements[Name]['values']): Promise<void> {
-    await this.#inPieces(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
+  async #finish<Name extends BatchStatement>(name: Name, values: Statements[Name]['values']): Promise<void> {
+    await this.#inBatches(async () => (await this.#options.database.run(name, values)).some(({ more }) => more));
   }
 
   /** Deletes the jobs that exceed their retention limits. After a failure, the next sweep tries again. */
@@ -92,7 +94,7 @@ export class Sweeping {
     const of = [head.queue_id, head.state] as const;
     let isComplete = true;
     const forget = (find: () => Promise<readonly { readonly number: number }[]>) =>
-      this.#inPieces(async () => {
+      this.#inBatches(async () => {
         const numbers = (await find()).map(({ number }) => number);
         if (numbers.length === 0) return false;
         const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, head.state, minAgeMs]);
@@ -122,9 +124,9 @@ export class Sweeping {
   }
 
   /** @param batch resolves to whether more may remain */
-  async #inPieces(piece: () => Promise<boolean>): Promise<void> {
+  async #inBatches(batch: () => Promise<boolean>): Promise<void> {
     for (let more = true; more; ) {
-      more = await piece();
+      more = await batch();
       await this.#due.processIfDue();
     }
   }

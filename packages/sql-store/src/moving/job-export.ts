@@ -1,13 +1,13 @@
 import type { Backoff } from '@holdfast/contract';
 import type { ExportedAttempt, ExportedEnd, ExportedJob, ExportedKey } from '@holdfast/contract/moving';
 import { payloadOf, resultIn } from '../rows/columns.js';
-import { type ActionRow, type AttemptRow, actOf, attemptOf, headersOf } from '../rows/job-rows.js';
+import { type ActionRow, type AttemptRow, actionOf, attemptOf, headersOf } from '../rows/job-rows.js';
 import type { AttemptNoteRow } from '../rows/note-rows.js';
-import { toldOf } from '../rows/note-rows.js';
+import { noteFields } from '../rows/note-rows.js';
 import type { ExportRow } from './movable-rows.js';
 
 /** Converts the rows of a job to the store-independent format. */
-export function wholeJob(
+export function toExportedJob(
   row: ExportRow,
   attempts: readonly AttemptRow[],
   notes: readonly AttemptNoteRow[],
@@ -36,7 +36,7 @@ export function wholeJob(
     ...(isLive ? {} : { end: endOf(row) }),
     ...(row.cloned_from === null ? {} : { clonedFrom: row.cloned_from }),
     attemptLog: attemptLog(row, attempts, notes),
-    acts: acts.map(actOf),
+    acts: acts.map(actionOf),
     historyCut: false,
   };
 }
@@ -76,7 +76,7 @@ function attemptLog(
   attempts: readonly AttemptRow[],
   notes: readonly AttemptNoteRow[],
 ): ExportedAttempt[] {
-  const told = (token: number) => toldOf(notes.find((note) => note.token === token));
+  const told = (token: number) => noteFields(notes.find((note) => note.token === token));
   const ended = attempts.map((attempt) => ({ ...attemptOf(attempt), ...told(attempt.token), token: attempt.token }));
   if (row.state === 'leased') {
     const { token, worker, leasedAtMs } = leaseOf(row);

@@ -4,14 +4,14 @@ import { errorKind, payloadBytes } from '@holdfast/contract/rules';
 import { backoffColumns, payloadColumns, resultColumns } from '../rows/columns.js';
 import type { TableName, TableRow } from './movable-rows.js';
 
-export type RowsOfTables = Partial<Record<TableName, TableRow[]>>;
+export type RowsByTable = Partial<Record<TableName, TableRow[]>>;
 
 /**
  * Appends the table rows of one job to `rows`.
  * @param atMs the deadline that an imported lease gets
  */
 export function addJobRows(
-  rows: RowsOfTables,
+  rows: RowsByTable,
   job: ExportedJob,
   queueId: (queue: string) => number,
   atMs: number,
@@ -24,13 +24,13 @@ export function addJobRows(
   add('job', jobRow(job, queue_id));
   if (job.end === undefined) {
     const table = job.state === 'leased' ? 'lease' : job.state === 'ready' ? 'ready' : 'scheduled';
-    add(table, { ...placeRow(job, queue_id), ...(table === 'lease' ? leaseRow(job, atMs) : waitingRow(job)) });
+    add(table, { ...liveRow(job, queue_id), ...(table === 'lease' ? leaseRow(job, atMs) : waitingRow(job)) });
   } else {
     add('ended', endedRow(job, queue_id));
   }
   add('attempt', ...endedAttempts(job).map((attempt) => attemptRow(job.number, attempt)));
   add('note', ...job.attemptLog.flatMap((attempt) => noteRow(job.number, attempt)));
-  add('act', ...job.acts.map((act) => actRow(job.number, act, queueId)));
+  add('act', ...job.acts.map((act) => actionRow(job.number, act, queueId)));
   const { key, takenUntilMs } = job.dedupe ?? {};
   if (key === undefined || takenUntilMs === undefined) return;
   add(job.end === undefined ? 'key_holder' : 'key_window', {
@@ -42,7 +42,7 @@ export function addJobRows(
 }
 
 /** The fingerprint of a dead job's last error. */
-export function deathOf({ state, attemptLog }: ExportedJob) {
+export function deadGroupOf({ state, attemptLog }: ExportedJob) {
   if (state !== 'dead') return undefined;
   const { error } = attemptLog.at(-1) ?? {};
   return error === undefined ? undefined : errorKind(error);
@@ -68,7 +68,7 @@ function jobRow(job: ExportedJob, queue_id: number): TableRow {
   };
 }
 
-function placeRow(job: ExportedJob, queue_id: number): TableRow {
+function liveRow(job: ExportedJob, queue_id: number): TableRow {
   return {
     number: job.number,
     queue_id,
@@ -114,7 +114,7 @@ function endedRow(job: ExportedJob, queue_id: number): TableRow {
     worker: last?.worker ?? null,
     leased_at_ms: last?.startedAtMs ?? null,
     cancel_cause: end?.cancelCause ?? null,
-    error_kind: deathOf(job)?.fingerprint ?? null,
+    error_kind: deadGroupOf(job)?.fingerprint ?? null,
   };
 }
 
@@ -144,7 +144,7 @@ function noteRow(number: number, { token, progress, lines, droppedLines }: Expor
   return [{ number, token, ...told }];
 }
 
-function actRow(number: number, act: OperatorAction, queueId: (queue: string) => number): TableRow {
+function actionRow(number: number, act: OperatorAction, queueId: (queue: string) => number): TableRow {
   return {
     number,
     act: act.act,

@@ -9,12 +9,12 @@ import {
   type MovingDatabase,
   type StoreCounters,
 } from './moving-database.js';
-import { WholeStore } from './store-export.js';
-import { writeWhole } from './store-import.js';
+import { StoreExport } from './store-export.js';
+import { importStore } from './store-import.js';
 
 /** A process sends a worker heartbeat every 10 seconds, and counts as gone after 30. */
-const TOLD_MS = 30_000;
-const TELLS_AGAIN_MS = 11_000;
+const HEARTBEAT_TTL_MS = 30_000;
+const NEXT_HEARTBEAT_MS = 11_000;
 
 const STOP_FIRST = 'Stop all processes of the application first.';
 const OVERTAKEN =
@@ -47,7 +47,7 @@ export class MovableSqlStore implements MovableStore {
 
   async readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer> {
     await this.#failures.told(() => this.#database.requireStore());
-    await this.#requireNoTellers();
+    await this.#requireNoHeartbeats();
     return this.#failures.across(
       (work: (held: LockedStore) => Promise<Answer>) => this.#database.reading(work),
       async ({ looks, rows }) => {
@@ -55,21 +55,21 @@ export class MovableSqlStore implements MovableStore {
         await this.#requireNoLease(looks);
         const before = await looks.reach();
         const requireUnchanged = async () => this.#requireSame(before, await looks.reach());
-        return read(new WholeStore(rows, identityOf(before), requireUnchanged));
+        return read(new StoreExport(rows, identityOf(before), requireUnchanged));
       },
     );
   }
 
   async take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer> {
     await this.#failures.told(() => this.#database.make());
-    await this.#requireNoTellers();
+    await this.#requireNoHeartbeats();
     return this.#failures.across(
       (work: (held: LockedTarget) => Promise<Answer>) => this.#database.writing(work),
       async ({ looks, rows, tables }) => {
         await this.#requireEmpty(looks, contents.identity.storeId);
-        await writeWhole(contents, tables((await looks.reach()).at_ms));
+        await importStore(contents, tables((await looks.reach()).at_ms));
         // Other connections cannot see the uncommitted copy, so it cannot change.
-        return check(new WholeStore(rows, identityOf(await looks.reach()), async () => {}));
+        return check(new StoreExport(rows, identityOf(await looks.reach()), async () => {}));
       },
     );
   }
@@ -93,13 +93,13 @@ export class MovableSqlStore implements MovableStore {
   }
 
   /** A process without a session holds no lock, so it is detected by waiting for its next worker heartbeat. */
-  async #requireNoTellers(): Promise<void> {
+  async #requireNoHeartbeats(): Promise<void> {
     const { looks } = this.#database;
-    const first = await looks.tellers(TOLD_MS);
+    const first = await looks.tellers(HEARTBEAT_TTL_MS);
     for (
       let tellers = first;
-      tellers.some(({ ago_ms }) => ago_ms < TELLS_AGAIN_MS);
-      tellers = await looks.tellers(TOLD_MS)
+      tellers.some(({ ago_ms }) => ago_ms < NEXT_HEARTBEAT_MS);
+      tellers = await looks.tellers(HEARTBEAT_TTL_MS)
     ) {
       if (tellers.some((teller) => !first.some((other) => isSame(teller, other))))
         throw this.#refused('has workers', STOP_FIRST);
@@ -107,11 +107,11 @@ export class MovableSqlStore implements MovableStore {
     }
   }
 
-  async #requireEmpty(looks: MoveChecks, comingId: string): Promise<void> {
+  async #requireEmpty(looks: MoveChecks, incomingId: string): Promise<void> {
     await this.#requireClosed(looks);
     const nextStep = 'Choose another schema with --schema, or drop this one.';
     const heldId = await looks.heldId();
-    if (heldId !== undefined) throw this.#refused('is not empty', heldId === comingId ? OVERTAKEN : nextStep);
+    if (heldId !== undefined) throw this.#refused('is not empty', heldId === incomingId ? OVERTAKEN : nextStep);
     if (!(await looks.wasOpened())) return;
     const problem =
       'is empty but was opened before, and a process that still has it open would keep using the old store id';

@@ -11,7 +11,7 @@ export class MoveFailures {
   readonly #server: string;
   readonly #errors: DriverErrors;
   /** After one response the address is known to be right, so a connection error means an interruption. */
-  #hasAnswered = false;
+  #hasResponded = false;
 
   /**
    * @param location the store, including its schema
@@ -27,7 +27,7 @@ export class MoveFailures {
   async told<Answer>(call: () => Promise<Answer>): Promise<Answer> {
     try {
       const answer = await call();
-      this.#hasAnswered = true;
+      this.#hasResponded = true;
       return answer;
     } catch (error) {
       throw this.#failureOf(error);
@@ -63,7 +63,7 @@ export class MoveFailures {
     if (this.#errors.isDiskFull(cause)) return new StoreFullError(this.#server, undefined);
     const detail = this.#errors.detailOf(cause, this.#server);
     if (this.#errors.isRefusal(cause)) return new StoreOpenError(this.#server, detail, { cause });
-    if (this.#hasAnswered) return new MoveInterruptedError(this.#location, detail, { cause });
+    if (this.#hasResponded) return new MoveInterruptedError(this.#location, detail, { cause });
     return isKnown ? error : new StoreFailedError('rejected', detail, { cause });
   }
 }

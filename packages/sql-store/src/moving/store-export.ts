@@ -11,7 +11,7 @@ import type {
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { pauseOf } from '../queries/store-reader.js';
 import type { PauseRow } from '../rows/queue-rows.js';
-import { wholeJob } from './job-export.js';
+import { toExportedJob } from './job-export.js';
 import type { NumberedRow, TableReader } from './movable-rows.js';
 
 const BATCH_JOBS = 500;
@@ -22,7 +22,7 @@ const BATCH_REQUESTS = 100;
 const BEFORE_ALL_KEYS = { queue_id: 0, key: '' };
 
 /** Reads the full contents of a store in batches. */
-export class WholeStore implements StoreContents {
+export class StoreExport implements StoreContents {
   readonly identity: StoreIdentity;
   readonly requireUnchanged: () => Promise<void>;
   readonly #rows: TableReader;
@@ -92,7 +92,7 @@ export class WholeStore implements StoreContents {
     const acts = byNumber(await this.#rows.acts(first, last));
     return jobs.map((job) => {
       const { number } = job;
-      return wholeJob(job, attempts.get(number) ?? [], notes.get(number) ?? [], acts.get(number) ?? []);
+      return toExportedJob(job, attempts.get(number) ?? [], notes.get(number) ?? [], acts.get(number) ?? []);
     });
   }
 }

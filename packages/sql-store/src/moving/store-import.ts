@@ -1,10 +1,10 @@
 import type { JobState } from '@holdfast/contract';
 import type { ExportedJob, StoreContents } from '@holdfast/contract/moving';
-import { addJobRows, deathOf, type RowsOfTables } from './job-import.js';
+import { addJobRows, deadGroupOf, type RowsByTable } from './job-import.js';
 import type { TableName, TableRow, TableWriter } from './movable-rows.js';
 
 /** Copies the contents of a store into empty tables. */
-export async function writeWhole(contents: StoreContents, tables: TableWriter): Promise<void> {
+export async function importStore(contents: StoreContents, tables: TableWriter): Promise<void> {
   const queues = new QueueIds(tables);
   for (const { name, pause } of await contents.queues()) {
     const id = await queues.add(name);
@@ -18,7 +18,7 @@ export async function writeWhole(contents: StoreContents, tables: TableWriter): 
     await queues.addAll(
       jobs.flatMap(({ queue, acts }) => [queue, ...acts.flatMap(({ fromQueue, toQueue }) => [fromQueue, toQueue])]),
     );
-    const rows: RowsOfTables = {};
+    const rows: RowsByTable = {};
     for (const job of jobs) {
       addJobRows(rows, job, queues.id, tables.atMs);
       tally.add(job, queues.id(job.queue));
@@ -26,11 +26,11 @@ export async function writeWhole(contents: StoreContents, tables: TableWriter): 
     await insertAll(tables, rows);
   }
   await insertAll(tables, tally.rows());
-  await writeRemembered(contents, tables, queues);
+  await importKeysAndRequests(contents, tables, queues);
   await tables.become(contents.identity);
 }
 
-async function writeRemembered(contents: StoreContents, tables: TableWriter, queues: QueueIds): Promise<void> {
+async function importKeysAndRequests(contents: StoreContents, tables: TableWriter, queues: QueueIds): Promise<void> {
   for await (const keys of contents.keys()) {
     await queues.addAll(keys.map(({ queue }) => queue));
     const rows = keys.map(({ queue, key, number, untilMs }) => ({
@@ -49,7 +49,7 @@ async function writeRemembered(contents: StoreContents, tables: TableWriter, que
   }
 }
 
-async function insertAll(tables: TableWriter, rows: RowsOfTables): Promise<void> {
+async function insertAll(tables: TableWriter, rows: RowsByTable): Promise<void> {
   for (const [table, added] of Object.entries(rows) as [TableName, TableRow[]][]) {
     if (added.length > 0) await tables.insert(table, added);
   }
@@ -100,13 +100,13 @@ class Tally {
     this.#addDeath(job, queueId);
   }
 
-  rows(): RowsOfTables {
+  rows(): RowsByTable {
     const queue_count = [...this.#queues].map(([queue_id, counts]) => ({ queue_id, ...NO_TOTALS, ...counts }));
     return { queue_count, death_count: [...this.#deaths.values()] };
   }
 
   #addDeath(job: ExportedJob, queue_id: number): void {
-    const kind = deathOf(job);
+    const kind = deadGroupOf(job);
     if (kind === undefined) return;
     const place = JSON.stringify([kind.fingerprint, queue_id, job.name]);
     const known = this.#deaths.get(place);

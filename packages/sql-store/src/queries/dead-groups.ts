@@ -6,8 +6,8 @@ import {
   type PageRequest,
 } from '@holdfast/contract';
 import { containsText, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
-import type { QueueNames } from '../queue-registry.js';
-import type { JobNames } from '../rows/job-ids.js';
+import type { QueueRegistry } from '../queue-registry.js';
+import type { JobIds } from '../rows/job-ids.js';
 import type { DeadGroupRow, SqlDatabase } from '../statements.js';
 
 const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;
@@ -23,8 +23,8 @@ interface Kind extends Place {
 
 export interface DeadGroupParts {
   readonly database: SqlDatabase;
-  readonly queues: QueueNames;
-  readonly jobIds: JobNames;
+  readonly queues: QueueRegistry;
+  readonly jobIds: JobIds;
 }
 
 /**
@@ -36,7 +36,7 @@ export async function deadGroupList(
   filter: DeadGroupFilter,
   { limit, cursor }: PageRequest,
 ): Promise<DeadGroupPage> {
-  const after = cursor === undefined ? undefined : placeIn(cursor);
+  const after = cursor === undefined ? undefined : parseCursor(cursor);
   const kinds = (await kindsOf(parts, filter)).sort(inOrder);
   const rest = after === undefined ? kinds : kinds.filter((kind) => inOrder(kind, after) > 0);
   const page = rest.slice(0, limit);
@@ -49,7 +49,7 @@ export async function deadGroupList(
   };
 }
 
-function placeIn(cursor: string): Place {
+function parseCursor(cursor: string): Place {
   const [, count, fingerprint] = cursor.match(CURSOR) ?? [];
   if (count === undefined || fingerprint === undefined) throw new CursorInvalidError();
   return { count: Number(count), fingerprint };

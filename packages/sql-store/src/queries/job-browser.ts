@@ -1,9 +1,9 @@
 import type { JobFilter, JobRow, JobState, Page, PageRequest, Payload } from '@holdfast/contract';
 import { type IdMatch, isSearch, STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { locate } from '../leases/settlement.js';
-import type { QueueNames } from '../queue-registry.js';
+import type { QueueRegistry } from '../queue-registry.js';
 import { payloadOf } from '../rows/columns.js';
-import type { JobNames } from '../rows/job-ids.js';
+import type { JobIds } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { JobScope, Queries, SearchRow } from '../statements.js';
 import { rowMatcher, type SearchBounds, type Searched, type Slice, searchJobs, sliceOfRanges } from './job-search.js';
@@ -15,24 +15,24 @@ const PAGE_MS_MAX = 250;
 
 export const BROWSING_CAPABILITIES = { fillsPages: true, searchesText: true, listsPayloads: true } as const;
 
-export interface BrowsingParts {
+export interface JobBrowserParts {
   readonly database: Queries;
-  readonly queues: QueueNames;
-  readonly jobIds: JobNames;
+  readonly queues: QueueRegistry;
+  readonly jobIds: JobIds;
   readonly rows: RowReader;
 }
 
 /** Lists and searches jobs, newest first. */
-export class Browsing {
-  readonly #parts: BrowsingParts;
+export class JobBrowser {
+  readonly #parts: JobBrowserParts;
 
-  constructor(parts: BrowsingParts) {
+  constructor(parts: JobBrowserParts) {
     this.#parts = parts;
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     const below = page.cursor === undefined ? null : this.#parts.jobIds.cursor(page.cursor);
-    const place = await this.#parts.queues.placeOf(filter);
+    const place = await this.#parts.queues.scopeOf(filter);
     if (place === undefined) {
       const total = { value: 0, relation: 'exact' } as const;
       return { rows: [], total, ...(isSearch(filter) ? { scan: { scanned: 0, exhausted: true } } : {}) };
@@ -60,14 +60,14 @@ export class Browsing {
     bounds: SearchBounds,
     found: (row: SearchRow) => void,
   ): Promise<Searched> {
-    const place = await this.#placeOf(filter, snapshot);
+    const place = await this.#scopeOf(filter, snapshot);
     if (place === undefined) return { scanned: 0 };
     return searchJobs(this.#slice(filter, place), rowMatcher(filter, this.#parts.rows), found, below, bounds);
   }
 
   /** Returns all matching job numbers in enqueue order. The filter must not need a search. */
   async numbers(filter: JobFilter & { readonly state: JobState }, snapshot: string): Promise<number[]> {
-    const place = await this.#placeOf(filter, snapshot);
+    const place = await this.#scopeOf(filter, snapshot);
     if (place === undefined) return [];
     const rows = await this.#parts.database.run('numbers', [{ ...place, state: filter.state }]);
     return rows.map(({ number }) => number);
@@ -79,7 +79,7 @@ export class Browsing {
     snapshot: string,
     states: readonly JobState[],
   ): Promise<{ readonly state: JobState; readonly queue: string; readonly count: number }[]> {
-    const place = await this.#placeOf(filter, snapshot);
+    const place = await this.#scopeOf(filter, snapshot);
     if (place === undefined) return [];
     const counts = states.map(async (state) => {
       const rows = await this.#parts.database.run('countByQueue', [{ ...place, state }]);
@@ -153,8 +153,8 @@ export class Browsing {
   }
 
   /** The indexed part of the filter, or `undefined` if nothing can match. */
-  async #placeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
-    const place = await this.#parts.queues.placeOf(filter);
+  async #scopeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
+    const place = await this.#parts.queues.scopeOf(filter);
     return place && { ...place, since: snapshot };
   }
 }

@@ -13,27 +13,27 @@ import type {
 } from '@holdfast/contract';
 import { STORE_LIMITS as LIMITS } from '@holdfast/contract/rules';
 import { THROUGHPUT_STEP_MS, THROUGHPUT_STEPS } from '../rows/counts.js';
-import { type JobNames, NOBODY } from '../rows/job-ids.js';
+import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
 import type { RowReader } from '../rows/job-rows.js';
 import type { PauseRow, QueueRow } from '../rows/queue-rows.js';
 import type { Queries, Statements } from '../statements.js';
-import { Browsing, type BrowsingParts } from './job-browser.js';
+import { JobBrowser, type JobBrowserParts } from './job-browser.js';
 
-export interface Before {
+export interface Baseline {
   /** The id of the last lease expiry before the store was opened. */
   readonly lastExpiry: number;
   readonly totals: StoreMetrics['totals'];
 }
 
 /** Runs the store's read-only queries. */
-export class Reading {
-  readonly browsing: Browsing;
+export class StoreReader {
+  readonly browser: JobBrowser;
   readonly #database: Queries;
-  readonly #jobIds: JobNames;
+  readonly #jobIds: JobIds;
   readonly #rows: RowReader;
 
-  constructor(parts: BrowsingParts) {
-    this.browsing = new Browsing(parts);
+  constructor(parts: JobBrowserParts) {
+    this.browser = new JobBrowser(parts);
     this.#database = parts.database;
     this.#jobIds = parts.jobIds;
     this.#rows = parts.rows;
@@ -41,13 +41,13 @@ export class Reading {
 
   async job(id: string): Promise<JobDetail | undefined> {
     const number = this.#jobIds.number(id);
-    if (number === NOBODY) return undefined;
+    if (number === NO_MATCH) return undefined;
     const [row] = await this.#database.run('detail', [number]);
     return row === undefined ? undefined : this.#rows.detail(row);
   }
 
   browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
-    return this.browsing.browse(filter, page);
+    return this.browser.browse(filter, page);
   }
 
   async queues(names: readonly string[] | undefined): Promise<QueueSummary[]> {
@@ -61,7 +61,7 @@ export class Reading {
     return rows.map((row) => this.#rows.lease(row));
   }
 
-  async leaseExpiries(before: Before): Promise<LeaseExpiry[]> {
+  async leaseExpiries(before: Baseline): Promise<LeaseExpiry[]> {
     const rows = await this.#database.run('leaseExpiries', [before.lastExpiry, LIMITS.leaseExpiriesKept]);
     return rows.map((row) => this.#rows.expiry(row));
   }

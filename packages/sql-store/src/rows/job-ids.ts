@@ -13,14 +13,14 @@ import {
 const STORE_ID = /^[0-9a-f]{32}$/;
 
 /** Matches no job number and no lease token. */
-export const NOBODY = -1;
+export const NO_MATCH = -1;
 
 /** The problem to report when the only row of the `meta` table is missing. */
 export const MISSING_STORE_ID =
   "the schema has the store's tables, but the store id is missing from the meta table. Restore it from a backup, or drop the schema.";
 
 /** Converts between job numbers and public job ids. */
-export class JobNames {
+export class JobIds {
   readonly #tag: string;
 
   /**
@@ -41,7 +41,7 @@ export class JobNames {
 
   /** Returns `NO_MATCH` for an id that this store did not issue. */
   number(id: JobId): number {
-    return parseId(this.#tag, id) ?? NOBODY;
+    return parseId(this.#tag, id) ?? NO_MATCH;
   }
 
   /** The job numbers that `JobFilter.id` selects, highest range first. */
@@ -55,7 +55,7 @@ export class JobNames {
    */
   cursor(cursor: string): number {
     const number = this.number(cursor);
-    if (number === NOBODY) throw new CursorInvalidError();
+    if (number === NO_MATCH) throw new CursorInvalidError();
     return number;
   }
 }
@@ -66,5 +66,5 @@ export function tokenText(token: number): LeaseToken {
 
 export function tokenNumber(token: LeaseToken): number {
   const number = parseToken(token);
-  return number === 0 ? NOBODY : number;
+  return number === 0 ? NO_MATCH : number;
 }

@@ -11,9 +11,9 @@ import type {
 } from '@holdfast/contract';
 import { boundsOf, keptUntilMs, retentionOf } from '@holdfast/contract/rules';
 import { payloadOf, type ResultColumns, resultIn } from './columns.js';
-import { type JobNames, NOBODY, tokenText } from './job-ids.js';
+import { type JobIds, NO_MATCH, tokenText } from './job-ids.js';
 import type { AttemptNoteRow } from './note-rows.js';
-import { toldOf } from './note-rows.js';
+import { noteFields } from './note-rows.js';
 
 export interface StoredJobRow {
   readonly number: number;
@@ -124,10 +124,10 @@ const same = <Value>(value: Value): Value => value;
 
 /** Converts database rows to the types of the `JobStore` contract. */
 export class RowReader {
-  readonly #jobIds: JobNames;
+  readonly #jobIds: JobIds;
   readonly #retention: Retention;
 
-  constructor(jobIds: JobNames, retention: Retention) {
+  constructor(jobIds: JobIds, retention: Retention) {
     this.#jobIds = jobIds;
     this.#retention = retention;
   }
@@ -161,11 +161,11 @@ export class RowReader {
     const notes = new Map((row.notes ?? []).map((note) => [note.token, note]));
     const attempts = (row.attempt_log ?? []).map((attempt) => ({
       ...attemptOf(attempt),
-      ...toldOf(notes.get(attempt.token)),
+      ...noteFields(notes.get(attempt.token)),
     }));
     const last = lastAttempt(row).map((attempt) => ({
       ...attempt,
-      ...toldOf(notes.get(row.token ?? row.acked_token ?? NOBODY)),
+      ...noteFields(notes.get(row.token ?? row.acked_token ?? NO_MATCH)),
     }));
     const attemptLog: Attempt[] = [...attempts, ...last];
     const progress = given('progress', attemptLog.at(-1)?.progress ?? null, same);
@@ -178,7 +178,7 @@ export class RowReader {
       ...resultIn(row),
       ...progress,
       attemptLog,
-      acts: (row.acts ?? []).map(actOf),
+      acts: (row.acts ?? []).map(actionOf),
       ...given('clonedFrom', row.cloned_from, (number) => this.#jobIds.id(number)),
       ...given('cancelCause', row.cancel_cause, (cause) => cause as NonNullable<JobDetail['cancelCause']>),
     };
@@ -248,7 +248,7 @@ export function attemptOf(row: AttemptRow): Attempt {
   };
 }
 
-export function actOf({
+export function actionOf({
   act,
   at_ms,
   actor,

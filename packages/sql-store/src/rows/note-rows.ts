@@ -20,7 +20,7 @@ export interface NotesOfAttempt {
 }
 
 /** The fields that a note adds to an attempt. */
-export function toldOf(row: AttemptNoteRow | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
+export function noteFields(row: AttemptNoteRow | undefined): Pick<Attempt, 'progress' | 'lines' | 'droppedLines'> {
   if (row === undefined) return {};
   const { progress, lines, droppedLines } = notesOf(row);
   return {
