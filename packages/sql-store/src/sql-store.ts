@@ -193,13 +193,13 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
     this.#requireOpen();
     const wanted = checkedQueueNames(names);
-    return this.#call(() => this.#run.reading.queues(wanted));
+    return this.#call(() => this.#run.reader.queues(wanted));
   }
 
   async job(id: JobId): Promise<JobDetail | undefined> {
     this.#requireOpen();
     if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-    return this.#call(() => this.#run.reading.job(id));
+    return this.#call(() => this.#run.reader.job(id));
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
@@ -211,7 +211,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     this.#requireOpen();
     const [wanted, checked] = [checkedFilter(filter), checkedPage(page)];
-    return this.#call(() => this.#run.reading.browse(wanted, checked));
+    return this.#call(() => this.#run.reader.browse(wanted, checked));
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
@@ -234,12 +234,12 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   async leases(limit: number): Promise<LeaseRow[]> {
     this.#requireOpen();
     checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
-    return this.#call(() => this.#run.reading.leases(limit));
+    return this.#call(() => this.#run.reader.leases(limit));
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
     this.#requireOpen();
-    return this.#call(() => this.#run.reading.leaseExpiries(this.#run.before));
+    return this.#call(() => this.#run.reader.leaseExpiries(this.#run.baseline));
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {

@@ -82,7 +82,7 @@ type Start = { readonly queue_id: number; readonly waits_ms: number | null };
 export class StoreRuntime<Transaction> {
   readonly condition: ConnectionHealth;
   readonly checks: SettleChecks;
-  readonly reading: StoreReader;
+  readonly reader: StoreReader;
   readonly planner: SelectionPlanner;
   readonly actions: ActionRunner;
   readonly events: EventFeed;
@@ -90,7 +90,7 @@ export class StoreRuntime<Transaction> {
   readonly waiting: WaitingClaims;
   readonly sweep: Sweep;
   /** Set by `begin`. */
-  before!: Baseline;
+  baseline!: Baseline;
   readonly #parts: SqlStoreParts<Transaction>;
   readonly #storeId: string;
   readonly #recovery: RecoveryReport;
@@ -111,7 +111,7 @@ export class StoreRuntime<Transaction> {
     if (meta === undefined || process === undefined) throw new StoreOpenError(parts.location, MISSING_STORE_ID);
     const run = new StoreRuntime(parts, meta, process.id);
     parts.condition.failures.add(() => run.#queues.forget());
-    run.before = { lastExpiry: meta.last_expiry, totals: await run.reading.totals() };
+    run.baseline = { lastExpiry: meta.last_expiry, totals: await run.reader.totals() };
     await run.#session?.connect();
     const lost = run.#session?.lost ?? 0;
     Object.assign(run.#recovery, {
@@ -132,8 +132,8 @@ export class StoreRuntime<Transaction> {
     this.checks = new SettleChecks(this.#jobIds);
     const rows = new RowReader(this.#jobIds, retention);
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
-    this.reading = new StoreReader({ ...common, rows });
-    const { browser } = this.reading;
+    this.reader = new StoreReader({ ...common, rows });
+    const { browser } = this.reader;
     this.planner = new SelectionPlanner({ ...common, browser, place: asOfPrefix(meta) });
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner },
@@ -280,10 +280,10 @@ export class StoreRuntime<Transaction> {
   }
 
   async metrics(): Promise<StoreMetrics> {
-    const now = await this.reading.totals();
+    const now = await this.reader.totals();
     const since = Object.entries(now).map(([name, count]) => [
       name,
-      count - this.before.totals[name as keyof typeof now],
+      count - this.baseline.totals[name as keyof typeof now],
     ]);
     const totals = Object.fromEntries(since) as StoreMetrics['totals'];
     return { stepMs: 10_000, syncLatency: [], commits: [], totals, engineStallMsMax: 0 };

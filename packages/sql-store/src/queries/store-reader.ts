@@ -61,8 +61,8 @@ export class StoreReader {
     return rows.map((row) => this.#rows.lease(row));
   }
 
-  async leaseExpiries(before: Baseline): Promise<LeaseExpiry[]> {
-    const rows = await this.#database.run('leaseExpiries', [before.lastExpiry, LIMITS.leaseExpiriesKept]);
+  async leaseExpiries(baseline: Baseline): Promise<LeaseExpiry[]> {
+    const rows = await this.#database.run('leaseExpiries', [baseline.lastExpiry, LIMITS.leaseExpiriesKept]);
     return rows.map((row) => this.#rows.expiry(row));
   }
 
