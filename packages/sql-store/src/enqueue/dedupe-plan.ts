@@ -5,14 +5,14 @@ import type { CheckedJob } from './new-jobs.js';
 /** A live job that holds a dedupe key. A job that this call will insert has an index instead of a number. */
 interface Holder {
   readonly number?: number;
-  readonly place?: number;
+  readonly insertIndex?: number;
   state: JobState;
 }
 
 /** The result for one input job: the number of an existing job, or the index of the insert that will assign one. */
 export interface PlannedResult extends Pick<Enqueued, 'state' | 'outcome'> {
   readonly number?: number;
-  readonly place?: number;
+  readonly insertIndex?: number;
 }
 
 /** Decides, in input order, which jobs are inserted, replaced or duplicates. The caller must hold the key locks. */
@@ -38,7 +38,7 @@ export class DedupePlan {
   add(job: CheckedJob, queueId: number): void {
     const state = this.#stateOf(job);
     if (job.dedupe === undefined) {
-      this.answers.push({ place: this.inserts.push(job) - 1, state, outcome: 'created' });
+      this.answers.push({ insertIndex: this.inserts.push(job) - 1, state, outcome: 'created' });
       return;
     }
     const name = keyName(queueId, String(job.row.dedupe_key));
@@ -60,13 +60,13 @@ export class DedupePlan {
   }
 
   #create(job: CheckedJob, holders: Holder[], state: JobState): void {
-    const place = this.inserts.push(job) - 1;
-    holders.push({ place, state });
-    this.answers.push({ place, state, outcome: 'created' });
+    const insertIndex = this.inserts.push(job) - 1;
+    holders.push({ insertIndex, state });
+    this.answers.push({ insertIndex, state, outcome: 'created' });
   }
 
   #replace(job: CheckedJob, holder: Holder, state: JobState): void {
-    if (holder.place !== undefined) this.inserts[holder.place] = job;
+    if (holder.insertIndex !== undefined) this.inserts[holder.insertIndex] = job;
     else if (holder.number !== undefined) this.replaces.set(holder.number, job);
     holder.state = state;
     this.answers.push({ ...holder, outcome: 'replaced' });

@@ -94,8 +94,8 @@ export class Enqueuer {
     // Inserted jobs go last, because the commit check may look for the last job.
     const starts = [...taken, ...inserted];
     const numbers = inserted.map(({ number }) => number);
-    const answers = plan.answers.map(({ number, place, state, outcome }): Enqueued => {
-      return { id: this.#jobIds.id(number ?? numbers[place ?? 0] ?? 0), state, outcome };
+    const answers = plan.answers.map(({ number, insertIndex, state, outcome }): Enqueued => {
+      return { id: this.#jobIds.id(number ?? numbers[insertIndex ?? 0] ?? 0), state, outcome };
     });
     return { answers, starts };
   }
