@@ -134,7 +134,7 @@ export class StoreRuntime<Transaction> {
     const common = { database, queues: this.#queues, jobIds: this.#jobIds };
     this.reader = new StoreReader({ ...common, rows });
     const { browser } = this.reader;
-    this.planner = new SelectionPlanner({ ...common, browser, place: asOfPrefix(meta) });
+    this.planner = new SelectionPlanner({ ...common, browser, prefix: asOfPrefix(meta) });
     this.actions = new ActionRunner(
       { ...common, browser, planner: this.planner },
       {

@@ -18,25 +18,25 @@ export function asOfPrefix({ store_id, cluster = '0' }: Pick<MetaRow, 'store_id'
  * the snapshot cannot see the transaction that changed it. If the open transactions do not all fit, `xmax` is lowered
  * to the first one left out, which can only remove jobs from the plan.
  */
-export function encodeAsOf(snapshot: string, place: string): string {
+export function encodeAsOf(snapshot: string, prefix: string): string {
   const [first = '0', end = '0', open = ''] = snapshot.split(':');
   const base = BigInt(first);
-  const bytesMax = STORE_LIMITS.searchTextBytesMax - place.length - 2 * 14;
+  const bytesMax = STORE_LIMITS.searchTextBytesMax - prefix.length - 2 * 14;
   const kept: string[] = [];
   let length = 0;
   for (const transaction of open === '' ? [] : open.split(',')) {
     const since = (BigInt(transaction) - base).toString(RADIX);
     length += since.length + 1;
-    if (length > bytesMax) return [place, base.toString(RADIX), since, kept.join('-')].join('.');
+    if (length > bytesMax) return [prefix, base.toString(RADIX), since, kept.join('-')].join('.');
     kept.push(since);
   }
-  return [place, base.toString(RADIX), (BigInt(end) - base).toString(RADIX), kept.join('-')].join('.');
+  return [prefix, base.toString(RADIX), (BigInt(end) - base).toString(RADIX), kept.join('-')].join('.');
 }
 
 /** Decodes an `asOf` token. Returns `undefined` if this store cannot have issued it. */
-export function decodeAsOf(asOf: string, place: string): { readonly text: string; readonly end: string } | undefined {
+export function decodeAsOf(asOf: string, prefix: string): { readonly text: string; readonly end: string } | undefined {
   const [, tokenPrefix, base = '', since = '', open = ''] = asOf.match(AS_OF) ?? [];
-  if (tokenPrefix !== place) return undefined;
+  if (tokenPrefix !== prefix) return undefined;
   const first = numberIn(base);
   const transactions = open === '' ? [] : open.split('-').map((text) => first + numberIn(text));
   const end = first + numberIn(since);

@@ -35,7 +35,7 @@ export interface SelectionPlannerParts {
   readonly jobIds: JobIds;
   readonly browser: JobBrowser;
   /** The prefix of this store's `asOf` tokens. */
-  readonly place: string;
+  readonly prefix: string;
 }
 
 /** Previews the jobs that a selection matches, and splits them into batches. */
@@ -76,8 +76,8 @@ export class SelectionPlanner {
    * @throws InvalidArgumentError if this store did not issue `asOf`
    */
   async snapshotAt(asOf: string): Promise<string> {
-    const { database, place } = this.#parts;
-    const moment = decodeAsOf(asOf, place);
+    const { database, prefix } = this.#parts;
+    const moment = decodeAsOf(asOf, prefix);
     const [row] = moment === undefined ? [] : await database.run('hasBeen', [moment.end]);
     if (moment === undefined || row?.has_been !== true) {
       throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
@@ -136,7 +136,7 @@ export class SelectionPlanner {
   }
 
   #toPlan(snapshot: string, counts: readonly Counted[], samples: readonly number[], isExact: boolean): SelectionPlan {
-    const { place, jobIds } = this.#parts;
+    const { prefix, jobIds } = this.#parts;
     const states: Partial<Record<JobState | 'missing', number>> = {};
     const queues = new Map<string, number>();
     for (const { state, queue, count } of counts) {
@@ -144,7 +144,7 @@ export class SelectionPlanner {
       if (queue !== undefined) queues.set(queue, (queues.get(queue) ?? 0) + count);
     }
     return {
-      asOf: encodeAsOf(snapshot, place),
+      asOf: encodeAsOf(snapshot, prefix),
       matched: { value: counts.reduce((sum, { count }) => sum + count, 0), relation: isExact ? 'exact' : 'atLeast' },
       states,
       queues: [...queues]
