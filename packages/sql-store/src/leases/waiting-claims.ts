@@ -5,7 +5,7 @@ interface WaitingClaim {
   readonly request: CheckedClaim;
   readonly answer: (jobs: LeasedJob[]) => void;
   /** The claim has resolved, so jobs that arrive for it are released. */
-  over: boolean;
+  isFinished: boolean;
 }
 
 /** Claims for the same queues and names, which share one polling loop. */
@@ -14,7 +14,7 @@ class WaitingGroup {
   readonly queues: ReadonlySet<string>;
   claims: WaitingClaim[] = [];
   /** A poll is in flight. A wake-up during it sets `again`. */
-  looking = false;
+  isPolling = false;
   again = false;
   poll: NodeJS.Timeout | undefined;
 
@@ -68,10 +68,10 @@ export class WaitingClaims {
       const timer = setTimeout(end, request.waitMs);
       const claim: WaitingClaim = {
         request,
-        over: false,
+        isFinished: false,
         answer: (jobs) => {
-          if (claim.over) return;
-          claim.over = true;
+          if (claim.isFinished) return;
+          claim.isFinished = true;
           clearTimeout(timer);
           signal?.removeEventListener('abort', end);
           this.#leave(claim);
@@ -136,8 +136,8 @@ export class WaitingClaims {
 
   async #look(group: WaitingGroup): Promise<void> {
     group.again = true;
-    if (group.looking) return;
-    group.looking = true;
+    if (group.isPolling) return;
+    group.isPolling = true;
     this.#looks++;
     try {
       while (group.again) {
@@ -147,7 +147,7 @@ export class WaitingClaims {
     } catch {
       // The store's health reports the error, and the next poll retries.
     } finally {
-      group.looking = false;
+      group.isPolling = false;
       if (--this.#looks === 0) for (const ended of this.#ended.splice(0)) ended();
     }
   }
@@ -157,7 +157,7 @@ export class WaitingClaims {
       const jobs = await this.#options.take(claim.request);
       if (jobs.length === 0) return;
       this.found(claim.request);
-      if (claim.over) await this.#options.handBack(jobs);
+      if (claim.isFinished) await this.#options.handBack(jobs);
       else claim.answer(jobs);
     }
   }
