@@ -52,7 +52,7 @@ export function upgradeText({ hasSchema, missing }: Upgrade, { schema, systemId 
 export async function neededUpgrade(queries: Queries, schema: string, location: string): Promise<Upgrade> {
   const found = await queries.run<{ name: string; has_versions: boolean }>({ text: FOUND }, [schema, OBJECT_NAMES]);
   const isOwn = found.some(({ name, has_versions }) => name === 'migration' && has_versions);
-  if (isOwn) return { hasSchema: true, missing: await notRun(queries, schema, location) };
+  if (isOwn) return { hasSchema: true, missing: await pendingMigrations(queries, schema, location) };
   if (found.length > 0)
     throw foreignTablesError(
       location,
@@ -62,7 +62,7 @@ export async function neededUpgrade(queries: Queries, schema: string, location: 
   return { hasSchema: (await queries.run({ text: HAS_SCHEMA }, [schema])).length > 0, missing: MIGRATIONS };
 }
 
-async function notRun(queries: Queries, schema: string, location: string): Promise<Migration[]> {
+async function pendingMigrations(queries: Queries, schema: string, location: string): Promise<Migration[]> {
   const rows = await queries.run<{ version: number }>({ text: `select version from ${quoted(schema)}.migration` });
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;

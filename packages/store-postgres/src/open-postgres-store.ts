@@ -74,7 +74,7 @@ export async function migratePostgresStore(options: MigrateOptions): Promise<str
   const { pool, end } = connection.pool(1, false);
   const database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
   try {
-    return await openingOn(database, connection, async () => {
+    return await withOpenAdvice(database, connection, async () => {
       const upgrade = await neededUpgrade(database, schema, location);
       if (upgrade.missing.length === 0) return '';
       const target = { schema, location, systemId: await new Diagnostics(database).systemId() };
@@ -88,7 +88,7 @@ export async function migratePostgresStore(options: MigrateOptions): Promise<str
 
 async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   const { location } = options;
-  await opening(options, () => checkConnections(options));
+  await withOpenErrors(options, () => checkConnections(options));
   const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
   const ofSession = options.session ? options.pool(1, true) : undefined;
@@ -97,7 +97,7 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   };
   const database = new Database({ ...options, pool: own.pool, reached: condition.reached });
   try {
-    return await openingOn(database, options, async () => {
+    return await withOpenAdvice(database, options, async () => {
       await checkServer(database, location, options.acceptDataLoss);
       const systemId = await new Diagnostics(database).systemId();
       await upgradeIfAllowed(database, options, systemId);
@@ -153,12 +153,12 @@ async function upgradeIfAllowed(database: Database, options: CheckedOptions, sys
 }
 
 /** Like `withOpenErrors`, and adds advice on missing privileges. */
-function openingOn<Answer>(database: Database, connection: CheckedConnection, open: () => Promise<Answer>) {
-  return opening(connection, open, (cause) => privilegeAdvice(database, connection.schema, cause));
+function withOpenAdvice<Answer>(database: Database, connection: CheckedConnection, open: () => Promise<Answer>) {
+  return withOpenErrors(connection, open, (cause) => privilegeAdvice(database, connection.schema, cause));
 }
 
 /** Converts any database error to a `StoreOpenError`. */
-async function opening<Answer>(
+async function withOpenErrors<Answer>(
   { location }: CheckedConnection,
   open: () => Promise<Answer>,
   adviceOn: (cause: unknown) => Promise<string | undefined> = async () => undefined,

@@ -3,7 +3,7 @@ import { databaseTests } from './harness/test-database.js';
 
 const BULKS = 4;
 const JOBS = 1000;
-const LOOKED_AT = [0, 1, JOBS / 2, JOBS - 1];
+const SAMPLED = [0, 1, JOBS / 2, JOBS - 1];
 const it = databaseTests({ sweepMs: 60_000 });
 
 // Concurrent calls can interleave their job numbers, so the ids cannot be derived from the first one.
@@ -19,7 +19,7 @@ it('returns the right ids for concurrent bulk enqueues', async (rig) => {
   );
   expect(new Set(bulks.flat().map(({ id }) => id)).size).toBe(BULKS * JOBS);
   for (const [bulk, answers] of bulks.entries()) {
-    for (const job of LOOKED_AT) {
+    for (const job of SAMPLED) {
       const { id, state } = answers[job]!;
       expect(state).toBe('ready');
       expect(await store.job(id)).toMatchObject({

@@ -3,7 +3,7 @@ import type { CheckedOptions } from '../options.js';
 import type { PostgresPool, PostgresPoolClient } from './pool.js';
 
 /** How many times to test for a shared connection. */
-const LOOKS = 10;
+const PROBES = 10;
 
 /**
  * Checks the pool and detects a transaction-mode pooler, using two connections without the store's settings.
@@ -54,7 +54,7 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
     return (rows as { readonly pid: number }[])[0]?.pid;
   };
   const pid = await pidOf(kept);
-  for (let look = 0; look < LOOKS; look++) {
+  for (let look = 0; look < PROBES; look++) {
     if ((await pidOf(other)) === pid || (await pidOf(kept)) !== pid) return true;
   }
   return false;

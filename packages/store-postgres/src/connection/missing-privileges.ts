@@ -3,7 +3,7 @@ import { quoted } from '../sql/schema.js';
 import type { Database } from './database.js';
 import { isDenied } from './database-errors.js';
 
-interface Rights {
+interface Privileges {
   readonly role: string;
   readonly database: string;
   readonly has_schema: boolean;
@@ -14,7 +14,7 @@ interface Rights {
 }
 
 /** $1 schema, $2 the names of the store's tables and sequences. */
-const RIGHTS = `
+const PRIVILEGES = `
 with s as (select oid from pg_namespace where nspname = $1),
 made as (select c.oid, c.relkind from pg_class c join s on s.oid = c.relnamespace where c.relname = any($2::text[]))
 select quote_ident(current_user) as role, quote_ident(current_database()) as database,
@@ -30,7 +30,7 @@ select quote_ident(current_user) as role, quote_ident(current_database()) as dat
 export async function privilegeAdvice(database: Database, schema: string, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
-    const [rights] = await database.run<Rights>({ text: RIGHTS }, [schema, OBJECT_NAMES]);
+    const [rights] = await database.run<Privileges>({ text: PRIVILEGES }, [schema, OBJECT_NAMES]);
     return rights && adviceOn(rights, quoted(schema));
   } catch {
     // The caller still reports the original error.
@@ -38,10 +38,10 @@ export async function privilegeAdvice(database: Database, schema: string, cause:
   }
 }
 
-function adviceOn(rights: Rights, schema: string): string {
+function adviceOn(rights: Privileges, schema: string): string {
   const { role, has_schema, has_tables } = rights;
   const makers = 'run migratePostgresStore first as a role that can alter the tables';
-  const needed = has_tables ? useOf(rights, schema) : [makingOf(rights, schema)];
+  const needed = has_tables ? accessPrivileges(rights, schema) : [createPrivilege(rights, schema)];
   if (needed.length === 0)
     return `Role ${role} can use the tables but cannot alter them. To upgrade the schema, ${makers}.`;
   const grants = needed.map((right) => `GRANT ${right} TO ${role}`).join('; ');
@@ -49,11 +49,11 @@ function adviceOn(rights: Rights, schema: string): string {
   return has_tables ? advice : `${advice} Alternatively, ${makers}; this role then only needs access to them.`;
 }
 
-function makingOf({ has_schema, database }: Rights, schema: string): string {
+function createPrivilege({ has_schema, database }: Privileges, schema: string): string {
   return has_schema ? `USAGE, CREATE ON SCHEMA ${schema}` : `CREATE ON DATABASE ${database}`;
 }
 
-function useOf({ may_use_schema, may_use_tables, may_use_sequences }: Rights, schema: string): string[] {
+function accessPrivileges({ may_use_schema, may_use_tables, may_use_sequences }: Privileges, schema: string): string[] {
   return [
     ...(may_use_schema ? [] : [`USAGE ON SCHEMA ${schema}`]),
     ...(may_use_tables ? [] : [`SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA ${schema}`]),

@@ -1,4 +1,4 @@
-import { storedText } from './stored-text.js';
+import { escapeText } from './stored-text.js';
 
 const ESCAPED = /["\\]/g;
 const NEEDS_ESCAPE = /["\\]/;
@@ -15,7 +15,7 @@ export function arrayLiteral(values: readonly unknown[]): string {
 
 function elementOf(value: unknown): string {
   if (value === null || value === undefined) return 'NULL';
-  if (typeof value === 'string') return textElementOf(storedText(value));
+  if (typeof value === 'string') return textElementOf(escapeText(value));
   if (value instanceof Uint8Array) return `"\\\\x${Buffer.from(value).toString('hex')}"`;
   return String(value);
 }

@@ -1,11 +1,11 @@
 import pg from 'pg';
 import { arrayLiteral } from './array-literal.js';
-import { givenText, storedText } from './stored-text.js';
+import { escapeText, unescapeText } from './stored-text.js';
 
 /** Encodes strings and arrays as statement parameters. */
 export function boundValues(values: readonly unknown[]): unknown[] {
   return values.map((value) => {
-    if (typeof value === 'string') return storedText(value);
+    if (typeof value === 'string') return escapeText(value);
     return Array.isArray(value) ? arrayLiteral(value) : value;
   });
 }
@@ -19,8 +19,8 @@ const JSON_OF = 114;
 
 const parsers = new Map<number, Parser>([
   [INT8, Number],
-  [TEXT, givenText],
-  [JSON_OF, (value) => JSON.parse(value, (_, part: unknown) => (typeof part === 'string' ? givenText(part) : part))],
+  [TEXT, unescapeText],
+  [JSON_OF, (value) => JSON.parse(value, (_, part: unknown) => (typeof part === 'string' ? unescapeText(part) : part))],
 ]);
 
 /** Type parsers that return int8 as numbers and unescape strings. */

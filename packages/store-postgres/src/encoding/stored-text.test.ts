@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { givenText, storedText } from './stored-text.js';
+import { escapeText, unescapeText } from './stored-text.js';
 
 it('round-trips every string and never stores a NUL', () => {
   const character = fc.constantFrom('a', '\0', '\u0001', '0', '1', '\\', 'é');
   fc.assert(
     fc.property(fc.array(character), (characters) => {
       const text = characters.join('');
-      expect(storedText(text)).not.toContain('\0');
-      expect(givenText(storedText(text))).toBe(text);
+      expect(escapeText(text)).not.toContain('\0');
+      expect(unescapeText(escapeText(text))).toBe(text);
     }),
   );
 });
 
 it('leaves ordinary strings unchanged', () => {
-  expect(storedText('{"a":"\\u0000"}')).toBe('{"a":"\\u0000"}');
+  expect(escapeText('{"a":"\\u0000"}')).toBe('{"a":"\\u0000"}');
 });

@@ -3,7 +3,7 @@ export const MARK = '\u0001';
 const NUL = '\0';
 const MARKED = new RegExp(`${MARK}([01])`, 'g');
 
-export function isStoredAsGiven(text: string): boolean {
+export function isUnescaped(text: string): boolean {
   return !text.includes(NUL) && !text.includes(MARK);
 }
 
@@ -11,13 +11,13 @@ export function isStoredAsGiven(text: string): boolean {
  * PostgreSQL text cannot contain NUL, so NUL is stored as the escape character and 0, and the escape character as
  * itself and 1.
  */
-export function storedText(text: string): string {
-  if (isStoredAsGiven(text)) return text;
+export function escapeText(text: string): string {
+  if (isUnescaped(text)) return text;
   return text.replaceAll(MARK, `${MARK}1`).replaceAll(NUL, `${MARK}0`);
 }
 
 /** Reverses `escapeText`. */
-export function givenText(stored: string): string {
+export function unescapeText(stored: string): string {
   if (!stored.includes(MARK)) return stored;
   return stored.replace(MARKED, (_, kind: string) => (kind === '0' ? NUL : MARK));
 }

@@ -4,7 +4,7 @@ import { countByQueueText, countText, numbersText, pageText } from '../sql/job-q
 import type { Statement } from '../sql/schema.js';
 import { inSchema } from '../sql/schema.js';
 import { type StoreStatements, storeStatements } from './statements.js';
-import { alikePlaced, alikeValues, numbersOf } from './uniform-jobs.js';
+import { numbersOf, uniformRows, uniformValues } from './uniform-jobs.js';
 
 /** A statement with its parameter values. */
 export interface Call {
@@ -51,7 +51,7 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
   };
 
 /** The statements whose SQL is built from their arguments. */
-const WRITTEN = {
+const DYNAMIC = {
   page: ([place, below, limit, withPayload, withBytes]: Values<'page'>) =>
     pageText(place, { below, limit, withPayload, withBytes }),
   count: ([place, limit]: Values<'count'>) => countText(place, limit),
@@ -59,7 +59,7 @@ const WRITTEN = {
   numbers: ([place]: Values<'numbers'>) => numbersText(place),
 } as const satisfies { readonly [Name in StatementName]?: (values: Values<Name>) => unknown };
 
-type Written = keyof typeof WRITTEN;
+type DynamicName = keyof typeof DYNAMIC;
 
 /** Translates the store's operations into SQL calls for one schema. */
 export class Calls {
@@ -75,24 +75,24 @@ export class Calls {
    * Like `of`, with the fast bulk enqueue. That needs the store's own connections, because not every library passes
    * scalar numbers and booleans correctly.
    */
-  ofOwn<Name extends StatementName>(name: Name, values: Values<Name>): Call {
+  onOwnPool<Name extends StatementName>(name: Name, values: Values<Name>): Call {
     if (name !== 'enqueue') return this.of(name, values);
     const [jobs] = values as Values<'enqueue'>;
-    const alike = alikeValues(jobs);
-    if (alike === undefined) return this.of(name, values);
-    const read = (rows: readonly object[]) => alikePlaced(rows[0] as Parameters<typeof alikePlaced>[0], jobs);
-    return { statement: this.statements.enqueueAlike, values: alike, read };
+    const uniform = uniformValues(jobs);
+    if (uniform === undefined) return this.of(name, values);
+    const read = (rows: readonly object[]) => uniformRows(rows[0] as Parameters<typeof uniformRows>[0], jobs);
+    return { statement: this.statements.enqueueUniform, values: uniform, read };
   }
 
   of<Name extends StatementName>(name: Name, values: Values<Name>): Call {
-    if (isWritten(name)) {
-      const write = WRITTEN[name] as (values: Values<Name>) => { readonly text: string; readonly values: unknown[] };
+    if (isDynamic(name)) {
+      const write = DYNAMIC[name] as (values: Values<Name>) => { readonly text: string; readonly values: unknown[] };
       const written = write(values);
       return { statement: { text: inSchema(written.text, this.schema) }, values: written.values };
     }
     if (name === 'queues') return this.#queues(values as Values<'queues'>);
     const parameters = PARAMETERS[name] as ((values: Values<Name>, schema: string) => readonly unknown[]) | undefined;
-    const statement = this.statements[name as Exclude<StatementName, Written | 'storage'>];
+    const statement = this.statements[name as Exclude<StatementName, DynamicName | 'storage'>];
     const call = { statement, values: parameters === undefined ? values : parameters(values, this.schema) };
     if (isBeyond(name)) return { ...call, read: (rows) => beyondOf(rows as { readonly numbers: string }[]) };
     return name === 'ack' ? this.#ack(call, values as Values<'ack'>) : call;
@@ -138,8 +138,8 @@ function withThroughput<Row extends { readonly throughput: string | null }>(row:
   return { ...row, throughput: row.throughput === null ? null : JSON.parse(`[${row.throughput}]`) };
 }
 
-function isWritten(name: StatementName): name is Written {
-  return name in WRITTEN;
+function isDynamic(name: StatementName): name is DynamicName {
+  return name in DYNAMIC;
 }
 
 /** Transposes rows into one array per column. */

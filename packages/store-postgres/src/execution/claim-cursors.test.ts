@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { type ClaimPlace, ClaimStarts } from './claim-cursors.js';
+import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
 
 /** A queue in which a scan from the start takes 10 ms. */
-function crowdedQueue(gone: number) {
+function bloatedQueue(gone: number) {
   let nowMs = 0;
   const looks: string[] = [];
-  const waiting: ClaimPlace[] = [];
-  const starts = new ClaimStarts({ countGone: async () => gone, nowMs: () => nowMs });
+  const waiting: ClaimPosition[] = [];
+  const starts = new ClaimCursors({ countDeadTuples: async () => gone, nowMs: () => nowMs });
   const take = (limit: number) =>
     starts.take('a', limit, async (from) => {
       const isStart = from.priority < 0;
@@ -30,14 +30,14 @@ function crowdedQueue(gone: number) {
 }
 
 it('scans from the start while there are few dead tuples', async () => {
-  const queue = crowdedQueue(100);
+  const queue = bloatedQueue(100);
   queue.add(1, 2, 3, 4);
   for (let claim = 0; claim < 4; claim++) await queue.take(1);
   expect(queue.looks).toEqual(['start', 'start', 'start', 'start']);
 });
 
 it("resumes at the previous claim's first job, and periodically scans from the start", async () => {
-  const queue = crowdedQueue(1_000_000);
+  const queue = bloatedQueue(1_000_000);
   queue.add(11, 12, 13, 14, 15, 16);
   // The first claim counts the dead tuples, and the second records a cursor.
   await queue.take(1);
@@ -52,7 +52,7 @@ it("resumes at the previous claim's first job, and periodically scans from the s
 });
 
 it('finds the remaining jobs on either side of the cursor', async () => {
-  const queue = crowdedQueue(1_000_000);
+  const queue = bloatedQueue(1_000_000);
   queue.add(11, 12, 13);
   await queue.take(1);
   await queue.take(1);

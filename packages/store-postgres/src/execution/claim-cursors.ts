@@ -1,29 +1,29 @@
 /** A position in the claim order. */
-export interface ClaimPlace {
+export interface ClaimPosition {
   readonly priority: number;
   readonly rank_ms: number;
   readonly number: number;
 }
 
 /** Sorts before every job. */
-const START: ClaimPlace = { priority: -1, rank_ms: Number.MIN_SAFE_INTEGER, number: 0 };
+const START: ClaimPosition = { priority: -1, rank_ms: Number.MIN_SAFE_INTEGER, number: 0 };
 
 /** Skipping fewer dead tuples than this has no noticeable cost. */
-const GONE_MAX = 20_000;
+const DEAD_TUPLES_MAX = 20_000;
 const COUNT_AGAIN_MS = 5000;
 /** Scans from the start may use at most 1/20 of the time. */
-const REST = 20;
+const SCAN_PAUSE_FACTOR = 20;
 
 interface Known {
-  readonly place: ClaimPlace;
+  readonly place: ClaimPosition;
   /** When the last scan from the start ended, and how long it took. */
   readonly atMs: number;
   readonly tookMs: number;
 }
 
-export interface ClaimStartsOptions {
+export interface ClaimCursorsOptions {
   /** Counts the dead tuples in the `ready` table. */
-  readonly countGone: () => Promise<number>;
+  readonly countDeadTuples: () => Promise<number>;
   readonly nowMs: () => number;
 }
 
@@ -33,13 +33,13 @@ export interface ClaimStartsOptions {
  * many, a claim starts at the previous claim's first job. Jobs that sort before that position are found by a scan from
  * the start, which runs periodically and whenever a claim finds too few jobs.
  */
-export class ClaimStarts {
-  readonly #options: ClaimStartsOptions;
+export class ClaimCursors {
+  readonly #options: ClaimCursorsOptions;
   readonly #known = new Map<string, Known>();
-  #isCrowded = false;
+  #isBloated = false;
   #countAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(options: ClaimStartsOptions) {
+  constructor(options: ClaimCursorsOptions) {
     this.#options = options;
   }
 
@@ -47,24 +47,24 @@ export class ClaimStarts {
    * @param key identifies the claim's queues and names
    * @param take claims jobs from a position onwards
    */
-  async take<Row extends ClaimPlace>(
+  async take<Row extends ClaimPosition>(
     key: string,
     limit: number,
-    take: (from: ClaimPlace) => Promise<Row[]>,
+    take: (from: ClaimPosition) => Promise<Row[]>,
   ): Promise<Row[]> {
     const rows = await this.#take(key, limit, take);
     if (rows.length > 0) this.#countSoon();
     return rows;
   }
 
-  async #take<Row extends ClaimPlace>(
+  async #take<Row extends ClaimPosition>(
     key: string,
     limit: number,
-    take: (from: ClaimPlace) => Promise<Row[]>,
+    take: (from: ClaimPosition) => Promise<Row[]>,
   ): Promise<Row[]> {
     const known = this.#known.get(key);
     const nowMs = this.#options.nowMs();
-    if (!this.#isCrowded || known === undefined || nowMs >= known.atMs + REST * known.tookMs) {
+    if (!this.#isBloated || known === undefined || nowMs >= known.atMs + SCAN_PAUSE_FACTOR * known.tookMs) {
       return this.#fromStart(key, take);
     }
     const rows = await take(known.place);
@@ -74,13 +74,16 @@ export class ClaimStarts {
     return rows;
   }
 
-  async #fromStart<Row extends ClaimPlace>(key: string, take: (from: ClaimPlace) => Promise<Row[]>): Promise<Row[]> {
+  async #fromStart<Row extends ClaimPosition>(
+    key: string,
+    take: (from: ClaimPosition) => Promise<Row[]>,
+  ): Promise<Row[]> {
     const startedAtMs = this.#options.nowMs();
     const rows = await take(START);
     const atMs = this.#options.nowMs();
     this.#known.delete(key);
     const [first] = rows;
-    if (this.#isCrowded && first !== undefined) {
+    if (this.#isBloated && first !== undefined) {
       this.#known.set(key, { place: placeOf(first), atMs, tookMs: atMs - startedAtMs });
     }
     return rows;
@@ -91,16 +94,16 @@ export class ClaimStarts {
     const nowMs = this.#options.nowMs();
     if (nowMs < this.#countAtMs + COUNT_AGAIN_MS) return;
     this.#countAtMs = nowMs;
-    this.#options.countGone().then(
+    this.#options.countDeadTuples().then(
       (gone) => {
-        this.#isCrowded = gone > GONE_MAX;
-        if (!this.#isCrowded) this.#known.clear();
+        this.#isBloated = gone > DEAD_TUPLES_MAX;
+        if (!this.#isBloated) this.#known.clear();
       },
       () => {},
     );
   }
 }
 
-function placeOf({ priority, rank_ms, number }: ClaimPlace): ClaimPlace {
+function placeOf({ priority, rank_ms, number }: ClaimPosition): ClaimPosition {
   return { priority, rank_ms, number };
 }

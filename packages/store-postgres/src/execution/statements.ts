@@ -1,8 +1,8 @@
 import * as acts from '../sql/actions.js';
 import * as awaited from '../sql/awaited-jobs.js';
-import { CLAIM, GONE_READY } from '../sql/claim.js';
+import { CLAIM, DEAD_READY_TUPLES } from '../sql/claim.js';
 import * as deaths from '../sql/dead-groups.js';
-import { CLONE, ENQUEUE, ENQUEUE_ALIKE, ENQUEUE_KEYED, REPLACE } from '../sql/enqueue.js';
+import { CLONE, ENQUEUE, ENQUEUE_KEYED, ENQUEUE_UNIFORM, REPLACE } from '../sql/enqueue.js';
 import { EVENTS, LAST_EVENT, LISTEN_ON } from '../sql/events.js';
 import { DETAIL, LEASE_EXPIRIES, LEASES } from '../sql/job-queries.js';
 import * as keys from '../sql/keys-and-requests.js';
@@ -25,11 +25,11 @@ import {
 } from '../sql/session.js';
 import { ACK, ACK_WITH_RESULTS, EXTEND, FAIL, LOCATE, RELEASE } from '../sql/settlement.js';
 import * as sweep from '../sql/sweep.js';
-import { BUSY_WORKERS, CREWS, TELL_WORKERS } from '../sql/workers.js';
+import { BUSY_WORKERS, HEARTBEATS, WRITE_HEARTBEAT } from '../sql/workers.js';
 
 const TEXTS = {
   enqueue: ENQUEUE,
-  enqueueAlike: ENQUEUE_ALIKE,
+  enqueueUniform: ENQUEUE_UNIFORM,
   enqueueKeyed: ENQUEUE_KEYED,
   replace: REPLACE,
   clone: CLONE,
@@ -40,7 +40,7 @@ const TEXTS = {
   findRequest: keys.FIND_REQUEST,
   keepRequest: keys.KEEP_REQUEST,
   claim: CLAIM,
-  goneReady: GONE_READY,
+  goneReady: DEAD_READY_TUPLES,
   ack: ACK,
   ackWithResults: ACK_WITH_RESULTS,
   fail: FAIL,
@@ -64,14 +64,14 @@ const TEXTS = {
   ends: awaited.ENDS,
   expireJobs: acts.EXPIRE_JOBS,
   snapshot: plans.SNAPSHOT,
-  hasBeen: plans.HAS_BEEN,
+  hasBeen: plans.SNAPSHOT_REACHED,
   plannedCounts: plans.PLANNED_COUNTS,
   adopt: plans.ADOPT,
   deaths: deaths.DEATHS,
   deathSamples: deaths.DEATH_SAMPLES,
   forgetDeaths: deaths.FORGET_DEATHS,
-  tellWorkers: TELL_WORKERS,
-  crews: CREWS,
+  tellWorkers: WRITE_HEARTBEAT,
+  crews: HEARTBEATS,
   busyWorkers: BUSY_WORKERS,
   detail: DETAIL,
   leases: LEASES,
@@ -86,7 +86,7 @@ const TEXTS = {
   addQueues: queues.ADD_QUEUES,
   pause: queues.PAUSE,
   resume: queues.RESUME,
-  look: sweep.LOOK,
+  look: sweep.DUE_WORK,
   promote: sweep.PROMOTE,
   overdueLeases: sweep.OVERDUE_LEASES,
   endedHeads: sweep.ENDED_HEADS,

@@ -2,38 +2,38 @@ import type { Queries, SqlDatabase, StatementName, Statements } from '@holdfast/
 import type { Queries as Connection, Database } from '../connection/database.js';
 import { Diagnostics } from '../connection/diagnostics.js';
 import type { Call, Calls } from './calls.js';
-import { type ClaimPlace, ClaimStarts } from './claim-cursors.js';
+import { ClaimCursors, type ClaimPosition } from './claim-cursors.js';
 
 /** Implements the store's operations on PostgreSQL. */
 export class StoreDatabase implements SqlDatabase {
   readonly #database: Database;
   readonly #calls: Calls;
   readonly #diagnostics: Diagnostics;
-  readonly #starts: ClaimStarts;
+  readonly #starts: ClaimCursors;
 
   constructor(database: Database, calls: Calls) {
     this.#database = database;
     this.#calls = calls;
     this.#diagnostics = new Diagnostics(database);
-    this.#starts = new ClaimStarts({ countGone: () => this.#goneReady(), nowMs: () => performance.now() });
+    this.#starts = new ClaimCursors({ countDeadTuples: () => this.#goneReady(), nowMs: () => performance.now() });
   }
 
   run<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<Statements[Name]['row'][]> {
     if (name === 'claim') return this.#claim(values as Statements['claim']['values']);
     if (name === 'storage') return this.#storage();
-    return answered(this.#database, this.#calls.ofOwn(name, values));
+    return answered(this.#database, this.#calls.onOwnPool(name, values));
   }
 
   transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
     return this.#database.transaction((queries) =>
       work({
         run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
-          answered<Statements[Name]['row']>(queries, this.#calls.ofOwn(name, values)),
+          answered<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
       }),
     );
   }
 
-  #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPlace)[]> {
+  #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPosition)[]> {
     const [queueIds, names, limit] = values;
     const { claim } = this.#calls.statements;
     return this.#starts.take(JSON.stringify([queueIds, names]), limit, ({ priority, rank_ms, number }) =>

@@ -1,8 +1,8 @@
 import type { NewJobRow } from '@holdfast/sql-store';
 import { expect, it } from 'vitest';
 import { textArray } from '../encoding/text-array.js';
-import { ALIKE_COLUMNS } from '../sql/enqueue.js';
-import { alikePlaced, alikeValues, numbersOf } from './uniform-jobs.js';
+import { UNIFORM_COLUMNS } from '../sql/enqueue.js';
+import { numbersOf, uniformRows, uniformValues } from './uniform-jobs.js';
 
 const JOB: NewJobRow = {
   queue_id: 3,
@@ -27,31 +27,31 @@ const JOB: NewJobRow = {
 };
 
 it('accepts jobs that differ only in their text payloads', () => {
-  const values = alikeValues([JOB, { ...JOB, payload_text: 'é', payload_size: 2 }]);
-  expect(values).toEqual([textArray(['{"a":1}', 'é']), ...ALIKE_COLUMNS.map((column) => JOB[column])]);
+  const values = uniformValues([JOB, { ...JOB, payload_text: 'é', payload_size: 2 }]);
+  expect(values).toEqual([textArray(['{"a":1}', 'é']), ...UNIFORM_COLUMNS.map((column) => JOB[column])]);
 });
 
 it('rejects jobs that differ in another column, are delayed, have a dedupe key or are binary', () => {
   const others: Partial<NewJobRow>[] = [
-    ...ALIKE_COLUMNS.map((column) => ({ [column]: typeof JOB[column] === 'boolean' ? false : 'another' })),
+    ...UNIFORM_COLUMNS.map((column) => ({ [column]: typeof JOB[column] === 'boolean' ? false : 'another' })),
     { delay_ms: 1 },
     { starts_at_ms: 1 },
     { dedupe_key: 'k' },
     { payload_text: null, payload_bytes: Buffer.from([1]) },
   ];
-  for (const other of others) expect(alikeValues([JOB, { ...JOB, ...other }]), JSON.stringify(other)).toBe(undefined);
-  for (const other of others.slice(-4)) expect(alikeValues([{ ...JOB, ...other }])).toBe(undefined);
-  expect(alikeValues([])).toBe(undefined);
+  for (const other of others) expect(uniformValues([JOB, { ...JOB, ...other }]), JSON.stringify(other)).toBe(undefined);
+  for (const other of others.slice(-4)) expect(uniformValues([{ ...JOB, ...other }])).toBe(undefined);
+  expect(uniformValues([])).toBe(undefined);
 });
 
 it('rejects a payload whose stored size differs from its original size', () => {
   for (const payload_text of ['a\0b', 'a\u0001b']) {
-    expect(alikeValues([JOB, { ...JOB, payload_text, payload_size: 3 }])).toBe(undefined);
+    expect(uniformValues([JOB, { ...JOB, payload_text, payload_size: 3 }])).toBe(undefined);
   }
 });
 
 it('expands a first number, or parses a list of numbers', () => {
-  const placed = (numbers: string) => alikePlaced({ numbers }, [JOB, JOB, JOB]).map(({ number }) => number);
+  const placed = (numbers: string) => uniformRows({ numbers }, [JOB, JOB, JOB]).map(({ number }) => number);
   expect(placed('17')).toEqual([17, 18, 19]);
   expect(placed('{17,20,21}')).toEqual([17, 20, 21]);
   expect(numbersOf('{}')).toEqual([]);

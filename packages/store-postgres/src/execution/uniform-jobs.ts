@@ -1,30 +1,30 @@
 import type { EnqueuedRow, NewJobRow } from '@holdfast/sql-store';
-import { isStoredAsGiven } from '../encoding/stored-text.js';
+import { isUnescaped } from '../encoding/stored-text.js';
 import { textArray } from '../encoding/text-array.js';
-import { ABSENT_IF_ALIKE, ALIKE_COLUMNS } from '../sql/enqueue.js';
+import { ABSENT_IF_UNIFORM, UNIFORM_COLUMNS } from '../sql/enqueue.js';
 
-const ABSENT = [...ABSENT_IF_ALIKE];
+const ABSENT = [...ABSENT_IF_UNIFORM];
 
 /**
  * Returns the parameters of the fast bulk enqueue if the jobs can start at once and differ only in their text payloads.
  * Returns `undefined` otherwise.
  */
-export function alikeValues(jobs: readonly NewJobRow[]): readonly unknown[] | undefined {
+export function uniformValues(jobs: readonly NewJobRow[]): readonly unknown[] | undefined {
   const [first] = jobs;
   if (first === undefined || ABSENT.some((column) => first[column])) return undefined;
-  if (!jobs.every((job) => job === first || isAlike(job, first))) return undefined;
+  if (!jobs.every((job) => job === first || isUniform(job, first))) return undefined;
   const texts = jobs.map(({ payload_text }) => payload_text ?? '');
   // The statement computes each size from the stored text, so escaping must not change the length.
-  if (!texts.every(isStoredAsGiven)) return undefined;
-  return [textArray(texts), ...ALIKE_COLUMNS.map((column) => first[column])];
+  if (!texts.every(isUnescaped)) return undefined;
+  return [textArray(texts), ...UNIFORM_COLUMNS.map((column) => first[column])];
 }
 
-function isAlike(job: NewJobRow, first: NewJobRow): boolean {
-  return ALIKE_COLUMNS.every((column) => job[column] === first[column]) && ABSENT.every((column) => !job[column]);
+function isUniform(job: NewJobRow, first: NewJobRow): boolean {
+  return UNIFORM_COLUMNS.every((column) => job[column] === first[column]) && ABSENT.every((column) => !job[column]);
 }
 
 /** Expands the result of `ENQUEUE_UNIFORM`: the first of consecutive numbers, or an array of all of them. */
-export function alikePlaced({ numbers }: { readonly numbers: string }, jobs: readonly NewJobRow[]): EnqueuedRow[] {
+export function uniformRows({ numbers }: { readonly numbers: string }, jobs: readonly NewJobRow[]): EnqueuedRow[] {
   const given = numbersOf(numbers);
   return jobs.map(({ queue_id }, index) => {
     return { number: numbers.startsWith('{') ? given[index]! : given[0]! + index, queue_id, waits_ms: 0 };

@@ -1,4 +1,4 @@
-import { PLACED } from '../sql/fragments.js';
+import { ALL_JOBS } from '../sql/fragments.js';
 
 const STATE = `case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
   when l.number is not null then 'leased' else e.state end`;
@@ -9,7 +9,7 @@ const JOINS = `left join hf.ready r on r.number = p.number left join hf.schedule
 const COUNTERS = ['job_number', 'token', 'end_number', 'process_id'] as const;
 
 /** The next value of each sequence. Sequences ignore the transaction's snapshot. */
-export const REACH = `
+export const STORE_COUNTERS = `
 select m.store_id, hf.now_ms() as at_ms, ${COUNTERS.map((name) => `(select last_value + is_called::int from hf.${name}) as next_${name}`).join(', ')}
 from hf.meta m`;
 
@@ -18,14 +18,14 @@ export const DATABASE = `
 select extract(epoch from pg_postmaster_start_time())::text || '/' || oid as database from pg_database where datname = current_database()`;
 
 /** Blocks processes that are opening the store, because they insert into this table. */
-export const HOLD_DOOR = 'lock table hf.process in share mode';
+export const BLOCK_OPENING = 'lock table hf.process in share mode';
 
 /** Waits for current writers and blocks new ones. Every change to a job, queue or key writes to one of these tables. */
-export const HOLD_STILL =
+export const BLOCK_WRITES =
   'lock table hf.job, hf.lease, hf.ended, hf.ready, hf.scheduled, hf.queue, hf.key_holder, hf.request in share mode';
 
 /** Blocks all readers and writers until the import commits. */
-export const HOLD_ALL = 'lock table hf.meta, hf.queue, hf.job in access exclusive mode';
+export const BLOCK_ALL = 'lock table hf.meta, hf.queue, hf.job in access exclusive mode';
 
 /** A process that has the store open. Crashed processes hold no lock. */
 export const OPEN_PROCESS = `
@@ -36,13 +36,13 @@ export const LIVE_LEASE = `
 select l.worker, count(*) over () as leases from hf.lease l where l.deadline_ms > hf.now_ms() order by l.deadline_ms desc limit 1`;
 
 /** Recent worker heartbeats, except those of processes that are known to have ended. */
-export const TELLERS = `
+export const RECENT_HEARTBEATS = `
 select c.process_id, c.told_at_ms, hf.now_ms() - c.told_at_ms as ago_ms from hf.crew c
 where c.told_at_ms > hf.now_ms() - $1::int8 and c.process_id not in (select id from hf.process)`;
 
-export const PAUSE_A_MOMENT = 'select 1 from pg_sleep(0.5)';
+export const SLEEP = 'select 1 from pg_sleep(0.5)';
 
-export const HOLDS = `
+export const NONEMPTY_STORE_ID = `
 select store_id from hf.meta where exists (select from hf.queue) or exists (select from hf.job) or exists (select from hf.request)`;
 
 /** The only trace of a process without a session that has an empty store open. */
@@ -59,7 +59,7 @@ join hf.queue q on q.id = x.queue_id`;
 export const ALL_QUEUES = 'select * from hf.queue order by id';
 
 export const SIZES = `
-select p.number, j.payload_size from (select number, queue_id from ${PLACED} p where number > $1 order by number limit $2) p
+select p.number, j.payload_size from (select number, queue_id from ${ALL_JOBS} p where number > $1 order by number limit $2) p
 join hf.job j on j.queue_id = p.queue_id and j.number = p.number order by p.number`;
 
 export const EXPORT_JOBS = `
@@ -74,14 +74,14 @@ select j.number, q.name as queue, j.name, ${STATE} as state,
   l.token, l.worker, l.leased_at_ms, l.lease_ms,
   e.end_number, e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
   e.leased_at_ms as acked_leased_at_ms, k.until_ms as held_until_ms, w.until_ms as window_until_ms
-from ${PLACED} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS} join hf.queue q on q.id = j.queue_id
+from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number ${JOINS} join hf.queue q on q.id = j.queue_id
 left join hf.key_holder k on k.number = p.number
 left join hf.key_window w on w.queue_id = j.queue_id and w.key = j.dedupe_key and w.number = j.number
 where p.number between $1 and $2 order by p.number`;
 
 export const ATTEMPTS = 'select * from hf.attempt where number between $1 and $2 order by number, token';
 export const NOTES = 'select * from hf.note where number between $1 and $2 order by number, token';
-export const ACTS = `
+export const ACTIONS = `
 select a.*, f.name as from_queue, o.name as to_queue from hf.act a
 left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
 where a.number between $1 and $2 order by a.number, a.id`;

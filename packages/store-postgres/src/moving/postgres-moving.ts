@@ -13,7 +13,7 @@ import { neededUpgrade } from '../migrator.js';
 import { migratePostgresStore } from '../open-postgres-store.js';
 import type { CheckedConnection, PostgresConnection } from '../options.js';
 import * as text from './move-statements.js';
-import { type Ask, asking, moveChecks, tableReader } from './table-reader.js';
+import { moveChecks, type RunSql, sqlRunner, tableReader } from './table-reader.js';
 import { tableWriter } from './table-writer.js';
 
 /** Reads or writes a whole PostgreSQL store in one transaction, with its tables locked. */
@@ -25,7 +25,7 @@ export class PostgresMoving implements MovingDatabase {
   readonly #connection: CheckedConnection;
   readonly #failures: MoveFailures;
   readonly #database: Database;
-  readonly #ask: Ask;
+  readonly #ask: RunSql;
 
   constructor(options: PostgresConnection, connection: CheckedConnection, location: string, failures: MoveFailures) {
     this.#options = options;
@@ -35,7 +35,7 @@ export class PostgresMoving implements MovingDatabase {
     this.location = location;
     this.end = end;
     this.#database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
-    this.#ask = asking(this.#database, connection.schema, failures);
+    this.#ask = sqlRunner(this.#database, connection.schema, failures);
     this.looks = moveChecks(this.#ask, location);
   }
 
@@ -66,26 +66,28 @@ export class PostgresMoving implements MovingDatabase {
 
   /** The snapshot is taken after the locks are granted. */
   reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
-    return this.#transaction('repeatable read', [text.HOLD_DOOR, text.HOLD_STILL], (ask) => work(this.#held(ask)));
+    return this.#transaction('repeatable read', [text.BLOCK_OPENING, text.BLOCK_WRITES], (ask) =>
+      work(this.#held(ask)),
+    );
   }
 
   writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
-    return this.#transaction('read committed', [text.HOLD_ALL], (ask) =>
+    return this.#transaction('read committed', [text.BLOCK_ALL], (ask) =>
       work({ ...this.#held(ask), tables: (atMs) => tableWriter(ask, atMs) }),
     );
   }
 
-  #held(ask: Ask): LockedStore {
+  #held(ask: RunSql): LockedStore {
     return { looks: moveChecks(ask, this.location), rows: tableReader(ask) };
   }
 
   #transaction<Answer>(
     isolation: string,
     locks: readonly string[],
-    work: (ask: Ask) => Promise<Answer>,
+    work: (ask: RunSql) => Promise<Answer>,
   ): Promise<Answer> {
     return this.#database.transaction(async (queries) => {
-      const ask = asking(queries, this.#connection.schema, this.#failures);
+      const ask = sqlRunner(queries, this.#connection.schema, this.#failures);
       await ask(`set transaction isolation level ${isolation}`);
       for (const setting of SETTINGS) await ask(`set local ${setting}`);
       for (const lock of locks) await this.#lock(ask, lock);
@@ -93,7 +95,7 @@ export class PostgresMoving implements MovingDatabase {
     });
   }
 
-  async #lock(ask: Ask, statement: string): Promise<void> {
+  async #lock(ask: RunSql, statement: string): Promise<void> {
     try {
       await ask(statement);
     } catch (error) {

@@ -1,15 +1,15 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
   counted,
+  EVENT_COLUMNS,
   freed,
-  isAsSeen,
-  JOB_FACTS,
+  isSameVersion,
+  LIVE_COLUMNS,
+  leaveDeadGroups,
   MOMENT,
-  PLACE,
   place,
   told,
   unchangedSince,
-  undied,
 } from './fragments.js';
 
 /**
@@ -56,7 +56,7 @@ ${counted('gone', {
   leased: "-count(*) filter (where x.was = 'leased')",
   cancelled: 'count(*)',
 })},
-told as ${told('gone', { kind: "'cancelled'", ...JOB_FACTS }, 'x.ord')}`;
+told as ${told('gone', { kind: "'cancelled'", ...EVENT_COLUMNS }, 'x.ord')}`;
 }
 
 export const CANCEL = `
@@ -90,13 +90,13 @@ export const REDRIVE = `
 with ${MOMENT},
 gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} returning *),
 placed as (
-  insert into hf.ready (${PLACE}, updated_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { rank_ms: 'm.at_ms', attempts: '0', run_at_ms: 'm.at_ms', keyed: 'false' })}, m.at_ms
   from gone x cross join moment m),
 ${noted('redrive', 'gone')},
-${undied('gone')},
+${leaveDeadGroups('gone')},
 ${counted('gone', { dead: '-count(*)', ready: 'count(*)' })},
-told as ${told('gone', { kind: "'redriven'", ...JOB_FACTS })}
+told as ${told('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
 
 /** A job whose rank is in the future is ranked as if it were enqueued now. */
@@ -104,7 +104,7 @@ export const RUN_NOW = `
 with ${MOMENT},
 gone as (delete from hf.scheduled where ${CHOSEN} returning *),
 placed as (
-  insert into hf.ready (${PLACE}, updated_at_ms, expires_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
   select ${place('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms
   from gone x cross join moment m),
 ${noted('runNow', 'gone')},
@@ -138,10 +138,10 @@ export const TRANSFER = `
 with ${MOMENT},
 from_ready as materialized (
   select number, queue_id, name, attempts, keyed, 'ready' as was from hf.ready x
-  where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isAsSeen('ready')} for update),
+  where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('ready')} for update),
 from_scheduled as materialized (
   select number, queue_id, name, attempts, keyed, 'scheduled' as was from hf.scheduled x
-  where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isAsSeen('scheduled')} for update),
+  where ${CHOSEN} and queue_id <> $5::int4 and $5::int4 > 0 and ${isSameVersion('scheduled')} for update),
 gone as materialized (select * from from_ready union all select * from from_scheduled),
 came as materialized (select number, $5::int4 as queue_id, attempts, was from gone),
 in_ready as (update hf.ready r set queue_id = $5::int4, keyed = false, changed_in = default from gone x where r.number = x.number),
@@ -156,7 +156,7 @@ came_${counted('came', WAITING)}
 select number, queue_id from came`;
 
 /** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
-const FORGOTTEN = `
+const DELETE_JOBS = `
 jobs as (delete from hf.job j using gone x where j.queue_id = x.queue_id and j.number = x.number),
 attempts as (delete from hf.attempt where number = any(array(select number from gone))),
 acts as (delete from hf.act where number = any(array(select number from gone))),
@@ -166,19 +166,19 @@ notes as (delete from hf.note where number = any(array(select number from gone))
 export const REMOVE = `
 with ${MOMENT},
 from_ready as (
-  delete from hf.ready x where ${CHOSEN} and ${isAsSeen('ready')} returning number, queue_id, name, attempts, keyed),
+  delete from hf.ready x where ${CHOSEN} and ${isSameVersion('ready')} returning number, queue_id, name, attempts, keyed),
 from_scheduled as (
-  delete from hf.scheduled x where ${CHOSEN} and ${isAsSeen('scheduled')} returning number, queue_id, name, attempts, keyed),
+  delete from hf.scheduled x where ${CHOSEN} and ${isSameVersion('scheduled')} returning number, queue_id, name, attempts, keyed),
 from_ended as (delete from hf.ended where ${CHOSEN} returning number, queue_id, name, attempts, state, error_kind),
 gone as materialized (
   select *, 'ready' as was, null as error_kind from from_ready union all select *, 'scheduled', null from from_scheduled
   union all select number, queue_id, name, attempts, false, state, error_kind from from_ended),
-${FORGOTTEN},
+${DELETE_JOBS},
 ${freed('gone')},
 windows as (
   delete from hf.key_window w using gone x join hf.job j on j.queue_id = x.queue_id and j.number = x.number
   where w.queue_id = x.queue_id and w.key = j.dedupe_key and w.number = x.number),
-${undied('gone')},
+${leaveDeadGroups('gone')},
 ${counted('gone', {
   ready: "-count(*) filter (where x.was = 'ready')",
   scheduled: "-count(*) filter (where x.was = 'scheduled')",
@@ -187,7 +187,7 @@ ${counted('gone', {
   dead: "-count(*) filter (where x.was = 'dead')",
   cancelled: "-count(*) filter (where x.was = 'cancelled')",
 })},
-told as ${told('gone', { kind: "'removed'", ...JOB_FACTS })}
+told as ${told('gone', { kind: "'removed'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
 
 /** Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. */
@@ -201,8 +201,8 @@ gone as (
         select number from hf.awaited where number = any($1::int8[]) and until_ms >= (select at_ms from moment))
     for update skip locked))
   returning number, queue_id, name, state, error_kind),
-${FORGOTTEN},
-${undied('gone')},
+${DELETE_JOBS},
+${leaveDeadGroups('gone')},
 ${counted('gone', {
   completed: "-count(*) filter (where x.state = 'completed')",
   dead: "-count(*) filter (where x.state = 'dead')",

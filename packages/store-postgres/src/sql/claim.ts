@@ -1,4 +1,4 @@
-import { counted, MOMENT, PLACE, place } from './fragments.js';
+import { counted, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
 
 /**
  * Leases ready jobs, skipping those that a concurrent claim has locked. $1 queues, $2 names or null, $3 limit, $4 lease
@@ -20,9 +20,9 @@ picked as materialized (
     where queue_id = q.id and (priority, rank_ms, number) >= ($6::int8, $7::int8, $8::int8) and ($2::text[] is null or name = any($2)) and (expires_at_ms is null or expires_at_ms > m.at_ms)
     order by priority, rank_ms, number limit $3 for update skip locked) r
   order by r.priority, r.rank_ms, r.number limit $3),
-gone as (delete from hf.ready where ctid = any(array(select at from picked)) returning ${PLACE}),
+gone as (delete from hf.ready where ctid = any(array(select at from picked)) returning ${LIVE_COLUMNS}),
 leased as (
-  insert into hf.lease (${PLACE}, token, worker, leased_at_ms, lease_ms, deadline_ms)
+  insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
   select ${place('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
   from (select * from gone order by priority, rank_ms, number) p cross join moment m
   returning number, queue_id, priority, rank_ms, attempts, token),
@@ -32,4 +32,4 @@ select l.number, l.queue_id, l.priority, l.rank_ms, l.attempts, l.token, j.name,
 from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j order by l.token`;
 
 /** The number of dead tuples in the `ready` table. */
-export const GONE_READY = `select pg_stat_get_dead_tuples('hf.ready'::regclass) as value`;
+export const DEAD_READY_TUPLES = `select pg_stat_get_dead_tuples('hf.ready'::regclass) as value`;

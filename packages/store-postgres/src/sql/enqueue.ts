@@ -1,5 +1,16 @@
 import { THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { counted, isAsSeen, JOB_FACTS, LISTENED, MOMENT, PLACE, PLACED, place, STILL_OPEN, told } from './fragments.js';
+import {
+  ALL_JOBS,
+  counted,
+  EVENT_COLUMNS,
+  HAS_LISTENERS,
+  isSameVersion,
+  LIVE_COLUMNS,
+  MOMENT,
+  place,
+  STILL_OPEN,
+  told,
+} from './fragments.js';
 
 const COLUMNS = [
   ['queue_id', 'int4'],
@@ -28,9 +39,9 @@ export const ENQUEUE_COLUMNS = COLUMNS.map(([name]) => name);
 export type EnqueueColumn = (typeof COLUMNS)[number][0];
 
 /** The columns that can differ between uniform jobs. */
-export const ONE_BY_ONE: ReadonlySet<EnqueueColumn> = new Set(['payload_text', 'payload_size']);
+export const PER_JOB: ReadonlySet<EnqueueColumn> = new Set(['payload_text', 'payload_size']);
 /** The columns that must be null or zero in uniform jobs. */
-export const ABSENT_IF_ALIKE: ReadonlySet<EnqueueColumn> = new Set([
+export const ABSENT_IF_UNIFORM: ReadonlySet<EnqueueColumn> = new Set([
   'payload_bytes',
   'delay_ms',
   'starts_at_ms',
@@ -57,13 +68,13 @@ const GIVEN = `given as (
     from unnest(${PARAMETERS}) with ordinality as g(${ENQUEUE_COLUMNS.join(', ')}, ord)) g cross join moment m
   where ${STILL_OPEN})`;
 
-const TO_PLACES = `
+const TO_STATE_TABLES = `
   to_ready as (
-    insert into hf.ready (${PLACE}, updated_at_ms, expires_at_ms)
+    insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
     select ${place('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms <= n.at_ms),
   to_scheduled as (
-    insert into hf.scheduled (${PLACE}, updated_at_ms, expires_at_ms)
+    insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
     select ${place('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms > n.at_ms)`;
 
@@ -83,7 +94,7 @@ numbered as materialized (
 stored as (
   insert into hf.job (number, ${JOB_COLUMNS}, enqueued_at_ms)
   select number, ${JOB_COLUMNS}, at_ms from numbered),
-${TO_PLACES},
+${TO_STATE_TABLES},
 ${keyed ? `${HELD},` : ''}
 ${counted('numbered', {
   total_enqueued: 'count(*)',
@@ -99,19 +110,19 @@ export const ENQUEUE = enqueueText(false);
 export const ENQUEUE_KEYED = enqueueText(true);
 
 /** The columns that uniform jobs share, in the parameter order of `ENQUEUE_UNIFORM`. */
-const ALIKE = COLUMNS.filter(([name]) => !ONE_BY_ONE.has(name) && !ABSENT_IF_ALIKE.has(name));
-export const ALIKE_COLUMNS = ALIKE.map(([name]) => name);
+const UNIFORM = COLUMNS.filter(([name]) => !PER_JOB.has(name) && !ABSENT_IF_UNIFORM.has(name));
+export const UNIFORM_COLUMNS = UNIFORM.map(([name]) => name);
 const AT = '(select at_ms from moment)';
-const JOB_OWN = ALIKE_COLUMNS.filter((name) => name !== 'priority' && name !== 'expires_in_ms');
+const JOB_OWN = UNIFORM_COLUMNS.filter((name) => name !== 'priority' && name !== 'expires_in_ms');
 
 /** The placeholder of a shared column. */
-function alike(name: EnqueueColumn): string {
-  const index = ALIKE_COLUMNS.indexOf(name);
-  return `$${index + 2}::${ALIKE[index]?.[1]}`;
+function uniform(name: EnqueueColumn): string {
+  const index = UNIFORM_COLUMNS.indexOf(name);
+  return `$${index + 2}::${UNIFORM[index]?.[1]}`;
 }
 
-const ALIKE_PLACE = {
-  ...{ number: 'number', queue_id: alike('queue_id'), name: alike('name'), priority: alike('priority') },
+const UNIFORM_LIVE_COLUMNS = {
+  ...{ number: 'number', queue_id: uniform('queue_id'), name: uniform('name'), priority: uniform('priority') },
   ...{ rank_ms: AT, attempts: '0', run_at_ms: AT, keyed: 'false' },
 };
 
@@ -119,22 +130,22 @@ const ALIKE_PLACE = {
  * The fast path of a bulk enqueue, for jobs that start at once and differ only in their text payloads ($1). The other
  * columns are scalars. It returns one row: the first job number, or all numbers if they are not consecutive.
  */
-export const ENQUEUE_ALIKE = `
+export const ENQUEUE_UNIFORM = `
 with ${MOMENT},
 stored as (
   insert into hf.job (number, payload_text, payload_size, ${JOB_OWN.join(', ')}, enqueued_at_ms)
-  select nextval('hf.job_number'), text, octet_length(text), ${JOB_OWN.map(alike).join(', ')}, ${AT}
+  select nextval('hf.job_number'), text, octet_length(text), ${JOB_OWN.map(uniform).join(', ')}, ${AT}
   from unnest($1::text[]) text
   returning number),
 to_ready as (
-  insert into hf.ready (${PLACE}, updated_at_ms, expires_at_ms)
-  select ${place('', ALIKE_PLACE)}, ${AT}, ${AT} + ${alike('expires_in_ms')} from stored),
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
+  select ${place('', UNIFORM_LIVE_COLUMNS)}, ${AT}, ${AT} + ${uniform('expires_in_ms')} from stored),
 counted as (
   insert into hf.ledger (queue_id, step, total_enqueued, ready)
-  select ${alike('queue_id')}, at_ms / ${THROUGHPUT_STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
+  select ${uniform('queue_id')}, at_ms / ${THROUGHPUT_STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
 told as (
   insert into hf.event (at_ms, kind, queue_id, count)
-  select at_ms, 'enqueued', ${alike('queue_id')}, cardinality($1::text[]) from moment where ${LISTENED})
+  select at_ms, 'enqueued', ${uniform('queue_id')}, cardinality($1::text[]) from moment where ${HAS_LISTENERS})
 select case when max(number) - min(number) = count(*) - 1 then min(number)::text
   else (select array_agg(number order by number)::text from stored) end as numbers from stored`;
 
@@ -147,8 +158,8 @@ const TO_REPLACE = `number = ${REPLACED} and keyed and queue_id = (select queue_
  */
 export const REPLACE = `
 with ${MOMENT}, ${GIVEN},
-from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isAsSeen('ready')} returning attempts),
-from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isAsSeen('scheduled')} returning attempts),
+from_ready as (delete from hf.ready x where ${TO_REPLACE} and ${isSameVersion('ready')} returning attempts),
+from_scheduled as (delete from hf.scheduled x where ${TO_REPLACE} and ${isSameVersion('scheduled')} returning attempts),
 gone as (
   select attempts, true as was_ready from from_ready union all select attempts, false from from_scheduled),
 numbered as materialized (
@@ -157,7 +168,7 @@ stored as (
   update hf.job j set (${JOB_COLUMNS}, enqueued_at_ms, cloned_from) =
     (select ${JOB_COLUMNS}, at_ms, null::int8 from numbered)
   from numbered n where j.queue_id = n.queue_id and j.number = n.number),
-${TO_PLACES},
+${TO_STATE_TABLES},
 holds as (
   update hf.key_holder k set until_ms = coalesce(n.at_ms + n.key_for_ms, 0) from numbered n where k.number = n.number),
 over as (
@@ -177,7 +188,7 @@ export const CLONE = `
 with ${MOMENT},
 origin as (
   select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority
-  from ${PLACED} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
+  from ${ALL_JOBS} p join hf.job j on j.queue_id = p.queue_id and j.number = p.number
   left join hf.ready r on r.number = p.number left join hf.scheduled s on s.number = p.number
   left join hf.lease l on l.number = p.number left join hf.ended e on e.number = p.number where p.number = $1),
 numbered as materialized (
@@ -191,10 +202,10 @@ stored as (
     case when $4::int4 is null then o.payload_bytes else $3::bytea end, coalesce($4::int4, o.payload_size), n.at_ms, o.number
   from origin o cross join numbered n),
 placed as (
-  insert into hf.ready (${PLACE}, updated_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false' })}, n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
 ${counted('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},
-told as ${told('numbered', { kind: "'enqueued'", queue_id: JOB_FACTS.queue_id, count: '1' })}
+told as ${told('numbered', { kind: "'enqueued'", queue_id: EVENT_COLUMNS.queue_id, count: '1' })}
 select number, queue_id from numbered`;

@@ -10,17 +10,29 @@ export const MOMENT = 'moment as materialized (select hf.now_ms() as at_ms)';
  */
 export const STILL_OPEN = "'open' = 'open'";
 
-const PLACE_COLUMNS = ['number', 'queue_id', 'name', 'priority', 'rank_ms', 'attempts', 'run_at_ms', 'keyed'] as const;
+const LIVE_COLUMN_NAMES = [
+  'number',
+  'queue_id',
+  'name',
+  'priority',
+  'rank_ms',
+  'attempts',
+  'run_at_ms',
+  'keyed',
+] as const;
 
 /** A select list of the columns that `ready`, `scheduled` and `lease` share, with optional overrides. */
-export function place(from: string, otherwise: Partial<Record<(typeof PLACE_COLUMNS)[number], string>> = {}): string {
-  return PLACE_COLUMNS.map((column) => otherwise[column] ?? `${from}.${column}`).join(', ');
+export function place(
+  from: string,
+  otherwise: Partial<Record<(typeof LIVE_COLUMN_NAMES)[number], string>> = {},
+): string {
+  return LIVE_COLUMN_NAMES.map((column) => otherwise[column] ?? `${from}.${column}`).join(', ');
 }
 
-export const PLACE = PLACE_COLUMNS.join(', ');
+export const LIVE_COLUMNS = LIVE_COLUMN_NAMES.join(', ');
 
 /** All jobs. Each is in exactly one state table, which supplies the queue id that starts its primary key in `job`. */
-export const PLACED = `(
+export const ALL_JOBS = `(
   select number, queue_id, name, changed_in from hf.ready union all select number, queue_id, name, changed_in from hf.scheduled
   union all select number, queue_id, name, changed_in from hf.lease union all select number, queue_id, name, changed_in from hf.ended)`;
 
@@ -34,7 +46,7 @@ export function counted(from: string, changes: Partial<Record<Count, string>>): 
 }
 
 /** Whether any process listens for events. Evaluated once per statement. */
-export const LISTENED = '(select l.until_ms > m.at_ms from hf.listening l cross join moment m)';
+export const HAS_LISTENERS = '(select l.until_ms > m.at_ms from hf.listening l cross join moment m)';
 
 /** Writes an event for each row, if any process is listening. */
 export function told(from: string, columns: Readonly<Record<string, string>>, order = 'x.number', where = 'true') {
@@ -42,11 +54,11 @@ export function told(from: string, columns: Readonly<Record<string, string>>, or
     insert into hf.event (at_ms, ${Object.keys(columns).join(', ')})
     select m.at_ms, ${Object.values(columns).join(', ')}
     from ${from} x cross join moment m
-    where ${LISTENED} and ${where} order by ${order})`;
+    where ${HAS_LISTENERS} and ${where} order by ${order})`;
 }
 
 /** The columns that identify a job in an event. */
-export const JOB_FACTS = { queue_id: 'x.queue_id', number: 'x.number', name: 'x.name' };
+export const EVENT_COLUMNS = { queue_id: 'x.queue_id', number: 'x.number', name: 'x.name' };
 
 /** Releases the dedupe keys of jobs that are no longer live. */
 export function freed(from: string): string {
@@ -58,7 +70,7 @@ export function freed(from: string): string {
  * A condition on `hf.ready x` or `hf.scheduled x` that is false if a transaction that this statement waited for has
  * updated the row. The statement would otherwise combine the new row with its old snapshot of `job` and `act`.
  */
-export function isAsSeen(table: 'ready' | 'scheduled'): string {
+export function isSameVersion(table: 'ready' | 'scheduled'): string {
   return `x.ctid = (select o.ctid from hf.${table} o where o.number = x.number)`;
 }
 
@@ -68,7 +80,7 @@ export function unchangedSince(parameter: string, changedIn = 'changed_in'): str
 }
 
 /** Subtracts jobs that are no longer dead from their dead groups. */
-export function undied(from: string): string {
+export function leaveDeadGroups(from: string): string {
   return `undied as (
     insert into hf.death_ledger (fingerprint, queue_id, name, count)
     select x.error_kind, x.queue_id, x.name, -count(*) from ${from} x where x.error_kind is not null group by 1, 2, 3)`;

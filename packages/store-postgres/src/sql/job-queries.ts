@@ -1,9 +1,9 @@
 import type { JobState } from '@holdfast/contract';
 import type { JobScope } from '@holdfast/sql-store';
-import { MOMENT, PLACED, unchangedSince } from './fragments.js';
+import { ALL_JOBS, MOMENT, unchangedSince } from './fragments.js';
 
 /** The table of each state, and its alias in the statements below. */
-const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias: string }>> = {
+const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly alias: string }>> = {
   scheduled: { table: 'scheduled', alias: 's' },
   ready: { table: 'ready', alias: 'r' },
   leased: { table: 'lease', alias: 'l' },
@@ -68,9 +68,9 @@ select ${ROW}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedup
     select a.*, f.name as from_queue, o.name as to_queue from hf.act a
     left join hf.queue f on f.id = a.from_queue_id left join hf.queue o on o.id = a.to_queue_id
     where a.number = j.number) t) as acts
-from ${PLACED} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
+from ${ALL_JOBS} p ${JOBS_OF} ${LAST_ERROR} cross join moment m where p.number = $1`;
 
-interface PlaceText {
+interface BoundSql {
   readonly text: string;
   readonly values: unknown[];
 }
@@ -89,10 +89,10 @@ const FEW = 2000;
  * A page of jobs, newest first. The numbers come from the state's own table, and the other tables are read only for the
  * jobs on the page. The cursor and the limit are inlined, because a generic plan would sort all matches.
  */
-export function pageText(place: JobScope, bounds: PageBounds): PlaceText {
+export function pageText(place: JobScope, bounds: PageBounds): BoundSql {
   const { where, values } = wanted(place);
   const isDivided = place.queueId !== undefined && stateOf(place) !== undefined;
-  const numbers = isDivided ? dividedNumbers(place, where, bounds) : numbersBelow(place, where, bounds);
+  const numbers = isDivided ? numbersInQueueState(place, where, bounds) : numbersBelow(place, where, bounds);
   const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
   const text = `
 with ${MOMENT},
@@ -114,7 +114,7 @@ p as materialized (
  * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
  * statistics may be stale, and `queue_id + 0` keeps the second branch off the queue index.
  */
-function dividedNumbers(place: JobScope, where: string, { below, limit }: PageBounds): string {
+function numbersInQueueState(place: JobScope, where: string, { below, limit }: PageBounds): string {
   const { alias, from } = source(place);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
@@ -131,7 +131,7 @@ p as materialized (
 }
 
 /** Counts the matches, up to `limit`. */
-export function countText(place: JobScope, limit: number): PlaceText {
+export function countText(place: JobScope, limit: number): BoundSql {
   const { where, values } = wanted(place);
   return {
     text: `select count(*) as count from (select 1 ${source(place).from} where ${where} limit ${limit}) x`,
@@ -139,7 +139,7 @@ export function countText(place: JobScope, limit: number): PlaceText {
   };
 }
 
-export function countByQueueText(place: JobInState): PlaceText {
+export function countByQueueText(place: JobInState): BoundSql {
   const { where, values } = wanted(place);
   const { alias, from } = source(place);
   const text = `select q.name as queue, count(*) as count ${from} join hf.queue q on q.id = ${alias}.queue_id where ${where} group by q.name`;
@@ -147,7 +147,7 @@ export function countByQueueText(place: JobInState): PlaceText {
 }
 
 /** All matching job numbers, in enqueue order. */
-export function numbersText(place: JobInState): PlaceText {
+export function numbersText(place: JobInState): BoundSql {
   const { where, values } = wanted(place);
   const { alias, from } = source(place);
   return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number`, values };
@@ -159,11 +159,11 @@ type JobInState = JobScope & { readonly state: JobState };
 function source(place: JobScope): { readonly alias: string; readonly from: string } {
   const state = stateOf(place);
   if (state !== undefined) {
-    const { table, alias } = PLACES[state];
+    const { table, alias } = STATE_TABLES[state];
     return { alias, from: `from hf.${table} ${alias}` };
   }
   return place.queueId === undefined
-    ? { alias: 'p', from: `from ${PLACED} p` }
+    ? { alias: 'p', from: `from ${ALL_JOBS} p` }
     : { alias: 'j', from: `from hf.job j ${JOINS}` };
 }
 

@@ -1,7 +1,7 @@
 import { deleteBatch, MOMENT, STILL_OPEN } from './fragments.js';
 
 /** The lock that serializes large calls. It sorts before every hash. */
-const TURN_OF_MANY = "'-9223372036854775808'::int8";
+const LARGE_CALL_LOCK = "'-9223372036854775808'::int8";
 
 /**
  * Takes advisory locks until the transaction ends, in hash order to avoid deadlocks. $1 namespace, $2 names. A hash
@@ -14,7 +14,7 @@ function lockNames(many: string): string {
   return `
 select pg_advisory_xact_lock(h)::text from (
   select hashtextextended(n, $1::int8) as h from unnest($2::text[]) n
-  union select ${TURN_OF_MANY} where cardinality($2::text[]) > ${many} order by h) x
+  union select ${LARGE_CALL_LOCK} where cardinality($2::text[]) > ${many} order by h) x
 where ${STILL_OPEN}`;
 }
 

@@ -3,7 +3,7 @@ import { COUNTS_IN_STATES, SUMS } from './queues.js';
 export const SNAPSHOT = 'select pg_current_snapshot()::text as snapshot';
 
 /** Whether the server has reached transaction $1. False for a forged snapshot, or one from after a restored backup. */
-export const HAS_BEEN = 'select $1::text::xid8 <= pg_snapshot_xmax(pg_current_snapshot()) as has_been';
+export const SNAPSHOT_REACHED = 'select $1::text::xid8 <= pg_snapshot_xmax(pg_current_snapshot()) as has_been';
 
 /** Job counts by state for queue $1 or for all queues, and the snapshot in which they hold. */
 export const PLANNED_COUNTS = `

@@ -1,5 +1,5 @@
 import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
-import { deleteBatch, LISTENED, MOMENT } from './fragments.js';
+import { deleteBatch, HAS_LISTENERS, MOMENT } from './fragments.js';
 
 /** Exact counts: the folded counters plus the ledger, read in one snapshot. */
 export const SUMS = `sums as (
@@ -70,16 +70,16 @@ select ${COUNTS.filter((count) => count.startsWith('total_'))
   .join(', ')} from sums`;
 
 /** Ledger rows per fold, which keeps the statement short whatever the backlog. */
-export const PIECE_LINES = 10_000;
+export const FOLD_ROWS_MAX = 10_000;
 
-export function takenFrom(table: string): string {
+export function takeBatch(table: string): string {
   return `delete from ${table} where ctid = any(array(
-    select ctid from ${table} limit ${PIECE_LINES} for update skip locked)) returning *`;
+    select ctid from ${table} limit ${FOLD_ROWS_MAX} for update skip locked)) returning *`;
 }
 
 /** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const FOLD = `
-with gone as (${takenFrom('hf.ledger')}),
+with gone as (${takeBatch('hf.ledger')}),
 folded as (
   insert into hf.queue_count as c (queue_id, ${COUNTS.join(', ')})
   select queue_id, ${COUNTS.map((count) => `sum(${count})`).join(', ')} from gone group by queue_id order by queue_id
@@ -90,7 +90,7 @@ series as (
   where total_enqueued > 0 or total_completed > 0 or total_failed > 0 group by queue_id, step order by queue_id, step
   on conflict (queue_id, step) do update set enqueued = t.enqueued + excluded.enqueued,
     completed = t.completed + excluded.completed, failed = t.failed + excluded.failed)
-select count(*) = ${PIECE_LINES} as more from gone`;
+select count(*) = ${FOLD_ROWS_MAX} as more from gone`;
 
 /** Keeps the latest $1 buckets. */
 export const FORGET_THROUGHPUT = deleteBatch(
@@ -113,7 +113,7 @@ paused as (
 told as (
   insert into hf.event (at_ms, kind, queue_id, actor)
   select m.at_ms, 'paused', p.id, $3 from paused p cross join moment m
-  where ${LISTENED})
+  where ${HAS_LISTENERS})
 select * from paused`;
 
 /** Returns a row if the queue was paused. */
@@ -130,5 +130,5 @@ was as (
 told as (
   insert into hf.event (at_ms, kind, queue_id, actor)
   select m.at_ms, 'resumed', w.id, $2 from was w cross join moment m
-  where ${LISTENED})
+  where ${HAS_LISTENERS})
 select id from was`;

@@ -1,4 +1,4 @@
-import { counted, freed, JOB_FACTS, MOMENT, PLACE, PLACED, place, STILL_OPEN, told } from './fragments.js';
+import { ALL_JOBS, counted, EVENT_COLUMNS, freed, LIVE_COLUMNS, MOMENT, place, STILL_OPEN, told } from './fragments.js';
 
 const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
@@ -29,7 +29,7 @@ kept as (
   on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms
   where (excluded.until_ms, excluded.number) > (w.until_ms, w.number)),
 ${counted('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
-told as ${told('gone', { kind: "'completed'", ...JOB_FACTS }, 'x.ord')}
+told as ${told('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
 select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone
 having ${STILL_OPEN}`;
 }
@@ -62,11 +62,11 @@ history as (
   select number, token, attempts, worker, leased_at_ms, at_ms, case when state = 'cancelled' then 'cancelled' else $6 end,
     error_class, error_message, error_stack from judged),
 to_scheduled as (
-  insert into hf.scheduled (${PLACE}, updated_at_ms)
+  insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
   from judged x where x.state = 'scheduled' and x.retry_at_ms > x.at_ms),
 to_ready as (
-  insert into hf.ready (${PLACE}, updated_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
   from judged x where x.state = 'scheduled' and x.retry_at_ms <= x.at_ms),
 over as (select * from judged where state <> 'scheduled'),
@@ -100,7 +100,7 @@ said as (
 told as ${told(
   'said',
   {
-    ...JOB_FACTS,
+    ...EVENT_COLUMNS,
     kind: `case when x.part = 0 then 'leaseExpired' when x.state = 'scheduled' then 'retried' else x.state end`,
     attempt: 'x.attempts',
     worker: 'x.worker',
@@ -121,11 +121,11 @@ history as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome)
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'released' from gone x cross join moment m),
 to_ready as (
-  insert into hf.ready (${PLACE}, updated_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms = 0),
 to_scheduled as (
-  insert into hf.scheduled (${PLACE}, updated_at_ms)
+  insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms + x.delay_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms > 0),
 ${counted('gone', {
@@ -153,6 +153,6 @@ export const LOCATE = `
 select p.number, q.name as queue, e.token,
   case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
     when l.number is not null then 'leased' else e.state end as state
-from ${PLACED} p join hf.queue q on q.id = p.queue_id left join hf.ready r using (number)
+from ${ALL_JOBS} p join hf.queue q on q.id = p.queue_id left join hf.ready r using (number)
   left join hf.scheduled s using (number) left join hf.lease l using (number) left join hf.ended e using (number)
 where p.number = any($1::int8[])`;

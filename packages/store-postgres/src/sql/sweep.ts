@@ -1,8 +1,8 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
-import { counted, deleteBatch, MOMENT, PLACE, place } from './fragments.js';
+import { counted, deleteBatch, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
-export const LOOK = `
+export const DUE_WORK = `
 with ${MOMENT}
 select m.at_ms,
   (select min(run_at_ms) from hf.scheduled) - m.at_ms as due_in_ms,
@@ -21,7 +21,7 @@ due as (
   order by s.run_at_ms, s.number limit ${BATCH_ROWS} for update of s skip locked),
 gone as (delete from hf.scheduled where number = any(array(select number from due)) returning *),
 moved as (
-  insert into hf.ready (${PLACE}, updated_at_ms, expires_at_ms)
+  insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
   select ${place('x')}, x.run_at_ms, x.expires_at_ms from gone x),
 ${counted('gone', {
   scheduled: '-count(*)',

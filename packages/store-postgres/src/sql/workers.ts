@@ -1,11 +1,11 @@
 /** Writes the heartbeat of process $1 with workers $2, and deletes heartbeats older than $3 ms. */
-export const TELL_WORKERS = `
+export const WRITE_HEARTBEAT = `
 with gone as (delete from hf.crew where told_at_ms < hf.now_ms() - $3::int8)
 insert into hf.crew (process_id, workers, told_at_ms) values ($1, $2, hf.now_ms())
 on conflict (process_id) do update set workers = excluded.workers, told_at_ms = excluded.told_at_ms`;
 
 /** The heartbeats of all processes except $1. */
-export const CREWS = 'select workers, told_at_ms from hf.crew where process_id <> $1';
+export const HEARTBEATS = 'select workers, told_at_ms from hf.crew where process_id <> $1';
 
 /** Lease counts by worker, plus one row that carries the time. */
 export const BUSY_WORKERS = `

@@ -24,7 +24,7 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
   // A pool would run each statement on any connection, so the jobs would survive a rollback.
   if ('totalCount' in client) throw new InvalidArgumentError('client of pgTransaction', 'the pool', CLIENT);
   const run = async (text: string, values: readonly unknown[]) => {
-    const { rows } = await (text === TRANSACTION ? askForId(client) : client.query(text, [...values]));
+    const { rows } = await (text === TRANSACTION ? queryTransactionId(client) : client.query(text, [...values]));
     return rows as object[];
   };
   return { source: client, run };
@@ -33,7 +33,7 @@ export function pgTransaction(client: PgClient): PostgresTransaction {
 const idQueries = new WeakMap<object, ReturnType<PgClient['query']>>();
 
 /** A call's first query cannot be queued, and `pg` warns about concurrent queries, so simultaneous calls share it. */
-function askForId(client: PgClient): ReturnType<PgClient['query']> {
+function queryTransactionId(client: PgClient): ReturnType<PgClient['query']> {
   if (client.getTransactionStatus?.() === 'I') {
     throw new InvalidArgumentError('client of pgTransaction', 'in no transaction', CLIENT);
   }

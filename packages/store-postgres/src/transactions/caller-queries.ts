@@ -1,7 +1,7 @@
 import { StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import { boundValues } from '../encoding/bound-values.js';
-import { givenText } from '../encoding/stored-text.js';
+import { unescapeText } from '../encoding/stored-text.js';
 import type { Calls } from '../execution/calls.js';
 import { STILL_OPEN } from '../sql/fragments.js';
 import { areStored, LOCK_NAMES_OF_CALLER } from '../sql/keys-and-requests.js';
@@ -35,7 +35,7 @@ const ISOLATION = "select current_setting('transaction_isolation') as level";
 const NOT_OPEN = 'The transaction had not begun, or it ended while this call was running. Nothing was stored.';
 const HALF_COMMITTED =
   'The transaction was committed while this call was running, so the call may be partly stored. Await the call before you commit.';
-const UNDONE_BESIDE =
+const SAVEPOINT_ROLLED_BACK =
   'A rollback to a savepoint undid all or part of this call. Roll back the transaction, and do not run nested transactions while a call is pending.';
 
 /** Integer columns, which drivers return as strings because int8 can exceed the safe range. */
@@ -59,11 +59,11 @@ export class CallerQueries implements Queries {
   }
 
   async run<Name extends StatementName>(name: Name, values: Statements[Name]['values']) {
-    if (name === 'keyHolders') await this.#checkSight();
+    if (name === 'keyHolders') await this.#checkIsolation();
     const call = this.#calls.of(name, values);
     const text = name === 'lockNames' ? LOCK_NAMES_OF_CALLER : call.statement.text;
     const rows = await this.#whileOpen(name, text, boundValues(call.values));
-    const given: object[] = rows.map((row) => Object.fromEntries(Object.entries(row).map(givenColumn)));
+    const given: object[] = rows.map((row) => Object.fromEntries(Object.entries(row).map(decodeColumn)));
     if (STORING.has(name) && given.length > 0) this.#stored.push(given[0] as StoredJob);
     return (call.read === undefined ? given : call.read(given)) as Statements[Name]['row'][];
   }
@@ -87,7 +87,7 @@ export class CallerQueries implements Queries {
     const rows = await this.#transaction.run(text.split(STILL_OPEN).join(guard), all);
     if (rows.length > 0) return rows;
     await this.#checkOpen(begun);
-    if (keepsJobs) throw new StoreFailedError(this.#stored.length > 1 ? 'unknown' : 'rejected', UNDONE_BESIDE);
+    if (keepsJobs) throw new StoreFailedError(this.#stored.length > 1 ? 'unknown' : 'rejected', SAVEPOINT_ROLLED_BACK);
     return rows;
   }
 
@@ -112,7 +112,7 @@ export class CallerQueries implements Queries {
   }
 
   /** Above READ COMMITTED the transaction would miss keys taken since it began, and could store a duplicate. */
-  async #checkSight(): Promise<void> {
+  async #checkIsolation(): Promise<void> {
     const [row] = (await this.#transaction.run(ISOLATION, [])) as { readonly level?: string }[];
     if (row?.level === undefined || row.level.startsWith('read ')) return;
     const problem = `The transaction's isolation level is ${row.level}, so it cannot see dedupe keys that were taken after it began.`;
@@ -120,7 +120,7 @@ export class CallerQueries implements Queries {
   }
 }
 
-function givenColumn([column, value]: [string, unknown]): [string, unknown] {
+function decodeColumn([column, value]: [string, unknown]): [string, unknown] {
   if (NUMBERS.has(column) && value !== null) return [column, Number(value)];
-  return [column, typeof value === 'string' ? givenText(value) : value];
+  return [column, typeof value === 'string' ? unescapeText(value) : value];
 }

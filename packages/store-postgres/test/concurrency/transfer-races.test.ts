@@ -35,7 +35,7 @@ exerciseReplacing(it, /was_ready/);
 it('fully removes a job that is transferred concurrently', async (rig) => {
   const store = await rig.open();
   const id = await enqueueOne(store, JOB);
-  const outcome = await whileItGoes(rig, 'other', () => store.remove({ ids: [id] }, BY));
+  const outcome = await duringTransfer(rig, 'other', () => store.remove({ ids: [id] }, BY));
   expect(outcome).toMatchObject({ matched: 1, done: 1, skipped: {} });
   expect(await store.job(id)).toBeUndefined();
   expect(await rig.query(`select number from ${rig.schema}.job`)).toEqual([]);
@@ -45,7 +45,7 @@ it('fully removes a job that is transferred concurrently', async (rig) => {
 it('applies two concurrent transfers one after the other', async (rig) => {
   const store = await rig.open();
   const id = await enqueueOne(store, JOB);
-  const outcome = await whileItGoes(rig, 'other', () => store.transfer({ ids: [id] }, 'third', BY));
+  const outcome = await duringTransfer(rig, 'other', () => store.transfer({ ids: [id] }, 'third', BY));
   expect(outcome).toMatchObject({ matched: 1, done: 1, skipped: {} });
   expect(await store.job(id)).toMatchObject({ queue: 'third', state: 'ready' });
   const [lease] = await store.claim({ queues: ['third'], limit: 10, leaseMs: 60_000, worker: 'one' });
@@ -57,7 +57,7 @@ it('removing a job also deletes a concurrently recorded action, for either kind 
   for (const all of [false, true]) {
     const id = await enqueueOne(store, JOB);
     const selection = all ? { all: { state: 'ready', queue: 'mail' } as const } : { ids: [id] };
-    const outcome = await whileItIsRanked(rig, () => store.remove(selection, BY));
+    const outcome = await duringReprioritise(rig, () => store.remove(selection, BY));
     expect(outcome).toMatchObject({ matched: 1, done: 1, skipped: {} });
     expect(await rig.query(`select number from ${rig.schema}.act`)).toEqual([]);
   }
@@ -67,7 +67,7 @@ it('replacing a job also deletes a concurrently recorded action', async (rig) =>
   const store = await rig.open();
   const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
   const id = await enqueueOne(store, keyed);
-  const answers = await whileItIsRanked(rig, () => store.enqueue([{ ...keyed, payload: '{"new":true}' }]));
+  const answers = await duringReprioritise(rig, () => store.enqueue([{ ...keyed, payload: '{"new":true}' }]));
   expect(answers).toMatchObject([{ id, outcome: 'replaced' }]);
   expect((await store.job(id))?.acts ?? []).toEqual([]);
 });
@@ -79,25 +79,25 @@ async function enqueueOne(store: PostgresStore, job: Parameters<PostgresStore['e
 }
 
 /** Transfers the only job in a transaction that commits once the action blocks on it. */
-function whileItGoes<Outcome>(rig: PostgresHarness, queue: string, act: () => Promise<Outcome>): Promise<Outcome> {
+function duringTransfer<Outcome>(rig: PostgresHarness, queue: string, act: () => Promise<Outcome>): Promise<Outcome> {
   const goes = ['ready', 'job'].map(
     (table) =>
       `update ${rig.schema}.${table} set queue_id = (select id from ${rig.schema}.queue where name = '${queue}')`,
   );
-  return whileItChanges(rig, [`insert into ${rig.schema}.queue (name) values ('${queue}')`], goes, act);
+  return duringChange(rig, [`insert into ${rig.schema}.queue (name) values ('${queue}')`], goes, act);
 }
 
 /** Reprioritises the only job in a transaction that commits once the action blocks on it. */
-function whileItIsRanked<Outcome>(rig: PostgresHarness, act: () => Promise<Outcome>): Promise<Outcome> {
+function duringReprioritise<Outcome>(rig: PostgresHarness, act: () => Promise<Outcome>): Promise<Outcome> {
   const ranks = [
     `update ${rig.schema}.ready set priority = 1`,
     `insert into ${rig.schema}.act (number, act, at_ms, actor, priority)
       select number, 'reprioritise', 1, 'otto', 1 from ${rig.schema}.ready`,
   ];
-  return whileItChanges(rig, [], ranks, act);
+  return duringChange(rig, [], ranks, act);
 }
 
-async function whileItChanges<Outcome>(
+async function duringChange<Outcome>(
   rig: PostgresHarness,
   before: readonly string[],
   changes: readonly string[],

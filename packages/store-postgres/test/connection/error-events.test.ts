@@ -16,7 +16,7 @@ const WELCOME = [message('R', '\0\0\0\0'), message('Z', 'I')];
 const TERMINATED = message('E', 'SFATAL\0C57P01\0Mterminating connection due to administrator command\0\0');
 
 /** Starts a fake server and returns its URL. All messages go in one packet, so the driver reads them in one tick. */
-async function serverSaying(messages: readonly Buffer[]): Promise<string> {
+async function fakeServer(messages: readonly Buffer[]): Promise<string> {
   const server = createServer((socket) => {
     socket.on('error', () => {}).once('data', () => socket.write(Buffer.concat(messages)));
   });
@@ -32,11 +32,11 @@ it.each([
   ['a provided pool', (connectionString: string) => openPostgresStore({ pool: new pg.Pool({ connectionString }) })],
   ['migrate', (connectionString: string) => migratePostgresStore({ connectionString })],
 ])('survives a connection that is terminated immediately: %s', async (_, use) => {
-  await expect(use(await serverSaying([...WELCOME, TERMINATED]))).rejects.toThrow(StoreOpenError);
+  await expect(use(await fakeServer([...WELCOME, TERMINATED]))).rejects.toThrow(StoreOpenError);
 });
 
 it.each(['taken', 'idle', 'being closed'])('handles every error event of a connection that is %s', async (state) => {
-  const { pool, end } = checkedConnection({ connectionString: await serverSaying(WELCOME) }).pool(1, false);
+  const { pool, end } = checkedConnection({ connectionString: await fakeServer(WELCOME) }).pool(1, false);
   const client = (await pool.connect()) as pg.PoolClient;
   if (state !== 'taken') client.release(state === 'being closed');
   for (const text of ['terminated', 'reset']) expect(() => client.emit('error', new Error(text))).not.toThrow();
@@ -45,7 +45,7 @@ it.each(['taken', 'idle', 'being closed'])('handles every error event of a conne
 });
 
 it('adds only one listener to a provided pool and to each of its connections', async () => {
-  const pool = new pg.Pool({ connectionString: await serverSaying(WELCOME) });
+  const pool = new pg.Pool({ connectionString: await fakeServer(WELCOME) });
   for (let use = 0; use < 3; use++) {
     checkedConnection({ pool }).pool(1, false);
     const client = await pool.connect();

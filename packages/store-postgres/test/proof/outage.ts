@@ -18,7 +18,7 @@ export interface OutageFigures extends StoreAccount {
   readonly lateAck: string;
 }
 
-const LOOK_MS = 10;
+const POLL_MS = 10;
 const ENQUEUE_JOBS = 10;
 const JOBS_BEFORE = 200;
 const JOBS_AFTER = 200;
@@ -55,7 +55,7 @@ export async function endure(app: JobStore, rig: PostgresHarness, outage: () => 
   await until(() => app.health().status === 'open');
   await producer.produce(JOBS_AFTER);
   const completed = async () => (await account(rig)).completed;
-  while ((await completed()) < producer.answered) await pause(LOOK_MS);
+  while ((await completed()) < producer.answered) await pause(POLL_MS);
   await worker.close();
   const lateAck = await thaw(app, frozen);
   const resumed = starts.find(({ atMs }) => atMs > overAtMs);
@@ -105,7 +105,7 @@ class Producer {
   async untilStopped(): Promise<void> {
     while (!this.#stopped) {
       await this.#once();
-      await pause(LOOK_MS);
+      await pause(POLL_MS);
     }
   }
 
@@ -116,7 +116,7 @@ class Producer {
   async #once(): Promise<void> {
     const requestId = `request-${this.#requests++}`;
     const jobs = Array.from({ length: ENQUEUE_JOBS }, () => JOB);
-    await untilAnswered(() => this.#store.enqueue(jobs, { requestId }));
+    await untilSucceeded(() => this.#store.enqueue(jobs, { requestId }));
     this.answered += ENQUEUE_JOBS;
   }
 }
@@ -155,23 +155,23 @@ async function freeze(store: JobStore): Promise<LeaseRef> {
 /** Lets another worker claim the job, and returns the result of the frozen worker's late ack. */
 async function thaw(store: JobStore, frozen: LeaseRef): Promise<string> {
   const claim = { queues: [FROZEN.queue], limit: 1, leaseMs: 60_000, waitMs: 60_000, worker: 'other' };
-  const [job] = await untilAnswered(() => store.claim(claim));
-  const [late] = await untilAnswered(() => store.ack([frozen]));
-  const [ok] = await untilAnswered(() => store.ack([{ id: job?.id ?? '', token: job?.token ?? '' }]));
+  const [job] = await untilSucceeded(() => store.claim(claim));
+  const [late] = await untilSucceeded(() => store.ack([frozen]));
+  const [ok] = await untilSucceeded(() => store.ack([{ id: job?.id ?? '', token: job?.token ?? '' }]));
   return ok === 'ok' ? String(late) : `${late}, and the ack of the live lease returned ${ok}`;
 }
 
-async function untilAnswered<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+async function untilSucceeded<Answer>(call: () => Promise<Answer>): Promise<Answer> {
   for (;;) {
     try {
       return await call();
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.code !== 'STORE_FAILED') throw error;
-      await pause(LOOK_MS);
+      await pause(POLL_MS);
     }
   }
 }
 
 async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await pause(LOOK_MS);
+  while (!condition()) await pause(POLL_MS);
 }
