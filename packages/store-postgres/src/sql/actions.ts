@@ -1,22 +1,22 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
 import {
-  counted,
+  appendLedger,
   EVENT_COLUMNS,
-  freed,
   isSameVersion,
   LIVE_COLUMNS,
   leaveDeadGroups,
   MOMENT,
   place,
-  told,
+  releaseKeys,
   unchangedSince,
+  writeEvents,
 } from './fragments.js';
 
 /**
  * Records an action in the history. All actions take $1 job numbers, $2 a snapshot or null, $3 the actor and $4 a
  * reason or null, and return the jobs that they changed.
  */
-function noted(act: string, from: string, priority = 'null'): string {
+function recordAction(act: string, from: string, priority = 'null'): string {
   return `noted as (
     insert into hf.act (number, act, at_ms, actor, reason, priority)
     select x.number, '${act}', m.at_ms, $3, $4::text, ${priority}::int8 from ${from} x cross join moment m)`;
@@ -48,15 +48,15 @@ done as (
   insert into hf.ended (number, queue_id, name, priority, attempts, run_at_ms, state, ended_at_ms, end_number, cancel_cause)
   select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'cancelled', m.at_ms, nextval('hf.end_number'), '${cause}'
   from (select * from gone order by ord) x cross join moment m),
-${freed('gone')},
-${counted('gone', {
+${releaseKeys('gone')},
+${appendLedger('gone', {
   ready: "-count(*) filter (where x.was = 'ready')",
   scheduled: "-count(*) filter (where x.was = 'scheduled')",
   retrying: "-count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
   leased: "-count(*) filter (where x.was = 'leased')",
   cancelled: 'count(*)',
 })},
-told as ${told('gone', { kind: "'cancelled'", ...EVENT_COLUMNS }, 'x.ord')}`;
+told as ${writeEvents('gone', { kind: "'cancelled'", ...EVENT_COLUMNS }, 'x.ord')}`;
 }
 
 export const CANCEL = `
@@ -65,7 +65,7 @@ from_ready as (delete from hf.ready where ${CHOSEN} returning *, array_position(
 from_scheduled as (delete from hf.scheduled where ${CHOSEN} returning *, array_position($1::int8[], number) as first),
 from_lease as (delete from hf.lease where ${CHOSEN} returning *, array_position($1::int8[], number) as first),
 ${cancelled('operator')},
-${noted('cancel', 'gone')}
+${recordAction('cancel', 'gone')}
 select number, queue_id, token from gone`;
 
 /** Cancels one batch each of expired ready and scheduled jobs, earliest expiry first. */
@@ -93,10 +93,10 @@ placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { rank_ms: 'm.at_ms', attempts: '0', run_at_ms: 'm.at_ms', keyed: 'false' })}, m.at_ms
   from gone x cross join moment m),
-${noted('redrive', 'gone')},
+${recordAction('redrive', 'gone')},
 ${leaveDeadGroups('gone')},
-${counted('gone', { dead: '-count(*)', ready: 'count(*)' })},
-told as ${told('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
+${appendLedger('gone', { dead: '-count(*)', ready: 'count(*)' })},
+told as ${writeEvents('gone', { kind: "'redriven'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
 
 /** A job whose rank is in the future is ranked as if it were enqueued now. */
@@ -107,8 +107,8 @@ placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
   select ${place('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms
   from gone x cross join moment m),
-${noted('runNow', 'gone')},
-${counted('gone', {
+${recordAction('runNow', 'gone')},
+${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',
   ready: 'count(*)',
@@ -123,7 +123,7 @@ from_ready as (
 from_scheduled as (
   update hf.scheduled set priority = $5::int8 where ${CHOSEN} returning number, queue_id),
 gone as (select * from from_ready union all select * from from_scheduled),
-${noted('reprioritise', 'gone', '$5')}
+${recordAction('reprioritise', 'gone', '$5')}
 select number, queue_id from gone`;
 
 const WAITING = {
@@ -150,9 +150,9 @@ in_job as (update hf.job j set queue_id = $5::int4 from gone x where j.queue_id 
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason, from_queue_id, to_queue_id)
   select x.number, 'transfer', m.at_ms, $3, $4::text, x.queue_id, $5::int4 from gone x cross join moment m),
-${freed('gone')},
-${counted('gone', TAKEN)},
-came_${counted('came', WAITING)}
+${releaseKeys('gone')},
+${appendLedger('gone', TAKEN)},
+came_${appendLedger('came', WAITING)}
 select number, queue_id from came`;
 
 /** Deletes the jobs in `gone` and their history, but not their dedupe keys. */
@@ -174,12 +174,12 @@ gone as materialized (
   select *, 'ready' as was, null as error_kind from from_ready union all select *, 'scheduled', null from from_scheduled
   union all select number, queue_id, name, attempts, false, state, error_kind from from_ended),
 ${DELETE_JOBS},
-${freed('gone')},
+${releaseKeys('gone')},
 windows as (
   delete from hf.key_window w using gone x join hf.job j on j.queue_id = x.queue_id and j.number = x.number
   where w.queue_id = x.queue_id and w.key = j.dedupe_key and w.number = x.number),
 ${leaveDeadGroups('gone')},
-${counted('gone', {
+${appendLedger('gone', {
   ready: "-count(*) filter (where x.was = 'ready')",
   scheduled: "-count(*) filter (where x.was = 'scheduled')",
   retrying: "-count(*) filter (where x.was = 'scheduled' and x.attempts > 0)",
@@ -187,7 +187,7 @@ ${counted('gone', {
   dead: "-count(*) filter (where x.was = 'dead')",
   cancelled: "-count(*) filter (where x.was = 'cancelled')",
 })},
-told as ${told('gone', { kind: "'removed'", ...EVENT_COLUMNS })}
+told as ${writeEvents('gone', { kind: "'removed'", ...EVENT_COLUMNS })}
 select number, queue_id from gone`;
 
 /** Retention: deletes the jobs that ended in state $2 at least $3 ms ago, unless they were redriven or are awaited. */
@@ -203,7 +203,7 @@ gone as (
   returning number, queue_id, name, state, error_kind),
 ${DELETE_JOBS},
 ${leaveDeadGroups('gone')},
-${counted('gone', {
+${appendLedger('gone', {
   completed: "-count(*) filter (where x.state = 'completed')",
   dead: "-count(*) filter (where x.state = 'dead')",
   cancelled: "-count(*) filter (where x.state = 'cancelled')",

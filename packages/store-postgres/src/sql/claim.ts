@@ -1,4 +1,4 @@
-import { counted, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
+import { appendLedger, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
 
 /**
  * Leases ready jobs, skipping those that a concurrent claim has locked. $1 queues, $2 names or null, $3 limit, $4 lease
@@ -26,7 +26,7 @@ leased as (
   select ${place('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
   from (select * from gone order by priority, rank_ms, number) p cross join moment m
   returning number, queue_id, priority, rank_ms, attempts, token),
-${counted('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
+${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}
 select l.number, l.queue_id, l.priority, l.rank_ms, l.attempts, l.token, j.name, j.max_attempts, j.payload_text, j.payload_bytes,
   j.headers, j.timeout_ms, j.enqueued_at_ms, j.backoff_name
 from leased l cross join lateral (select * from hf.job where queue_id = l.queue_id and number = l.number offset 0) j order by l.token`;

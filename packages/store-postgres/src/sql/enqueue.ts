@@ -1,7 +1,7 @@
 import { THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import {
   ALL_JOBS,
-  counted,
+  appendLedger,
   EVENT_COLUMNS,
   HAS_LISTENERS,
   isSameVersion,
@@ -9,7 +9,7 @@ import {
   MOMENT,
   place,
   STILL_OPEN,
-  told,
+  writeEvents,
 } from './fragments.js';
 
 const COLUMNS = [
@@ -96,13 +96,13 @@ stored as (
   select number, ${JOB_COLUMNS}, at_ms from numbered),
 ${TO_STATE_TABLES},
 ${keyed ? `${HELD},` : ''}
-${counted('numbered', {
+${appendLedger('numbered', {
   total_enqueued: 'count(*)',
   ready: 'count(*) filter (where x.run_at_ms <= x.at_ms)',
   scheduled: 'count(*) filter (where x.run_at_ms > x.at_ms)',
 })},
 sums as (select queue_id, count(*) as count from numbered group by queue_id),
-told as ${told('sums', { kind: "'enqueued'", queue_id: 'x.queue_id', count: 'x.count' }, 'x.queue_id')}
+told as ${writeEvents('sums', { kind: "'enqueued'", queue_id: 'x.queue_id', count: 'x.count' }, 'x.queue_id')}
 select number, queue_id, run_at_ms - at_ms as waits_ms from numbered order by number`;
 }
 
@@ -176,7 +176,7 @@ over as (
 no_attempts as (delete from hf.attempt a using numbered n where a.number = n.number),
 no_acts as (delete from hf.act a using numbered n where a.number = n.number),
 no_notes as (delete from hf.note t using numbered n where t.number = n.number),
-${counted('numbered', {
+${appendLedger('numbered', {
   ready: 'sum((x.run_at_ms <= x.at_ms)::int - x.was_ready::int)',
   scheduled: 'sum((x.run_at_ms > x.at_ms)::int - (not x.was_ready)::int)',
   retrying: '-sum((not x.was_ready and x.had_attempts > 0)::int)',
@@ -206,6 +206,6 @@ placed as (
   select ${place('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false' })}, n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
-${counted('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},
-told as ${told('numbered', { kind: "'enqueued'", queue_id: EVENT_COLUMNS.queue_id, count: '1' })}
+${appendLedger('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},
+told as ${writeEvents('numbered', { kind: "'enqueued'", queue_id: EVENT_COLUMNS.queue_id, count: '1' })}
 select number, queue_id from numbered`;

@@ -37,7 +37,7 @@ export const ALL_JOBS = `(
   union all select number, queue_id, name, changed_in from hf.lease union all select number, queue_id, name, changed_in from hf.ended)`;
 
 /** Appends one ledger row per queue, with the change of each counter. */
-export function counted(from: string, changes: Partial<Record<Count, string>>): string {
+export function appendLedger(from: string, changes: Partial<Record<Count, string>>): string {
   const columns = Object.keys(changes).join(', ');
   return `counted as (
     insert into hf.ledger (queue_id, step, ${columns})
@@ -49,7 +49,12 @@ export function counted(from: string, changes: Partial<Record<Count, string>>): 
 export const HAS_LISTENERS = '(select l.until_ms > m.at_ms from hf.listening l cross join moment m)';
 
 /** Writes an event for each row, if any process is listening. */
-export function told(from: string, columns: Readonly<Record<string, string>>, order = 'x.number', where = 'true') {
+export function writeEvents(
+  from: string,
+  columns: Readonly<Record<string, string>>,
+  order = 'x.number',
+  where = 'true',
+) {
   return `(
     insert into hf.event (at_ms, ${Object.keys(columns).join(', ')})
     select m.at_ms, ${Object.values(columns).join(', ')}
@@ -61,7 +66,7 @@ export function told(from: string, columns: Readonly<Record<string, string>>, or
 export const EVENT_COLUMNS = { queue_id: 'x.queue_id', number: 'x.number', name: 'x.name' };
 
 /** Releases the dedupe keys of jobs that are no longer live. */
-export function freed(from: string): string {
+export function releaseKeys(from: string): string {
   return `freed as (
     delete from hf.key_holder k using ${from} x where x.keyed and k.number = x.number returning k.*)`;
 }

@@ -1,4 +1,14 @@
-import { ALL_JOBS, counted, EVENT_COLUMNS, freed, LIVE_COLUMNS, MOMENT, place, STILL_OPEN, told } from './fragments.js';
+import {
+  ALL_JOBS,
+  appendLedger,
+  EVENT_COLUMNS,
+  LIVE_COLUMNS,
+  MOMENT,
+  place,
+  releaseKeys,
+  STILL_OPEN,
+  writeEvents,
+} from './fragments.js';
 
 const RESULT_PARAMETERS = '$3::text[], $4::bytea[], $5::int4[]';
 const RESULTS = 'result_text, result_bytes, result_size';
@@ -21,15 +31,15 @@ done as (
   select x.number, x.queue_id, x.name, x.priority, x.attempts, x.run_at_ms, 'completed', m.at_ms, nextval('hf.end_number'),
     ${columns}x.token, x.worker, x.leased_at_ms
   from (select * from gone order by ord) x cross join moment m),
-${freed('gone')},
+${releaseKeys('gone')},
 kept as (
   insert into hf.key_window as w (queue_id, key, number, until_ms)
   select distinct on (f.queue_id, f.key) f.queue_id, f.key, f.number, f.until_ms
   from freed f cross join moment m where f.until_ms > m.at_ms order by f.queue_id, f.key, f.until_ms desc, f.number desc
   on conflict (queue_id, key) do update set number = excluded.number, until_ms = excluded.until_ms
   where (excluded.until_ms, excluded.number) > (w.until_ms, w.number)),
-${counted('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
-told as ${told('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
+${appendLedger('gone', { total_completed: 'count(*)', leased: '-count(*)', completed: 'count(*)' })},
+told as ${writeEvents('gone', { kind: "'completed'", ...EVENT_COLUMNS }, 'x.ord')}
 select case when count(*) < cardinality($1::int8[]) then array(select ord from gone)::text end as places from gone
 having ${STILL_OPEN}`;
 }
@@ -79,8 +89,8 @@ died as (
   insert into hf.death_ledger (fingerprint, queue_id, name, count, error_class, message, frame, first_at_ms, last_at_ms)
   select kind, queue_id, name, count(*), min(error_class), min(kind_message), min(kind_frame), min(at_ms), max(at_ms)
   from over where state = 'dead' group by kind, queue_id, name),
-${freed('over')},
-${counted('judged', {
+${releaseKeys('over')},
+${appendLedger('judged', {
   total_failed: "count(*) filter (where x.state <> 'cancelled')",
   total_dead: "count(*) filter (where x.state = 'dead')",
   total_expired: "count(*) filter (where $6 = 'leaseExpired')",
@@ -97,7 +107,7 @@ expiries as (
   where $6 = 'leaseExpired' order by ord),
 said as (
   select *, 0 as part from judged where $6 = 'leaseExpired' union all select *, 1 as part from judged),
-told as ${told(
+told as ${writeEvents(
   'said',
   {
     ...EVENT_COLUMNS,
@@ -128,7 +138,7 @@ to_scheduled as (
   insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
   select ${place('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms + x.delay_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms > 0),
-${counted('gone', {
+${appendLedger('gone', {
   leased: '-count(*)',
   ready: 'count(*) filter (where x.delay_ms = 0)',
   scheduled: 'count(*) filter (where x.delay_ms > 0)',

@@ -1,5 +1,5 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
-import { counted, deleteBatch, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
+import { appendLedger, deleteBatch, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -23,7 +23,7 @@ gone as (delete from hf.scheduled where number = any(array(select number from du
 moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
   select ${place('x')}, x.run_at_ms, x.expires_at_ms from gone x),
-${counted('gone', {
+${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',
   ready: 'count(*)',
