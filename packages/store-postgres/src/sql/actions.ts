@@ -5,8 +5,8 @@ import {
   isSameVersion,
   LIVE_COLUMNS,
   leaveDeadGroups,
+  liveColumns,
   MOMENT,
-  place,
   releaseKeys,
   unchangedSince,
   writeEvents,
@@ -37,9 +37,9 @@ function cancelled(cause: string): string {
   return `
 gone as materialized (
   select x.*, row_number() over (order by first, x.number) as ord from (
-    select ${place('r')}, 'ready' as was, null::int8 as token, null::text as worker, null::int8 as leased_at_ms, first from from_ready r
-    union all select ${place('s')}, 'scheduled', null, null, null, first from from_scheduled s
-    union all select ${place('l')}, 'leased', token, worker, leased_at_ms, first from from_lease l) x),
+    select ${liveColumns('r')}, 'ready' as was, null::int8 as token, null::text as worker, null::int8 as leased_at_ms, first from from_ready r
+    union all select ${liveColumns('s')}, 'scheduled', null, null, null, first from from_scheduled s
+    union all select ${liveColumns('l')}, 'leased', token, worker, leased_at_ms, first from from_lease l) x),
 history as (
   insert into hf.attempt (number, token, attempt, worker, started_at_ms, ended_at_ms, outcome)
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'cancelled'
@@ -91,7 +91,7 @@ with ${MOMENT},
 gone as (delete from hf.ended where ${CHOSEN} and ${isIn("'dead'")} returning *),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('x', { rank_ms: 'm.at_ms', attempts: '0', run_at_ms: 'm.at_ms', keyed: 'false' })}, m.at_ms
+  select ${liveColumns('x', { rank_ms: 'm.at_ms', attempts: '0', run_at_ms: 'm.at_ms', keyed: 'false' })}, m.at_ms
   from gone x cross join moment m),
 ${recordAction('redrive', 'gone')},
 ${leaveDeadGroups('gone')},
@@ -105,7 +105,7 @@ with ${MOMENT},
 gone as (delete from hf.scheduled where ${CHOSEN} returning *),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${place('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms
+  select ${liveColumns('x', { rank_ms: 'least(x.rank_ms, m.at_ms)', run_at_ms: 'm.at_ms' })}, m.at_ms, x.expires_at_ms
   from gone x cross join moment m),
 ${recordAction('runNow', 'gone')},
 ${appendLedger('gone', {

@@ -1,4 +1,4 @@
-import { appendLedger, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
+import { appendLedger, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
 
 /**
  * Leases ready jobs, skipping those that a concurrent claim has locked. $1 queues, $2 names or null, $3 limit, $4 lease
@@ -23,7 +23,7 @@ picked as materialized (
 gone as (delete from hf.ready where ctid = any(array(select at from picked)) returning ${LIVE_COLUMNS}),
 leased as (
   insert into hf.lease (${LIVE_COLUMNS}, token, worker, leased_at_ms, lease_ms, deadline_ms)
-  select ${place('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
+  select ${liveColumns('p', { attempts: 'p.attempts + 1' })}, nextval('hf.token'), $5, m.at_ms, $4::int8, m.at_ms + $4::int8
   from (select * from gone order by priority, rank_ms, number) p cross join moment m
   returning number, queue_id, priority, rank_ms, attempts, token),
 ${appendLedger('leased', { total_claimed: 'count(*)', ready: '-count(*)', leased: 'count(*)' })}

@@ -6,8 +6,8 @@ import {
   HAS_LISTENERS,
   isSameVersion,
   LIVE_COLUMNS,
+  liveColumns,
   MOMENT,
-  place,
   STILL_OPEN,
   writeEvents,
 } from './fragments.js';
@@ -71,11 +71,11 @@ const GIVEN = `given as (
 const TO_STATE_TABLES = `
   to_ready as (
     insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${place('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
+    select ${liveColumns('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms <= n.at_ms),
   to_scheduled as (
     insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-    select ${place('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
+    select ${liveColumns('n', { rank_ms: 'n.run_at_ms', attempts: '0', keyed: 'n.dedupe_key is not null' })}, n.at_ms, n.expires_at_ms
     from numbered n where n.run_at_ms > n.at_ms)`;
 
 const HELD = `
@@ -139,7 +139,7 @@ stored as (
   returning number),
 to_ready as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${place('', UNIFORM_LIVE_COLUMNS)}, ${AT}, ${AT} + ${uniform('expires_in_ms')} from stored),
+  select ${liveColumns('', UNIFORM_LIVE_COLUMNS)}, ${AT}, ${AT} + ${uniform('expires_in_ms')} from stored),
 counted as (
   insert into hf.ledger (queue_id, step, total_enqueued, ready)
   select ${uniform('queue_id')}, at_ms / ${THROUGHPUT_STEP_MS}, cardinality($1::text[]), cardinality($1::text[]) from moment),
@@ -203,7 +203,7 @@ stored as (
   from origin o cross join numbered n),
 placed as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false' })}, n.at_ms from numbered n),
+  select ${liveColumns('n', { rank_ms: 'n.at_ms', attempts: '0', run_at_ms: 'n.at_ms', keyed: 'false' })}, n.at_ms from numbered n),
 noted as (
   insert into hf.act (number, act, at_ms, actor, reason) select number, 'clone', at_ms, $5, $6::text from numbered),
 ${appendLedger('numbered', { total_enqueued: 'count(*)', ready: 'count(*)' })},

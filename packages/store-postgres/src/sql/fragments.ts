@@ -22,7 +22,7 @@ const LIVE_COLUMN_NAMES = [
 ] as const;
 
 /** A select list of the columns that `ready`, `scheduled` and `lease` share, with optional overrides. */
-export function place(
+export function liveColumns(
   from: string,
   otherwise: Partial<Record<(typeof LIVE_COLUMN_NAMES)[number], string>> = {},
 ): string {

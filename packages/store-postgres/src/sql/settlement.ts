@@ -3,8 +3,8 @@ import {
   appendLedger,
   EVENT_COLUMNS,
   LIVE_COLUMNS,
+  liveColumns,
   MOMENT,
-  place,
   releaseKeys,
   STILL_OPEN,
   writeEvents,
@@ -73,11 +73,11 @@ history as (
     error_class, error_message, error_stack from judged),
 to_scheduled as (
   insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
+  select ${liveColumns('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
   from judged x where x.state = 'scheduled' and x.retry_at_ms > x.at_ms),
 to_ready as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
+  select ${liveColumns('x', { run_at_ms: 'x.retry_at_ms' })}, x.at_ms
   from judged x where x.state = 'scheduled' and x.retry_at_ms <= x.at_ms),
 over as (select * from judged where state <> 'scheduled'),
 done as (
@@ -132,11 +132,11 @@ history as (
   select x.number, x.token, x.attempts, x.worker, x.leased_at_ms, m.at_ms, 'released' from gone x cross join moment m),
 to_ready as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms' })}, m.at_ms
+  select ${liveColumns('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms = 0),
 to_scheduled as (
   insert into hf.scheduled (${LIVE_COLUMNS}, updated_at_ms)
-  select ${place('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms + x.delay_ms' })}, m.at_ms
+  select ${liveColumns('x', { attempts: 'x.attempts - 1', run_at_ms: 'm.at_ms + x.delay_ms' })}, m.at_ms
   from gone x cross join moment m where x.delay_ms > 0),
 ${appendLedger('gone', {
   leased: '-count(*)',

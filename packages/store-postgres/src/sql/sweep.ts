@@ -1,5 +1,5 @@
 import { BATCH_ROWS } from '@holdfast/sql-store';
-import { appendLedger, deleteBatch, LIVE_COLUMNS, MOMENT, place } from './fragments.js';
+import { appendLedger, deleteBatch, LIVE_COLUMNS, liveColumns, MOMENT } from './fragments.js';
 
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const DUE_WORK = `
@@ -22,7 +22,7 @@ due as (
 gone as (delete from hf.scheduled where number = any(array(select number from due)) returning *),
 moved as (
   insert into hf.ready (${LIVE_COLUMNS}, updated_at_ms, expires_at_ms)
-  select ${place('x')}, x.run_at_ms, x.expires_at_ms from gone x),
+  select ${liveColumns('x')}, x.run_at_ms, x.expires_at_ms from gone x),
 ${appendLedger('gone', {
   scheduled: '-count(*)',
   retrying: '-count(*) filter (where x.attempts > 0)',
