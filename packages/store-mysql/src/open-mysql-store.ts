@@ -17,7 +17,7 @@ import {
 import { claimDefaultSchema, findSchema } from './schema/discovery.js';
 import { type MigrationPlan, migrate, migrationText, missingMigrations } from './schema/migrator.js';
 import { Schema } from './schema/schema.js';
-import type { Surroundings } from './sql/step-context.js';
+import type { Environment } from './sql/step-context.js';
 import type { MysqlTransaction } from './transactions/adapters.js';
 import { MysqlTransactions } from './transactions/adapters.js';
 
@@ -25,7 +25,7 @@ import { MysqlTransactions } from './transactions/adapters.js';
 export type MysqlStore = SqlStore<MysqlTransaction>;
 
 /** The server's clock and real randomness. */
-export const REAL: Surroundings = {
+export const REAL_ENVIRONMENT: Environment = {
   now: SERVER_NOW,
   random: { fraction: () => Math.random(), bytes: (count) => new Uint8Array(randomBytes(count)) },
 };
@@ -36,15 +36,15 @@ export const REAL: Surroundings = {
  * @throws StoreOpenError if the database is unreachable or unsuitable
  */
 export async function openMysqlStore(options: MysqlStoreOptions): Promise<MysqlStore> {
-  return openChecked(checkedOptions(options), REAL);
+  return openChecked(checkedOptions(options), REAL_ENVIRONMENT);
 }
 
 /**
  * Opens a store with an injected clock and random source. For tests.
  * @internal
  */
-export async function openMysqlStoreIn(options: MysqlStoreOptions, surroundings: Surroundings): Promise<MysqlStore> {
-  return openChecked(checkedOptions(options), surroundings);
+export async function openMysqlStoreIn(options: MysqlStoreOptions, environment: Environment): Promise<MysqlStore> {
+  return openChecked(checkedOptions(options), environment);
 }
 
 /**
@@ -84,10 +84,10 @@ export interface MigrateOptions extends MysqlConnection {
 export async function migrateMysqlStore(options: MigrateOptions): Promise<string> {
   const connection = checkedConnection(options);
   const { pool, end } = connection.pool(1);
-  const database = new Database({ ...connection, pool, surroundings: REAL, reached: () => {} });
+  const database = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
   try {
     const access = { acceptDataLoss: true, mayCreate: options.dryRun !== true };
-    return await opening(connection, database, access, async (plan) => {
+    return await withOpenErrors(connection, database, access, async (plan) => {
       const missing = await missingMigrations(plan);
       const shown = options.dryRun === true || missing.length === 0 ? missing : await migrate(plan);
       return shown.length === 0 ? '' : migrationText(shown, plan);
@@ -97,21 +97,22 @@ export async function migrateMysqlStore(options: MigrateOptions): Promise<string
   }
 }
 
-async function openChecked(options: CheckedOptions, surroundings: Surroundings): Promise<MysqlStore> {
+async function openChecked(options: CheckedOptions, environment: Environment): Promise<MysqlStore> {
   const { location, acceptDataLoss, migrate: mayCreate } = options;
   const condition = new ConnectionHealth((error) => mysqlErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax);
-  const ofSession = options.session ? options.pool(1) : undefined;
+  const sessionPool = options.session ? options.pool(1) : undefined;
   const ends = async () => {
-    await Promise.all([own.end(), ofSession?.end()]);
+    await Promise.all([own.end(), sessionPool?.end()]);
   };
-  const server = new Database({ ...options, pool: own.pool, surroundings, reached: condition.reached });
+  const server = new Database({ ...options, pool: own.pool, environment, reached: condition.reached });
   try {
-    return await opening(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
+    return await withOpenErrors(options, server, { acceptDataLoss, mayCreate }, async (plan) => {
       await upgradeIfAllowed(plan, options);
       const { database, schema } = plan;
       const { callTimeoutMs } = options;
-      const link = ofSession && new MysqlLink({ pool: ofSession.pool, schema, location, callTimeoutMs, surroundings });
+      const link =
+        sessionPool && new MysqlLink({ pool: sessionPool.pool, schema, location, callTimeoutMs, environment });
       return SqlStore.begin({
         kind: 'mysql',
         location: `${location}, schema ${schema.name}`,
@@ -122,7 +123,7 @@ async function openChecked(options: CheckedOptions, surroundings: Surroundings):
         pollMsMin: options.pollMsMin,
         sweepMs: options.sweepMs,
         link,
-        transactions: new MysqlTransactions(database, schema, surroundings, link),
+        transactions: new MysqlTransactions(database, schema, environment, link),
         ends,
       });
     });
@@ -152,7 +153,7 @@ interface Access {
  * Checks the server, finds the schema and calls `open`.
  * @throws StoreOpenError for any database error
  */
-async function opening<Answer>(
+async function withOpenErrors<Answer>(
   { location, requestedSchema: requested }: CheckedConnection,
   database: Database,
   { acceptDataLoss, mayCreate }: Access,

@@ -94,7 +94,7 @@ const SETTINGS = [
 const SILENCE_S_MIN = 3;
 
 /** Overrides the application's settings in a shared URL, because the store needs integers as numbers. */
-const READING = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
+const RESULT_OPTIONS = { supportBigNumbers: false, bigNumberStrings: false, typeCast: true };
 
 type TimeLimits = Pick<CheckedConnection, 'connectTimeoutMs' | 'callTimeoutMs'>;
 
@@ -130,7 +130,7 @@ function driverPool(
     connection.on('error', () => {});
     if ('stream' in connection) sockets.add(connection.stream as Duplex);
     // Set per connection, because in the pool options the URL would override a `false`.
-    Object.assign(connection.config, READING);
+    Object.assign(connection.config, RESULT_OPTIONS);
     // These are queued ahead of the connection's first query, which reports any connection error.
     for (const setting of [...SETTINGS, `set session wait_timeout = ${waitS}`]) connection.query(setting, () => {});
   });

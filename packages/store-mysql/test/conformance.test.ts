@@ -1,7 +1,7 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { exerciseJobStore } from '@holdfast/testing/conformance';
 import { afterAll, describe, it } from 'vitest';
-import { findTestDatabase, HarnessPool, NO_DATABASE, untried } from './harness/test-database.js';
+import { findTestDatabase, HarnessPool, NO_DATABASE, untestedKind } from './harness/test-database.js';
 
 const database = await findTestDatabase();
 
@@ -37,5 +37,5 @@ else {
       timeoutMs: 60_000,
       open: ({ retention }) => openHarness(retention),
     }));
-  it('runs on the other kind of server too', (context) => context.skip(untried(database)));
+  it('runs on the other kind of server too', (context) => context.skip(untestedKind(database)));
 }

@@ -1,6 +1,6 @@
 import mysql from 'mysql2/promise';
 import { expect } from 'vitest';
-import { REAL } from '../src/open-mysql-store.js';
+import { REAL_ENVIRONMENT } from '../src/open-mysql-store.js';
 import { Schema } from '../src/schema/schema.js';
 import type { SqlText } from '../src/sql/sql-text.js';
 import { boundValues } from '../src/sql/values.js';
@@ -44,7 +44,7 @@ overRig('the check for claimable jobs does not materialize the queue', async (ri
   await store.enqueue(Array.from({ length: 5000 }, () => JOB));
   const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
   const explained = await planOf(rig, async (rows) =>
-    STEPS.claim.isWorth?.({ ...REAL, rows }, [[queue?.id ?? 0], null, 10, 60_000, 'one']),
+    STEPS.claim.hasWork?.({ ...REAL_ENVIRONMENT, rows }, [[queue?.id ?? 0], null, 10, 60_000, 'one']),
   );
   expect(explained.map(({ select_type }) => select_type)).not.toContain('MATERIALIZED');
   expect(explained.length).toBeGreaterThan(1);
@@ -56,7 +56,7 @@ overRig('a page reads jobs through an index without sorting, even if some tables
   const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
   const explained = await planOf(rig, async (rows) => {
     for (const place of [{}, { queueId: queue?.id ?? 0 }, { name: 'send' }]) {
-      for (const below of [null, 50]) await STEPS.page.run({ ...REAL, rows }, [place, below, 20, false]);
+      for (const below of [null, 50]) await STEPS.page.run({ ...REAL_ENVIRONMENT, rows }, [place, below, 20, false]);
     }
   });
   expect(explained.filter(({ type }) => type === 'ALL')).toEqual([]);

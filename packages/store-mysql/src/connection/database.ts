@@ -12,7 +12,7 @@ import {
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import type { Surroundings, Work } from '../sql/step-context.js';
+import type { Environment, StepContext } from '../sql/step-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import type { Scope } from '../steps/step.js';
@@ -27,7 +27,7 @@ export interface DatabaseOptions {
   /** Absent until the schema has been found. Until then, statements must use fully qualified table names. */
   readonly schema?: Schema;
   readonly callTimeoutMs: number;
-  readonly surroundings: Surroundings;
+  readonly environment: Environment;
   /** Called after each call, with the error if the database was unreachable. */
   readonly reached: (error: unknown) => void;
 }
@@ -78,7 +78,7 @@ export class Database implements SqlDatabase {
     return this.#in(
       step.scope,
       (work) => step.run(work, values),
-      step.isWorth && ((work) => step.isWorth!(work, values)),
+      step.hasWork && ((work) => step.hasWork!(work, values)),
     );
   }
 
@@ -89,18 +89,18 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`. */
-  begun<Answer>(begin: readonly string[], work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
+  begun<Answer>(begin: readonly string[], work: (ask: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#withRetries(() =>
       this.#connected('open', (connection, enter) => {
-        const { rows } = this.#workOn(connection);
+        const { rows } = this.#contextOn(connection);
         return this.#inTransaction(connection, begin, () => work(rows), enter);
       }),
     );
   }
 
   /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
-  get latest(): Work {
-    const { now, random } = this.#options.surroundings;
+  get latest(): StepContext {
+    const { now, random } = this.#options.environment;
     return { now, random, rows: (query) => this.ask(query) };
   }
 
@@ -110,20 +110,20 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
-  connected<Answer>(work: (ask: Work['rows']) => Promise<Answer>): Promise<Answer> {
+  connected<Answer>(work: (ask: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#in('autocommit', ({ rows }) => work(rows));
   }
 
   #in<Answer extends readonly unknown[] | unknown>(
     scope: Scope,
-    run: (work: Work) => Promise<Answer>,
-    isWorth?: (work: Work) => Promise<boolean>,
+    run: (work: StepContext) => Promise<Answer>,
+    hasWork?: (work: StepContext) => Promise<boolean>,
   ): Promise<Answer> {
     return this.#withRetries(() =>
       this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
-        const work = this.#workOn(connection);
+        const work = this.#contextOn(connection);
         // Only steps have `hasWork`, and they return arrays.
-        if (isWorth !== undefined && !(await isWorth(work))) return [] as unknown as Answer;
+        if (hasWork !== undefined && !(await hasWork(work))) return [] as unknown as Answer;
         if (scope === 'autocommit') return run(work);
         // The store's own connections already use READ COMMITTED.
         const begin = scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
@@ -151,9 +151,9 @@ export class Database implements SqlDatabase {
     }
   }
 
-  #workOn(connection: MysqlPoolConnection): Work {
-    const { surroundings, schema } = this.#options;
-    const { now, random } = surroundings;
+  #contextOn(connection: MysqlPoolConnection): StepContext {
+    const { environment, schema } = this.#options;
+    const { now, random } = environment;
     const rows = async <Row>(query: SqlText): Promise<readonly Row[]> => {
       const [answer] = await this.#send(connection, schema?.qualify(query.text) ?? query.text, boundValues(query));
       return Array.isArray(answer) ? (answer as Row[]) : [];

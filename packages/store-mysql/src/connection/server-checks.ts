@@ -83,11 +83,11 @@ export function problemOf({ kind, version }: Server, settings: Settings, acceptD
   if ((settings.character_set_connection ?? 'utf8mb4') !== 'utf8mb4') {
     return `the provided pool uses the character set ${settings.character_set_connection}, which would corrupt payloads. Set its charset to utf8mb4, or pass a connectionString instead.`;
   }
-  return acceptDataLoss ? undefined : lossOf(settings);
+  return acceptDataLoss ? undefined : dataLossRisk(settings);
 }
 
 /** Describes a setting under which a crash could lose committed jobs. */
-function lossOf(settings: Settings): string | undefined {
+function dataLossRisk(settings: Settings): string | undefined {
   if (settings.innodb_flush_log_at_trx_commit !== '1') {
     return (
       `innodb_flush_log_at_trx_commit is ${settings.innodb_flush_log_at_trx_commit}, so a crash could lose committed jobs. ` +

@@ -11,7 +11,7 @@ import {
 } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import type { Surroundings, Work } from '../sql/step-context.js';
+import type { Environment, StepContext } from '../sql/step-context.js';
 import { boundValues, castNumbers } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 import { mysqlErrors } from './database-errors.js';
@@ -22,10 +22,10 @@ export interface MysqlLinkOptions {
   readonly schema: Schema;
   readonly location: string;
   readonly callTimeoutMs: number;
-  readonly surroundings: Surroundings;
+  readonly environment: Environment;
 }
 
-interface Kept {
+interface SessionHandle {
   readonly connection: MysqlPoolConnection;
   readonly lost: (error?: unknown) => void;
 }
@@ -44,7 +44,7 @@ function lockHeld(): StoreFailedError {
 export class MysqlLink implements SessionLink {
   readonly silenceMs: number;
   readonly #options: MysqlLinkOptions;
-  #kept: Kept | undefined;
+  #kept: SessionHandle | undefined;
 
   constructor(options: MysqlLinkOptions) {
     this.silenceMs = sessionTimeoutMs(options.callTimeoutMs);
@@ -52,8 +52,8 @@ export class MysqlLink implements SessionLink {
   }
 
   /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
-  get work(): Work | undefined {
-    return this.#kept && this.#workOn(this.#kept);
+  get work(): StepContext | undefined {
+    return this.#kept && this.#contextOn(this.#kept);
   }
 
   async connect(processId: number, listener: SessionListener): Promise<SessionConnection> {
@@ -75,9 +75,9 @@ export class MysqlLink implements SessionLink {
     }
   }
 
-  async #begin(kept: Kept, processId: number): Promise<SessionConnection> {
+  async #begin(kept: SessionHandle, processId: number): Promise<SessionConnection> {
     const ask = <Row>(query: SqlText) => this.#ask<Row>(kept, query);
-    const { schema, surroundings } = this.#options;
+    const { schema, environment } = this.#options;
     // Makes the server close the connection and release its locks after this long without traffic.
     await ask(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
     // A connection from a provided pool keeps the settings of its last user.
@@ -90,13 +90,13 @@ export class MysqlLink implements SessionLink {
     );
     // After a reconnect, the process already has a row.
     await ask(
-      sql`replace into hf.process (id, opened_at_ms, host, pid) values (${processId}, ${surroundings.now}, ${hostname()}, ${process.pid})`,
+      sql`replace into hf.process (id, opened_at_ms, host, pid) values (${processId}, ${environment.now}, ${hostname()}, ${process.pid})`,
     );
     const lead = sql`select get_lock(${schema.lock('lead')}, 0) as leads`;
     return {
       lostProcesses: affectedRows,
       queries: {
-        run: (name, values) => STEPS[name].run(this.#workOn(kept), values),
+        run: (name, values) => STEPS[name].run(this.#contextOn(kept), values),
       },
       leads: async () => Number((await ask<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
       ping: async () => {
@@ -111,8 +111,8 @@ export class MysqlLink implements SessionLink {
     };
   }
 
-  #workOn(kept: Kept): Work {
-    const { location, surroundings } = this.#options;
+  #contextOn(kept: SessionHandle): StepContext {
+    const { location, environment } = this.#options;
     const rows = async <Row>(query: SqlText) => {
       try {
         const answer = await this.#ask<unknown>(kept, query);
@@ -121,11 +121,11 @@ export class MysqlLink implements SessionLink {
         throw callFailure(error, 'sent', location, mysqlErrors);
       }
     };
-    return { ...surroundings, rows };
+    return { ...environment, rows };
   }
 
   /** A timeout counts as a lost connection, because later queries would be stuck behind this one. */
-  async #ask<Answer>(kept: Kept, query: SqlText): Promise<Answer> {
+  async #ask<Answer>(kept: SessionHandle, query: SqlText): Promise<Answer> {
     const { schema, callTimeoutMs } = this.#options;
     const text = schema.qualify(query.text);
     const options = { typeCast: castNumbers, rowsAsArray: false, nestTables: false };

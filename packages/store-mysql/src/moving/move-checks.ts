@@ -3,12 +3,12 @@ import { type HeartbeatRow, MISSING_STORE_ID, type MoveChecks, type StoreCounter
 import { SERVER_NOW } from '../connection/database.js';
 import type { Schema } from '../schema/schema.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 
 /** Identifies the server, whichever address was used. MySQL has `server_uuid`, and MariaDB has `server_uid`. */
 const SERVER = ['server_uuid', 'server_uid', 'hostname', 'port', 'datadir'];
 
-export async function serverName(ask: Work['rows']): Promise<string> {
+export async function serverName(ask: StepContext['rows']): Promise<string> {
   const rows = await ask<{ Variable_name: string; Value: string }>(
     sql`show global variables where Variable_name in (${SERVER})`,
   );
@@ -22,7 +22,7 @@ function nextOf(schema: Schema, table: string, column: string): SqlText {
   return sql`cast(greatest(coalesce(${told}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
 }
 
-export function moveChecks(ask: Work['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
+export function moveChecks(ask: StepContext['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
   return {
     async reach() {
       const schema = await findSchema();

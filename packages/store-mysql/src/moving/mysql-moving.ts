@@ -10,17 +10,17 @@ import {
 } from '@holdfast/sql-store';
 import { Database } from '../connection/database.js';
 import { checkServer, type Server } from '../connection/server-checks.js';
-import { migrateMysqlStore, REAL } from '../open-mysql-store.js';
+import { migrateMysqlStore, REAL_ENVIRONMENT } from '../open-mysql-store.js';
 import type { CheckedConnection, MysqlConnection } from '../options.js';
 import { findSchema } from '../schema/discovery.js';
 import { type MigrationPlan, missingMigrations } from '../schema/migrator.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import { moveChecks, serverName } from './move-checks.js';
 import { tableReader } from './table-reader.js';
 import { tableWriter } from './table-writer.js';
 
-type Ask = Work['rows'];
+type RunSql = StepContext['rows'];
 
 /**
  * Reads or writes a whole MySQL or MariaDB store. All rows are written in one transaction. The tables are created
@@ -28,14 +28,14 @@ type Ask = Work['rows'];
  */
 export class MysqlMoving implements MovingDatabase {
   readonly location: string;
-  readonly looks: MoveChecks;
+  readonly checks: MoveChecks;
   readonly end: () => Promise<void>;
   readonly #options: MysqlConnection;
   readonly #connection: CheckedConnection;
   readonly #failures: MoveFailures;
   /** Not bound to a schema. */
   readonly #pool: Database;
-  readonly #ask: Ask;
+  readonly #ask: RunSql;
   #found: MigrationPlan | undefined;
 
   constructor(options: MysqlConnection, connection: CheckedConnection, location: string, failures: MoveFailures) {
@@ -46,16 +46,16 @@ export class MysqlMoving implements MovingDatabase {
     const { pool, end } = connection.pool(2);
     this.location = location;
     this.end = end;
-    this.#pool = new Database({ ...connection, pool, surroundings: REAL, reached: () => {} });
+    this.#pool = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
     this.#ask = this.#told(async (query) => (await this.#find()).database.ask(query));
-    this.looks = this.#looks(this.#ask);
+    this.checks = this.#checks(this.#ask);
   }
 
   /** Includes the store id, because a server may disclose too little to identify it. */
   async place(): Promise<string> {
     const { schema } = await this.#find();
     const server = await serverName(this.#ask);
-    const storeId = (await this.isThere()) ? await this.looks.heldId() : undefined;
+    const storeId = (await this.isThere()) ? await this.checks.heldId() : undefined;
     return `mysql ${server} ${schema.name} ${storeId ?? ''}`;
   }
 
@@ -87,13 +87,13 @@ export class MysqlMoving implements MovingDatabase {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
       this.#transaction(found, READ, async (ask) => {
-        const looks = this.#looks(ask);
+        const checks = this.#checks(ask);
         const reach = async () => {
           // If the locking connection was lost, other processes may have changed the store.
           await holder(sql`select 1`);
-          return looks.reach();
+          return checks.reach();
         };
-        return work({ looks: { ...looks, reach }, rows: tableReader(ask) });
+        return work({ checks: { ...checks, reach }, rows: tableReader(ask) });
       }),
     );
   }
@@ -103,12 +103,15 @@ export class MysqlMoving implements MovingDatabase {
     const found = await this.#find();
     return this.#transaction(found, WRITE, async (ask) => {
       await this.#locking(() => ask(sql`select 1 from hf.meta for update`));
-      const tables = (atMs: number) => tableWriter({ ...REAL, rows: ask }, atMs);
-      return work({ looks: this.#looks(ask), rows: tableReader(ask), tables });
+      const tables = (atMs: number) => tableWriter({ ...REAL_ENVIRONMENT, rows: ask }, atMs);
+      return work({ checks: this.#checks(ask), rows: tableReader(ask), tables });
     });
   }
 
-  #holding<Answer>({ database, server, schema }: MigrationPlan, work: (ask: Ask) => Promise<Answer>): Promise<Answer> {
+  #holding<Answer>(
+    { database, server, schema }: MigrationPlan,
+    work: (ask: RunSql) => Promise<Answer>,
+  ): Promise<Answer> {
     return database.connected(async (rows) => {
       const ask = this.#told(rows);
       await ask(new SqlText(settingsOf(server)));
@@ -117,7 +120,7 @@ export class MysqlMoving implements MovingDatabase {
         // The named lock lets an administrator find the connection that holds the tables.
         const [named] = await ask<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
         if (Number(named?.got) !== 1) throw storeInUseError(this.location);
-        const tables = HELD.map((table) => `hf.${table} read`).join(', ');
+        const tables = LOCKED_TABLES.map((table) => `hf.${table} read`).join(', ');
         await this.#locking(() => ask(new SqlText(`lock tables ${tables}`)));
         return await work(ask);
       } finally {
@@ -130,7 +133,7 @@ export class MysqlMoving implements MovingDatabase {
   #transaction<Answer>(
     { database, server }: MigrationPlan,
     begin: readonly string[],
-    work: (ask: Ask) => Promise<Answer>,
+    work: (ask: RunSql) => Promise<Answer>,
   ): Promise<Answer> {
     return database.begun([settingsOf(server), ...begin], (rows) => work(this.#told(rows)));
   }
@@ -151,11 +154,11 @@ export class MysqlMoving implements MovingDatabase {
     }
   }
 
-  #told(rows: Ask): Ask {
+  #told(rows: RunSql): RunSql {
     return (query) => this.#failures.told(() => rows(query));
   }
 
-  #looks(ask: Ask): MoveChecks {
+  #checks(ask: RunSql): MoveChecks {
     return moveChecks(ask, async () => (await this.#find()).schema, this.location);
   }
 
@@ -177,7 +180,7 @@ const READ = [
 const WRITE = ['start transaction'];
 
 /** Opening a store writes to the first two tables. Every change to a job, queue or key writes to one of the others. */
-const HELD = [
+const LOCKED_TABLES = [
   'meta',
   'process',
   'queue',
@@ -194,15 +197,15 @@ const HELD = [
 ];
 
 /** The transaction waits for the other store, so only lock waits have a short timeout. */
-const PATIENT = 'wait_timeout = 2147483, net_write_timeout = 3600, net_read_timeout = 3600, lock_wait_timeout = 3';
-const OF_KIND = {
+const TIMEOUTS = 'wait_timeout = 2147483, net_write_timeout = 3600, net_read_timeout = 3600, lock_wait_timeout = 3';
+const TIMEOUTS_BY_SERVER = {
   MySQL: 'max_execution_time = 0, information_schema_stats_expiry = 0',
   MariaDB:
     'max_statement_time = 0, idle_transaction_timeout = 0, idle_readonly_transaction_timeout = 0, idle_write_transaction_timeout = 0',
 };
 
 function settingsOf({ kind }: Server): string {
-  return `set session ${PATIENT}, ${OF_KIND[kind]}`;
+  return `set session ${TIMEOUTS}, ${TIMEOUTS_BY_SERVER[kind]}`;
 }
 
 const LOCK_WAIT_TIMEOUT = 1205;

@@ -10,7 +10,7 @@ import type {
   WindowRow,
 } from '@holdfast/sql-store';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import { NOTE_COLUMNS } from '../steps/notes.js';
 
 /**
@@ -54,7 +54,7 @@ function atMost(limit: number): SqlText {
   return sql`limit ${new SqlText(String(limit))}`;
 }
 
-export function tableReader(ask: Work['rows']): TableReader {
+export function tableReader(ask: StepContext['rows']): TableReader {
   return {
     counts: () => ask(COUNTS),
     queues: () => ask<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),

@@ -2,12 +2,12 @@ import type { StoreIdentity } from '@holdfast/contract/moving';
 import type { TableName, TableRow, TableWriter } from '@holdfast/sql-store';
 import { insertRows, type NewRow } from '../sql/inserts.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 
 type Rows = readonly TableRow[];
 
 /** The tables whose layout differs from the shared one. Imported jobs get change 0, so every snapshot includes them. */
-const INSERTS: Partial<Record<TableName, (work: Work, rows: Rows) => Promise<void>>> = {
+const INSERTS: Partial<Record<TableName, (work: StepContext, rows: Rows) => Promise<void>>> = {
   ready: (work, rows) => insertRows(work, 'hf.ready', rows.map(placed)),
   scheduled: (work, rows) => insertRows(work, 'hf.scheduled', rows.map(placed)),
   lease: (work, rows) => insertRows(work, 'hf.lease', rows.map(placed)),
@@ -65,7 +65,7 @@ const NO_JOB = {
   payload_size: 0,
   enqueued_at_ms: 0,
 };
-const NOWHERE = {
+const PLACEHOLDER_ROW = {
   number: 0,
   queue_id: 0,
   name: '',
@@ -74,10 +74,10 @@ const NOWHERE = {
   run_at_ms: 0,
   changed_in: 0,
 };
-const NO_LEASE = { ...NOWHERE, rank_ms: 0, keyed: 0, worker: '', leased_at_ms: 0, lease_ms: 0, deadline_ms: 0 };
-const NO_END = { ...NOWHERE, state: 'cancelled', ended_at_ms: 0 };
+const NO_LEASE = { ...PLACEHOLDER_ROW, rank_ms: 0, keyed: 0, worker: '', leased_at_ms: 0, lease_ms: 0, deadline_ms: 0 };
+const NO_END = { ...PLACEHOLDER_ROW, state: 'cancelled', ended_at_ms: 0 };
 
-export function tableWriter(work: Work, atMs: number): TableWriter {
+export function tableWriter(work: StepContext, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {
@@ -102,9 +102,9 @@ export function tableWriter(work: Work, atMs: number): TableWriter {
     },
     async become({ storeId, nextNumber, nextToken, nextEnd }: StoreIdentity) {
       await work.rows(sql`update hf.meta set store_id = ${storeId}, opened = 1`);
-      await countOn(work, 'job', 'number', nextNumber, NO_JOB);
-      await countOn(work, 'lease', 'token', nextToken, NO_LEASE);
-      await countOn(work, 'ended', 'end_number', nextEnd, NO_END);
+      await advanceCounter(work, 'job', 'number', nextNumber, NO_JOB);
+      await advanceCounter(work, 'lease', 'token', nextToken, NO_LEASE);
+      await advanceCounter(work, 'ended', 'end_number', nextEnd, NO_END);
     },
   };
 }
@@ -113,7 +113,13 @@ export function tableWriter(work: Work, atMs: number): TableWriter {
  * Advances an auto-increment counter by inserting and deleting a row, because ALTER TABLE would commit the import. The
  * server never reuses a lower value, even after a restart.
  */
-async function countOn(work: Work, table: string, column: string, next: number, row: NewRow): Promise<void> {
+async function advanceCounter(
+  work: StepContext,
+  table: string,
+  column: string,
+  next: number,
+  row: NewRow,
+): Promise<void> {
   const last = next - 1;
   const [where, name] = [new SqlText(`hf.${table}`), new SqlText(column)];
   const reached = await work.rows(sql`select 1 from ${where} where ${name} >= ${last} limit 1`);

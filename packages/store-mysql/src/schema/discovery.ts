@@ -4,12 +4,12 @@ import type { Database } from '../connection/database.js';
 import { isDenied, isUnknownDatabase } from '../connection/database-errors.js';
 import type { Server } from '../connection/server-checks.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import { createMigrationTable, hasMigrationTable } from './migrator.js';
 import { withNamedLock } from './named-lock.js';
 import { Schema, TABLE_PREFIX } from './schema.js';
 
-type Ask = Work['rows'];
+type RunSql = StepContext['rows'];
 
 const DEDICATED = Schema.dedicated(DEFAULT_SCHEMA);
 /**
@@ -48,19 +48,19 @@ export function claimDefaultSchema(database: Database, server: Server): Promise<
 }
 
 /** Naming the application's database finds a store that already shares it. */
-async function namedSchema(ask: Ask, name: string): Promise<Schema> {
+async function namedSchema(ask: RunSql, name: string): Promise<Schema> {
   const [dedicated, shared] = [Schema.dedicated(name), Schema.shared(name)];
   return (await hasMigrationTable(ask, shared)) && !(await hasMigrationTable(ask, dedicated)) ? shared : dedicated;
 }
 
-async function sharedSchema(ask: Ask): Promise<Schema | undefined> {
+async function sharedSchema(ask: RunSql): Promise<Schema | undefined> {
   const [row] = await ask<{ name: string | null }>(sql`select database() as name`);
   const name = row?.name ?? DEFAULT_SCHEMA;
   // Drivers would take a question mark in the name for a placeholder.
   return name === DEFAULT_SCHEMA || isSystemSchema(name) || name.includes('?') ? undefined : Schema.shared(name);
 }
 
-async function choose(ask: Ask, shared: Schema, location: string): Promise<Schema> {
+async function choose(ask: RunSql, shared: Schema, location: string): Promise<Schema> {
   const isMarked = await hasMarker(ask, shared);
   if (await hasMigrationTable(ask, shared)) {
     if (!isMarked && !(await hasMigrationTable(ask, DEDICATED))) return shared;
@@ -70,7 +70,7 @@ async function choose(ask: Ask, shared: Schema, location: string): Promise<Schem
         `Choose one with the option schema: '${DEDICATED.database}' or '${shared.database}'.`,
     );
   }
-  if (await hasRightsOn(ask, DEDICATED)) return DEDICATED;
+  if (await hasPrivilegesOn(ask, DEDICATED)) return DEDICATED;
   if (!isMarked) return shared;
   throw new StoreOpenError(
     location,
@@ -80,7 +80,7 @@ async function choose(ask: Ask, shared: Schema, location: string): Promise<Schem
   );
 }
 
-async function createMarker(ask: Ask, shared: Schema): Promise<void> {
+async function createMarker(ask: RunSql, shared: Schema): Promise<void> {
   if (await hasMarker(ask, shared)) return;
   const comment = `Holdfast keeps the jobs of this application in the database ${DEDICATED.name}.`;
   const text = `create table if not exists hf.${MARKER} (one tinyint primary key) comment '${comment}'`;
@@ -90,14 +90,14 @@ async function createMarker(ask: Ask, shared: Schema): Promise<void> {
   });
 }
 
-async function hasMarker(ask: Ask, { database }: Schema): Promise<boolean> {
+async function hasMarker(ask: RunSql, { database }: Schema): Promise<boolean> {
   const rows = await ask(sql`
     select 1 from information_schema.tables where table_schema = ${database} and table_name = ${TABLE_PREFIX + MARKER}`);
   return rows.length > 0;
 }
 
 /** For this statement, unlike SHOW TABLES on MySQL, both servers check privileges first, including those of roles. */
-async function hasRightsOn(ask: Ask, { quotedDatabase }: Schema): Promise<boolean> {
+async function hasPrivilegesOn(ask: RunSql, { quotedDatabase }: Schema): Promise<boolean> {
   try {
     await ask(new SqlText(`show create database ${quotedDatabase}`));
     return true;

@@ -4,7 +4,7 @@ import { type Database, SERVER_NOW } from '../connection/database.js';
 import type { Server } from '../connection/server-checks.js';
 import { MIGRATIONS, type Migration, OBJECT_NAMES } from '../migrations/index.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import { withNamedLock } from './named-lock.js';
 import type { Schema } from './schema.js';
 
@@ -44,7 +44,7 @@ export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
 }
 
 /** Creates the table by which other processes recognize a store. @throws StoreOpenError as a migration would */
-export async function createMigrationTable(ask: Work['rows'], plan: MigrationPlan): Promise<void> {
+export async function createMigrationTable(ask: StepContext['rows'], plan: MigrationPlan): Promise<void> {
   if (await hasMigrationTable(ask, plan.schema)) return;
   await missing(ask, plan);
   for (const text of createTexts(plan)) await ask(new SqlText(text));
@@ -78,7 +78,7 @@ function filledIn(text: string, { schema, server }: MigrationPlan): string {
 }
 
 /** @throws StoreOpenError if the schema is from a newer version, or has foreign tables with the store's names */
-async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
+async function missing(ask: StepContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
   const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
   const found = await ask<{ name: string }>(sql`
     select table_name as name from information_schema.tables
@@ -97,7 +97,7 @@ async function missing(ask: Work['rows'], { schema, database }: MigrationPlan): 
 }
 
 /** The query names both the database and the table, because otherwise the server opens every table. */
-export async function hasMigrationTable(ask: Work['rows'], { database, prefix }: Schema): Promise<boolean> {
+export async function hasMigrationTable(ask: StepContext['rows'], { database, prefix }: Schema): Promise<boolean> {
   const columns = await ask(sql`
     select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
       and column_name in ('version', 'what', 'ran_at_ms')`);

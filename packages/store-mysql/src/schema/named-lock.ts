@@ -1,6 +1,6 @@
 import { StoreOpenError } from '@holdfast/contract';
 import { sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 
 /** Seconds to wait for the lock. This is less than the default call timeout. */
 const LOCK_S = 20;
@@ -10,7 +10,7 @@ const LOCK_S = 20;
  * @param runSql must run every statement on the same connection
  */
 export async function withNamedLock<Result>(
-  ask: Work['rows'],
+  ask: StepContext['rows'],
   name: string,
   location: string,
   work: () => Promise<Result>,

@@ -1,7 +1,7 @@
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { slices } from './job-tables.js';
 import { SqlText, sql } from './sql-text.js';
-import type { Work } from './step-context.js';
+import type { StepContext } from './step-context.js';
 
 /** Early MySQL 8.0 cannot compare the tables' collation with the default one. MariaDB skips the versioned comment. */
 const TEXT = 'varchar(255) character set utf8mb4 /*!80017 collate utf8mb4_0900_bin */';
@@ -20,7 +20,7 @@ type Table = keyof typeof KEYS;
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
  */
-export async function deleteBatch(work: Work, table: Table, condition: SqlText) {
+export async function deleteBatch(work: StepContext, table: Table, condition: SqlText) {
   const keys = await work.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
@@ -29,12 +29,12 @@ export async function deleteBatch(work: Work, table: Table, condition: SqlText) 
 }
 
 /** Builds a step that deletes old rows. It starts no transaction if there are none. */
-export function forgetWhere<Values>(table: Table, isOld: (work: Work, values: Values) => SqlText) {
+export function forgetWhere<Values>(table: Table, isOld: (work: StepContext, values: Values) => SqlText) {
   return {
     scope: 'transaction',
-    isWorth: async (work: Work, values: Values) =>
+    hasWork: async (work: StepContext, values: Values) =>
       (await work.rows(sql`${keysOf(table, isOld(work, values))} limit 1`)).length > 0,
-    run: (work: Work, values: Values) => deleteBatch(work, table, isOld(work, values)),
+    run: (work: StepContext, values: Values) => deleteBatch(work, table, isOld(work, values)),
   } as const;
 }
 

@@ -1,7 +1,7 @@
 import { SqlText, sql } from './sql-text.js';
 
 /** A visible `job_change` row, or the bound row from `settled_changes`. */
-export interface ShownRow {
+export interface VisibleChangeRow {
   readonly id: number;
   readonly still_open: string | null;
   readonly is_bound: number;
@@ -18,7 +18,7 @@ const OPEN_MAX = 500;
  * transaction that is still open, or one that rolled back and so stamped no job.
  * @returns the snapshot in PostgreSQL's format: `xmin:xmax:open,open,…`
  */
-export function snapshotText(rows: readonly ShownRow[]): string {
+export function snapshotText(rows: readonly VisibleChangeRow[]): string {
   const bound = rows.find(({ is_bound }) => is_bound === 1);
   if (bound === undefined) throw new Error('The settled_changes table is empty, so no snapshot can be taken.');
   const shown = rows.flatMap(({ id, is_bound }) => (is_bound === 1 ? [] : [id])).sort((one, other) => one - other);
@@ -32,7 +32,7 @@ export function snapshotText(rows: readonly ShownRow[]): string {
 }
 
 /** Yields the gaps between the visible ids at or above the bound. */
-function* missing(shown: readonly number[], { id: below, step: apart }: ShownRow): Generator<number> {
+function* missing(shown: readonly number[], { id: below, step: apart }: VisibleChangeRow): Generator<number> {
   const recent = shown.filter((number) => number >= below);
   const isOfOneServer = recent.every((number) => (number - (recent[0] ?? 0)) % apart === 0);
   const step = isOfOneServer ? apart : 1;

@@ -1,8 +1,8 @@
 import { insertRows } from './inserts.js';
 import type { SqlValue } from './sql-text.js';
-import type { Moment, Work } from './step-context.js';
+import type { Moment, StepContext } from './step-context.js';
 
-export interface Happening {
+export interface NewEvent {
   readonly kind: string;
   readonly queue_id: number;
   readonly number?: number;
@@ -18,8 +18,8 @@ export interface Happening {
 const COLUMNS = ['number', 'name', 'attempt', 'worker', 'error_class', 'error_message', 'actor', 'count'] as const;
 
 /** Writes events, if any process is listening. */
-export async function tell(work: Work, moment: Moment, happenings: readonly Happening[]): Promise<void> {
-  if (!moment.isHeard) return;
+export async function writeEvents(work: StepContext, moment: Moment, happenings: readonly NewEvent[]): Promise<void> {
+  if (!moment.hasListeners) return;
   const rows = happenings.map((happening) => ({
     at_ms: moment.atMs,
     kind: happening.kind,
@@ -29,9 +29,9 @@ export async function tell(work: Work, moment: Moment, happenings: readonly Happ
   await insertRows(work, 'hf.event', rows);
 }
 
-export function ofJob(
+export function jobEvent(
   kind: string,
-  { queue_id, number, name }: Pick<Required<Happening>, 'queue_id' | 'number' | 'name'>,
-): Happening {
+  { queue_id, number, name }: Pick<Required<NewEvent>, 'queue_id' | 'number' | 'name'>,
+): NewEvent {
   return { kind, queue_id, number, name };
 }

@@ -1,11 +1,11 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { joined, type SqlText, type SqlValue, sql, SqlText as Text } from './sql-text.js';
-import { insert, LAST_INSERTED, unlessUndone, type Work } from './step-context.js';
+import { insert, LAST_INSERTED, type StepContext, unlessRolledBack } from './step-context.js';
 
 /** The limits of one INSERT. They stay far below `max_allowed_packet`, even if every byte is escaped. */
 const ROWS_MAX = 500;
 const BYTES_MAX = 1024 * 1024;
-const OVERTAKEN =
+const INTERLEAVED_INSERT =
   'Another insert ran in the transaction between the statements of this call. Roll back, and await each operation before starting the next.';
 
 export type NewRow = Readonly<Record<string, SqlValue>>;
@@ -14,8 +14,13 @@ export type NewRow = Readonly<Record<string, SqlValue>>;
  * Inserts rows in order. All rows must have the columns of the first.
  * @param suffix a clause to append, such as `on duplicate key update`
  */
-export async function insertRows(work: Work, table: string, rows: readonly NewRow[], orElse = ''): Promise<void> {
-  for (const slice of slicesOf(rows)) await work.rows(insertion(work, table, slice, orElse));
+export async function insertRows(
+  work: StepContext,
+  table: string,
+  rows: readonly NewRow[],
+  suffix = '',
+): Promise<void> {
+  for (const slice of slicesOf(rows)) await work.rows(insertion(work, table, slice, suffix));
 }
 
 /**
@@ -25,7 +30,7 @@ export async function insertRows(work: Work, table: string, rows: readonly NewRo
  * @returns the generated numbers
  */
 export async function insertNumbered(
-  work: Work,
+  work: StepContext,
   table: string,
   rows: readonly NewRow[],
   isOwn = sql`true`,
@@ -39,7 +44,7 @@ export async function insertNumbered(
     const [first] = await work.rows<{ number: number; step: number }>(
       sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
     );
-    if (first === undefined) throw new StoreFailedError('rejected', OVERTAKEN);
+    if (first === undefined) throw new StoreFailedError('rejected', INTERLEAVED_INSERT);
     numbers.push(...slice.map((_, index) => first.number + index * first.step));
   }
   return numbers;
@@ -50,15 +55,15 @@ export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }
 
-function insertion(work: Work, table: string, rows: readonly NewRow[], orElse: string): SqlText {
+function insertion(work: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
   const columns = Object.keys(rows[0] ?? {});
   const values = rows.map((row, index) => {
     const all = columns.map((column) => row[column] ?? null);
     if (index > 0) return sql`(${all})`;
-    const guarded = all.map((value, place) => (place === 0 ? unlessUndone(work, value) : sql`${value}`));
+    const guarded = all.map((value, place) => (place === 0 ? unlessRolledBack(work, value) : sql`${value}`));
     return sql`(${joined(guarded, ', ')})`;
   });
-  return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(orElse)}`;
+  return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(suffix)}`;
 }
 
 function* slicesOf(rows: readonly NewRow[]): Generator<NewRow[]> {

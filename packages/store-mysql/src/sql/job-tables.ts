@@ -1,9 +1,9 @@
 import { insertRows, type NewRow } from './inserts.js';
 import { joined, SqlText, sql } from './sql-text.js';
-import { type Change, notUndone, type Work } from './step-context.js';
+import { type Change, notRolledBack, type StepContext } from './step-context.js';
 
 /** The columns that `ready`, `scheduled` and `lease` share. */
-export interface PlaceRow {
+export interface LiveRow {
   readonly number: number;
   readonly queue_id: number;
   readonly priority: number;
@@ -17,12 +17,12 @@ export interface PlaceRow {
 }
 
 /** A row of `ready` or `scheduled`. */
-export interface WaitingRow extends PlaceRow {
+export interface WaitingRow extends LiveRow {
   readonly updated_at_ms: number;
   readonly expires_at_ms: number | null;
 }
 
-export interface LeaseRow extends PlaceRow {
+export interface LeaseRow extends LiveRow {
   readonly token: number;
   readonly worker: string;
   readonly leased_at_ms: number;
@@ -58,7 +58,7 @@ const NUMBERS_MAX = 1000;
 
 /** Locks and returns the rows of these jobs, in job order. */
 export async function lockJobs<Row>(
-  work: Work,
+  work: StepContext,
   table: Table,
   numbers: readonly number[],
   where = sql`true`,
@@ -81,13 +81,13 @@ export async function lockJobs<Row>(
  * table, waiting for unrelated locks, so the keys are joined instead. A table alias would need a default database.
  */
 export async function deleteRows(
-  work: Work,
+  work: StepContext,
   table: Table | 'job' | 'attempt' | 'note' | 'act' | 'death' | 'key_holder' | 'ledger' | 'job_change',
   keys: readonly number[],
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
   for (const slice of slices(keys)) {
-    await work.rows(sql`${byIndex(table, by, slice)} where ${notUndone(work)}`);
+    await work.rows(sql`${byIndex(table, by, slice)} where ${notRolledBack(work)}`);
   }
 }
 
@@ -110,27 +110,24 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
-export function placeOf(row: PlaceRow) {
+export function placeOf(row: LiveRow) {
   const { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in } = row;
   return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in };
 }
 
 /** The columns of a job's `ended` row that do not depend on its outcome. */
-export function endOf(
-  { number, queue_id, name, priority, attempts, run_at_ms }: PlaceRow,
-  { atMs, changedIn }: Change,
-) {
+export function endOf({ number, queue_id, name, priority, attempts, run_at_ms }: LiveRow, { atMs, changedIn }: Change) {
   return { number, queue_id, name, priority, attempts, run_at_ms, ended_at_ms: atMs, changed_in: changedIn };
 }
 
 /** The columns that are set when a job enters `ready` or `scheduled`. */
-export function cameIn({ atMs, changedIn }: Change) {
+export function entryColumns({ atMs, changedIn }: Change) {
   return { updated_at_ms: atMs, changed_in: changedIn };
 }
 
 /** Inserts each job into `ready` or `scheduled`, as `isReady` decides. */
 export async function insertWaiting(
-  work: Work,
+  work: StepContext,
   rows: readonly WaitingRow[],
   isReady: (row: WaitingRow) => boolean,
 ): Promise<void> {
@@ -153,8 +150,8 @@ interface FreedRow {
  * @returns the released keys, in job order
  */
 export async function freeKeys(
-  work: Work,
-  rows: readonly Pick<PlaceRow, 'number' | 'keyed'>[],
+  work: StepContext,
+  rows: readonly Pick<LiveRow, 'number' | 'keyed'>[],
 ): Promise<readonly FreedRow[]> {
   // A library may return the column as a boolean.
   const numbers = rows.filter(({ keyed }) => Number(keyed) === 1).map(({ number }) => number);
@@ -176,8 +173,8 @@ export async function freeKeys(
 }
 
 /** Records attempts that ended without completing their job. */
-export async function noteAttempts(
-  work: Work,
+export async function recordAttempts(
+  work: StepContext,
   rows: readonly LeaseRow[],
   endedAtMs: number,
   endOf: (row: LeaseRow) => { readonly outcome: string } & NewRow,
@@ -209,7 +206,7 @@ export interface WindowKey {
  * an application's transaction, locking a missing key would lock its gap and block other inserts.
  * @param still rechecked on delete, because a later job may have taken over the window
  */
-export async function deleteWindows(work: Work, matches: readonly SqlText[], still = sql`true`): Promise<void> {
+export async function deleteWindows(work: StepContext, matches: readonly SqlText[], still = sql`true`): Promise<void> {
   for (const slice of slices(matches, WINDOWS_MAX)) {
     const look = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
     const seen = await work.rows<WindowKey>(look);
@@ -217,7 +214,7 @@ export async function deleteWindows(work: Work, matches: readonly SqlText[], sti
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
       await work.rows(
-        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notUndone(work)}`,
+        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notRolledBack(work)}`,
       );
     }
   }

@@ -1,9 +1,9 @@
 import { COUNTS, type Count, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { insertRows } from './inserts.js';
-import type { Moment, Work } from './step-context.js';
+import type { Moment, StepContext } from './step-context.js';
 
 /** Accumulates the changes that one call makes to the counters of each queue. */
-export class Tally {
+export class LedgerEntry {
   readonly #queues = new Map<number, Map<Count, number>>();
 
   add(queueId: number, count: Count, by = 1): void {
@@ -13,7 +13,7 @@ export class Tally {
   }
 
   /** Appends one ledger row per queue. */
-  async note(work: Work, { atMs }: Moment): Promise<void> {
+  async note(work: StepContext, { atMs }: Moment): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({
       queue_id,

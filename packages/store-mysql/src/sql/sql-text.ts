@@ -17,22 +17,22 @@ export function sql(
   parts: TemplateStringsArray,
   ...holes: readonly (SqlValue | SqlText | readonly SqlValue[])[]
 ): SqlText {
-  const pieces = holes.map(pieceOf);
-  const text = parts.map((part, index) => part + (pieces[index]?.text ?? '')).join('');
+  const fragments = holes.map(fragmentOf);
+  const text = parts.map((part, index) => part + (fragments[index]?.text ?? '')).join('');
   return new SqlText(
     text,
-    pieces.flatMap(({ values }) => values),
+    fragments.flatMap(({ values }) => values),
   );
 }
 
-export function joined(pieces: readonly SqlText[], between: string): SqlText {
+export function joined(fragments: readonly SqlText[], between: string): SqlText {
   return new SqlText(
-    pieces.map(({ text }) => text).join(between),
-    pieces.flatMap(({ values }) => values),
+    fragments.map(({ text }) => text).join(between),
+    fragments.flatMap(({ values }) => values),
   );
 }
 
-function pieceOf(hole: SqlValue | SqlText | readonly SqlValue[]): SqlText {
+function fragmentOf(hole: SqlValue | SqlText | readonly SqlValue[]): SqlText {
   if (hole instanceof SqlText) return hole;
   if (Array.isArray(hole)) return new SqlText(hole.map(() => '?').join(', '), hole);
   return new SqlText('?', [hole as SqlValue]);

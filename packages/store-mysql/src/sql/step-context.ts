@@ -2,20 +2,20 @@ import type { Random } from '@holdfast/contract';
 import { type SqlText, type SqlValue, sql } from './sql-text.js';
 
 /** The clock and the random source, which tests replace. */
-export interface Surroundings {
+export interface Environment {
   /** An SQL expression for the current time in epoch milliseconds. */
   readonly now: SqlText;
   readonly random: Random;
 }
 
 /** The connection on which the steps of one store call run. */
-export interface Work extends Surroundings {
+export interface StepContext extends Environment {
   rows<Row>(query: SqlText): Promise<readonly Row[]>;
   /**
    * Set in an application's transaction: reads the latest committed data. Under REPEATABLE READ, the MySQL default, the
    * transaction's own plain reads see an older snapshot.
    */
-  readonly latest?: Work;
+  readonly latest?: StepContext;
   /**
    * Set in an application's transaction: the `job_change` row that the call inserted first. The application can roll
    * back between any two statements, and the remaining ones would then autocommit. A rollback removes this row, so
@@ -25,7 +25,7 @@ export interface Work extends Surroundings {
 }
 
 /** A condition for updates and deletes: the call's mark still exists. */
-export function notUndone({ mark }: Work): SqlText {
+export function notRolledBack({ mark }: StepContext): SqlText {
   return mark === undefined ? sql`true` : sql`exists (select 1 from hf.job_change mark where mark.id = ${mark})`;
 }
 
@@ -33,18 +33,18 @@ export function notUndone({ mark }: Work): SqlText {
  * Wraps a value so that its insert fails, in every `sql_mode`, if the mark is gone. `insert … select … where` is not an
  * option, because it may not get consecutive numbers.
  */
-export function unlessUndone(work: Work, value: SqlValue): SqlText {
+export function unlessRolledBack(work: StepContext, value: SqlValue): SqlText {
   if (work.mark === undefined) return sql`${value}`;
-  return sql`if((select 1 union all select 1 from dual where not ${notUndone(work)}), ${value}, null)`;
+  return sql`if((select 1 union all select 1 from dual where not ${notRolledBack(work)}), ${value}, null)`;
 }
 
 /** The single clock reading of a call, and whether any process listens for events. */
 export interface Moment {
   readonly atMs: number;
-  readonly isHeard: boolean;
+  readonly hasListeners: boolean;
 }
 
-export interface RowOfMoment {
+export interface MomentRow {
   readonly at_ms: number;
   readonly heard_until_ms: number;
 }
@@ -55,26 +55,26 @@ export interface Change extends Moment {
 }
 
 /** The columns of a `Moment`, to be selected along with other data. */
-export function momentColumns({ now }: Surroundings): SqlText {
+export function momentColumns({ now }: Environment): SqlText {
   return sql`${now} as at_ms, (select h.until_ms from hf.listening h) as heard_until_ms`;
 }
 
-export async function momentOf(work: Work): Promise<Moment> {
-  const [row] = await work.rows<RowOfMoment>(sql`select ${momentColumns(work)}`);
+export async function momentOf(work: StepContext): Promise<Moment> {
+  const [row] = await work.rows<MomentRow>(sql`select ${momentColumns(work)}`);
   if (row === undefined) throw new Error('The database returned no row for the current time.');
   return momentIn(row);
 }
 
 /** Must be called in the transaction that moves the jobs, before it moves them. */
-export async function changeOf(work: Work): Promise<Change> {
+export async function changeOf(work: StepContext): Promise<Change> {
   const { inserted = LAST_INSERTED } = await beginChange(work);
-  const [row] = await work.rows<RowOfChange>(sql`select ${momentColumns(work)}, ${inserted} as changed_in`);
+  const [row] = await work.rows<ChangeRow>(sql`select ${momentColumns(work)}, ${inserted} as changed_in`);
   if (row === undefined) throw new Error('The database returned no row for the current time.');
   return changeIn(row);
 }
 
 /** Inserts the `job_change` row, for a call that reads its id along with other data. */
-export async function beginChange(work: Work): Promise<Insertion> {
+export async function beginChange(work: StepContext): Promise<Insertion> {
   return work.mark === undefined ? insert(work, NEW_CHANGE) : { inserted: work.mark };
 }
 
@@ -85,7 +85,7 @@ interface Insertion {
   readonly inserted?: number;
 }
 
-export async function insert(work: Work, statement: SqlText): Promise<Insertion> {
+export async function insert(work: StepContext, statement: SqlText): Promise<Insertion> {
   return (await work.rows<Insertion>(statement))[0] ?? {};
 }
 
@@ -93,14 +93,14 @@ export async function insert(work: Work, statement: SqlText): Promise<Insertion>
 export const LAST_INSERTED = sql`last_insert_id()`;
 export const CHANGED_IN = sql`${LAST_INSERTED} as changed_in`;
 
-export interface RowOfChange extends RowOfMoment {
+export interface ChangeRow extends MomentRow {
   readonly changed_in: number;
 }
 
-export function changeIn(row: RowOfChange): Change {
+export function changeIn(row: ChangeRow): Change {
   return { ...momentIn(row), changedIn: row.changed_in };
 }
 
-export function momentIn({ at_ms, heard_until_ms }: RowOfMoment): Moment {
-  return { atMs: at_ms, isHeard: heard_until_ms > at_ms };
+export function momentIn({ at_ms, heard_until_ms }: MomentRow): Moment {
+  return { atMs: at_ms, hasListeners: heard_until_ms > at_ms };
 }

@@ -1,27 +1,27 @@
 import type { AffectedRow } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
-import { ofJob, tell } from '../sql/event-writer.js';
+import { jobEvent, writeEvents } from '../sql/event-writer.js';
 import { insertRows } from '../sql/inserts.js';
 import {
   BY_END,
   BY_TOKEN,
-  cameIn,
   deleteRows,
   deleteWindows,
   type EndedRow,
   endOf,
+  entryColumns,
   freeKeys,
   insertWaiting,
   type LeaseRow,
+  type LiveRow,
   lockJobs,
-  noteAttempts,
-  type PlaceRow,
+  recordAttempts,
   slices,
   type WaitingRow,
 } from '../sql/job-tables.js';
-import { Tally } from '../sql/ledger-entry.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import { type Change, changeOf, type Moment, momentOf, type Work } from '../sql/step-context.js';
+import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
 import { notAwaited } from './awaited-jobs.js';
 import type { Step } from './step.js';
 
@@ -34,8 +34,8 @@ interface Operator {
   readonly toQueueId?: number;
 }
 
-async function noteActs(
-  work: Work,
+async function recordActions(
+  work: StepContext,
   rows: readonly { readonly number: number; readonly queue_id: number }[],
   { atMs }: Moment,
   { act, actor, reason, priority, toQueueId }: Operator,
@@ -57,22 +57,22 @@ function numbersOf(rows: readonly { readonly number: number }[]): number[] {
   return rows.map(({ number }) => number);
 }
 
-function acted(rows: readonly (AffectedRow & { readonly token?: number })[]): AffectedRow[] {
+function affectedRows(rows: readonly (AffectedRow & { readonly token?: number })[]): AffectedRow[] {
   return rows.map(({ number, queue_id, token }) => ({ number, queue_id, token: token ?? null }));
 }
 
 /** A live job that is being cancelled, with its previous state. */
-type Gone = PlaceRow & Partial<LeaseRow> & { readonly was: 'ready' | 'scheduled' | 'leased' };
+type Gone = LiveRow & Partial<LeaseRow> & { readonly was: 'ready' | 'scheduled' | 'leased' };
 
 function isLease(row: Gone): row is Gone & LeaseRow {
   return row.was === 'leased';
 }
 
 /** Cancels the jobs in the given order. */
-async function cancelJobs(work: Work, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
+async function cancelJobs(work: StepContext, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
   const { atMs } = change;
   const leases = gone.filter(isLease);
-  await noteAttempts(work, leases, atMs, () => ({ outcome: 'cancelled' }));
+  await recordAttempts(work, leases, atMs, () => ({ outcome: 'cancelled' }));
   await insertRows(
     work,
     'hf.ended',
@@ -88,17 +88,17 @@ async function cancelJobs(work: Work, gone: readonly Gone[], change: Change, cau
     await deleteRows(work, place, numbersOf(gone.filter(({ was }) => was === place)));
   }
   await freeKeys(work, gone);
-  const tally = new Tally();
+  const ledger = new LedgerEntry();
   for (const { queue_id, was, attempts } of gone) {
-    tally.add(queue_id, was, -1);
-    if (was === 'scheduled' && attempts > 0) tally.add(queue_id, 'retrying', -1);
-    tally.add(queue_id, 'cancelled');
+    ledger.add(queue_id, was, -1);
+    if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
+    ledger.add(queue_id, 'cancelled');
   }
-  await tally.note(work, change);
-  await tell(
+  await ledger.note(work, change);
+  await writeEvents(
     work,
     change,
-    gone.map((row) => ofJob('cancelled', row)),
+    gone.map((row) => jobEvent('cancelled', row)),
   );
 }
 
@@ -117,8 +117,8 @@ export const cancel: Step<'cancel'> = {
     if (gone.length === 0) return [];
     const change = await changeOf(work);
     await cancelJobs(work, gone, change, 'operator');
-    await noteActs(work, gone, change, { act: 'cancel', actor, reason });
-    return acted(gone);
+    await recordActions(work, gone, change, { act: 'cancel', actor, reason });
+    return affectedRows(gone);
   },
 };
 
@@ -137,12 +137,12 @@ export const expireJobs: Step<'expireJobs'> = {
       (one, other) => (one.expires_at_ms ?? 0) - (other.expires_at_ms ?? 0) || one.number - other.number,
     );
     if (gone.length > 0) await cancelJobs(work, gone, change, 'expired');
-    return acted(gone);
+    return affectedRows(gone);
   },
 };
 
 /** Removes jobs from their dead groups. */
-async function endDeaths(work: Work, rows: readonly EndedRow[]): Promise<void> {
+async function leaveDeadGroups(work: StepContext, rows: readonly EndedRow[]): Promise<void> {
   await deleteRows(work, 'death', numbersOf(rows.filter(({ state }) => state === 'dead')));
 }
 
@@ -155,7 +155,7 @@ export const redrive: Step<'redrive'> = {
     const { atMs } = change;
     const again = gone.map((row) => ({
       ...row,
-      ...cameIn(change),
+      ...entryColumns(change),
       rank_ms: atMs,
       attempts: 0,
       run_at_ms: atMs,
@@ -169,20 +169,20 @@ export const redrive: Step<'redrive'> = {
       gone.map(({ end_number }) => end_number),
       BY_END,
     );
-    await endDeaths(work, gone);
-    await noteActs(work, gone, change, { act: 'redrive', actor, reason });
-    const tally = new Tally();
+    await leaveDeadGroups(work, gone);
+    await recordActions(work, gone, change, { act: 'redrive', actor, reason });
+    const ledger = new LedgerEntry();
     for (const { queue_id } of gone) {
-      tally.add(queue_id, 'dead', -1);
-      tally.add(queue_id, 'ready');
+      ledger.add(queue_id, 'dead', -1);
+      ledger.add(queue_id, 'ready');
     }
-    await tally.note(work, change);
-    await tell(
+    await ledger.note(work, change);
+    await writeEvents(
       work,
       change,
-      gone.map((row) => ofJob('redriven', row)),
+      gone.map((row) => jobEvent('redriven', row)),
     );
-    return acted(gone.map(({ number, queue_id }) => ({ number, queue_id })));
+    return affectedRows(gone.map(({ number, queue_id }) => ({ number, queue_id })));
   },
 };
 
@@ -195,19 +195,19 @@ export const runNow: Step<'runNow'> = {
     const change = await changeOf(work);
     const { atMs } = change;
     const now = gone.map((row) => {
-      return { ...row, ...cameIn(change), rank_ms: Math.min(row.rank_ms, atMs), run_at_ms: atMs };
+      return { ...row, ...entryColumns(change), rank_ms: Math.min(row.rank_ms, atMs), run_at_ms: atMs };
     });
     await insertWaiting(work, now, () => true);
     await deleteRows(work, 'scheduled', numbersOf(gone));
-    await noteActs(work, gone, change, { act: 'runNow', actor, reason });
-    const tally = new Tally();
+    await recordActions(work, gone, change, { act: 'runNow', actor, reason });
+    const ledger = new LedgerEntry();
     for (const { queue_id, attempts } of gone) {
-      tally.add(queue_id, 'scheduled', -1);
-      if (attempts > 0) tally.add(queue_id, 'retrying', -1);
-      tally.add(queue_id, 'ready');
+      ledger.add(queue_id, 'scheduled', -1);
+      if (attempts > 0) ledger.add(queue_id, 'retrying', -1);
+      ledger.add(queue_id, 'ready');
     }
-    await tally.note(work, change);
-    return acted(gone);
+    await ledger.note(work, change);
+    return affectedRows(gone);
   },
 };
 
@@ -227,8 +227,8 @@ export const reprioritise: Step<'reprioritise'> = {
         sql`update hf.scheduled force index (primary) set priority = ${priority} where number in (${slice})`,
       );
     }
-    await noteActs(work, gone, await momentOf(work), { act: 'reprioritise', actor, reason, priority });
-    return acted(gone);
+    await recordActions(work, gone, await momentOf(work), { act: 'reprioritise', actor, reason, priority });
+    return affectedRows(gone);
   },
 };
 
@@ -251,23 +251,23 @@ export const transfer: Step<'transfer'> = {
       await work.rows(sql`update hf.job force index (primary) set queue_id = ${queueId} where number in (${slice})`);
     }
     await freeKeys(work, gone);
-    await noteActs(work, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
-    const tally = new Tally();
+    await recordActions(work, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
+    const ledger = new LedgerEntry();
     for (const { number, queue_id, attempts } of gone) {
       const place = isReady.has(number) ? 'ready' : 'scheduled';
-      tally.add(queue_id, place, -1);
-      tally.add(queueId, place);
+      ledger.add(queue_id, place, -1);
+      ledger.add(queueId, place);
       if (place === 'ready' || attempts === 0) continue;
-      tally.add(queue_id, 'retrying', -1);
-      tally.add(queueId, 'retrying');
+      ledger.add(queue_id, 'retrying', -1);
+      ledger.add(queueId, 'retrying');
     }
-    await tally.note(work, change);
-    return acted(came);
+    await ledger.note(work, change);
+    return affectedRows(came);
   },
 };
 
 /** Deletes jobs and their history, but not their dedupe keys. */
-async function forgetJobs(work: Work, numbers: readonly number[]): Promise<void> {
+async function forgetJobs(work: StepContext, numbers: readonly number[]): Promise<void> {
   for (const table of ['job', 'attempt', 'act', 'note'] as const) await deleteRows(work, table, numbers);
 }
 
@@ -293,27 +293,27 @@ export const remove: Step<'remove'> = {
       ended.map(({ end_number }) => end_number),
       BY_END,
     );
-    await endDeaths(work, ended);
+    await leaveDeadGroups(work, ended);
     await endWindowsOf(work, numbersOf(gone));
     await forgetJobs(work, numbersOf(gone));
     await freeKeys(work, gone);
-    const tally = new Tally();
+    const ledger = new LedgerEntry();
     for (const { queue_id, was, attempts } of gone) {
-      tally.add(queue_id, was, -1);
-      if (was === 'scheduled' && attempts > 0) tally.add(queue_id, 'retrying', -1);
+      ledger.add(queue_id, was, -1);
+      if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
     }
-    await tally.note(work, moment);
-    await tell(
+    await ledger.note(work, moment);
+    await writeEvents(
       work,
       moment,
-      gone.map((row) => ofJob('removed', row)),
+      gone.map((row) => jobEvent('removed', row)),
     );
-    return acted(gone.map(({ number, queue_id }) => ({ number, queue_id })));
+    return affectedRows(gone.map(({ number, queue_id }) => ({ number, queue_id })));
   },
 };
 
 /** Deletes the dedupe windows that belong to these jobs. */
-async function endWindowsOf(work: Work, numbers: readonly number[]): Promise<void> {
+async function endWindowsOf(work: StepContext, numbers: readonly number[]): Promise<void> {
   for (const slice of slices(numbers, 200)) {
     const keyed = await work.rows<{ number: number; queue_id: number; dedupe_key: string }>(sql`
       select number, queue_id, dedupe_key from hf.job force index (primary)
@@ -346,11 +346,11 @@ export const forget: Step<'forget'> = {
       gone.map(({ end_number }) => end_number),
       BY_END,
     );
-    await endDeaths(work, gone);
+    await leaveDeadGroups(work, gone);
     await forgetJobs(work, numbersOf(gone));
-    const tally = new Tally();
-    for (const row of gone) tally.add(row.queue_id, row.state, -1);
-    await tally.note(work, await momentOf(work));
+    const ledger = new LedgerEntry();
+    for (const row of gone) ledger.add(row.queue_id, row.state, -1);
+    await ledger.note(work, await momentOf(work));
     return [{ count: gone.length }];
   },
 };

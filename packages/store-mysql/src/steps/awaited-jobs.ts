@@ -3,7 +3,7 @@ import { forgetWhere } from '../sql/batch-deletes.js';
 import { insertRows, updating } from '../sql/inserts.js';
 import { slices } from '../sql/job-tables.js';
 import { sql } from '../sql/sql-text.js';
-import { momentOf, type Work } from '../sql/step-context.js';
+import { momentOf, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 export const holdAwaited: Step<'holdAwaited'> = {
@@ -41,7 +41,7 @@ export const ends: Step<'ends'> = {
 };
 
 /** Those of these jobs that no process waits for. */
-export async function notAwaited(work: Work, numbers: readonly number[]): Promise<number[]> {
+export async function notAwaited(work: StepContext, numbers: readonly number[]): Promise<number[]> {
   const left = new Set(numbers);
   for (const slice of slices(numbers)) {
     const held = sql`select number from hf.awaited where number in (${slice}) and until_ms >= ${work.now}`;

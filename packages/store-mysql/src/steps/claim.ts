@@ -1,22 +1,22 @@
 import type { ClaimRow } from '@holdfast/sql-store';
 import { insertNumbered } from '../sql/inserts.js';
 import { deleteRows, placeOf, slices, type WaitingRow } from '../sql/job-tables.js';
-import { Tally } from '../sql/ledger-entry.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import {
   beginChange,
   CHANGED_IN,
   type Change,
+  type ChangeRow,
   changeIn,
   momentColumns,
-  type RowOfChange,
-  type Work,
+  type StepContext,
 } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 type Values = Parameters<Step<'claim'>['run']>[1];
 
-interface OpenQueueRow extends RowOfChange {
+interface OpenQueueRow extends ChangeRow {
   readonly id: number;
 }
 
@@ -24,7 +24,7 @@ interface OpenQueueRow extends RowOfChange {
  * Returns the queues with claimable jobs; an idle claim runs only this query. It avoids `exists`, for which MariaDB
  * would materialize all jobs of the queues, at about a second per million.
  */
-function openQueues(work: Work, [queueIds, names]: Values): Promise<readonly OpenQueueRow[]> {
+function openQueues(work: StepContext, [queueIds, names]: Values): Promise<readonly OpenQueueRow[]> {
   return work.rows<OpenQueueRow>(sql`
     select q.id, ${momentColumns(work)}, ${CHANGED_IN} from hf.queue q
     where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${work.now})
@@ -42,7 +42,7 @@ function wanted(names: Values[1], now: SqlText): SqlText {
  */
 export const claim: Step<'claim'> = {
   scope: 'transaction',
-  isWorth: async (work, values) => (await openQueues(work, values)).length > 0,
+  hasWork: async (work, values) => (await openQueues(work, values)).length > 0,
   async run(work, values) {
     const [, , limit, leaseMs, worker] = values;
     await beginChange(work);
@@ -57,7 +57,7 @@ export const claim: Step<'claim'> = {
 };
 
 /** Locks the next jobs of a queue, skipping those that a concurrent claim has locked. */
-function pick(work: Work, queueId: number, [, names, limit]: Values): Promise<readonly WaitingRow[]> {
+function pick(work: StepContext, queueId: number, [, names, limit]: Values): Promise<readonly WaitingRow[]> {
   // Not every server accepts a bound limit. The value was validated as an integer.
   const most = new SqlText(String(limit));
   return work.rows<WaitingRow>(sql`
@@ -70,7 +70,7 @@ function inOrder(one: WaitingRow, other: WaitingRow): number {
 }
 
 async function lease(
-  work: Work,
+  work: StepContext,
   change: Change,
   jobs: readonly WaitingRow[],
   leaseMs: number,
@@ -88,13 +88,13 @@ async function lease(
   const tokens = await insertNumbered(work, 'hf.lease', leases);
   const numbers = jobs.map(({ number }) => number);
   await deleteRows(work, 'ready', numbers);
-  const tally = new Tally();
+  const ledger = new LedgerEntry();
   for (const { queue_id } of jobs) {
-    tally.add(queue_id, 'total_claimed');
-    tally.add(queue_id, 'ready', -1);
-    tally.add(queue_id, 'leased');
+    ledger.add(queue_id, 'total_claimed');
+    ledger.add(queue_id, 'ready', -1);
+    ledger.add(queue_id, 'leased');
   }
-  await tally.note(work, change);
+  await ledger.note(work, change);
   const stored = await storedJobs(work, numbers);
   return leases.flatMap(({ number, queue_id, priority, attempts }, index) => {
     const job = stored.get(number);
@@ -104,7 +104,7 @@ async function lease(
 
 type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'token'>;
 
-async function storedJobs(work: Work, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
+async function storedJobs(work: StepContext, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
   const jobs = new Map<number, StoredRow>();
   for (const slice of slices(numbers)) {
     const rows = await work.rows<StoredRow>(sql`

@@ -1,8 +1,8 @@
 import type { EnqueuedRow, NewJobRow, Statements } from '@holdfast/sql-store';
-import { tell } from '../sql/event-writer.js';
+import { writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows } from '../sql/inserts.js';
-import { cameIn, deleteWindows, insertWaiting, type WaitingRow, type WindowKey } from '../sql/job-tables.js';
-import { Tally } from '../sql/ledger-entry.js';
+import { deleteWindows, entryColumns, insertWaiting, type WaitingRow, type WindowKey } from '../sql/job-tables.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
 import { sql } from '../sql/sql-text.js';
 import {
   type Change,
@@ -10,8 +10,8 @@ import {
   LAST_INSERTED,
   type Moment,
   momentOf,
-  notUndone,
-  type Work,
+  notRolledBack,
+  type StepContext,
 } from '../sql/step-context.js';
 import { deleteHistory, deleteWaiting, lockWaiting } from './replaced-job.js';
 import type { Step } from './step.js';
@@ -28,7 +28,7 @@ export const enqueueKeyed: Step<'enqueueKeyed'> = {
   run: (work, [jobs]) => enqueueJobs(work, jobs),
 };
 
-async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
+async function enqueueJobs(work: StepContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
   const change = await changeOf(work);
   const numbers = await insertNumbered(
     work,
@@ -39,7 +39,7 @@ async function enqueueJobs(work: Work, jobs: readonly NewJobRow[]): Promise<Enqu
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
   await insertWaiting(work, rows, isReady);
   await holdKeys(work, rows, change);
-  await tellEnqueued(work, change, rows);
+  await recordEnqueued(work, change, rows);
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
 }
 
@@ -54,7 +54,7 @@ function numbered(job: NewJobRow, number: number, change: Change): NumberedRow {
   const { atMs } = change;
   const runAtMs = job.starts_at_ms === null ? atMs + job.delay_ms : Math.max(job.starts_at_ms, atMs);
   return {
-    ...cameIn(change),
+    ...entryColumns(change),
     number,
     queue_id: job.queue_id,
     name: job.name,
@@ -73,7 +73,7 @@ function isReady(row: WaitingRow): boolean {
   return (row as NumberedRow).waits_ms <= 0;
 }
 
-async function holdKeys(work: Work, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
+async function holdKeys(work: StepContext, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
   const holders = rows.flatMap(({ number, queue_id, job: { dedupe_key, key_for_ms } }) =>
     dedupe_key === null
       ? []
@@ -84,24 +84,24 @@ async function holdKeys(work: Work, rows: readonly NumberedRow[], { atMs }: Mome
 }
 
 /** Deletes the dedupe windows of keys that a live job now holds. */
-function endWindows(work: Work, keys: readonly WindowKey[]): Promise<void> {
+function endWindows(work: StepContext, keys: readonly WindowKey[]): Promise<void> {
   return deleteWindows(
     work,
     keys.map(({ queue_id, dedupe_key }) => sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key})`),
   );
 }
 
-async function tellEnqueued(work: Work, moment: Moment, rows: readonly NumberedRow[]): Promise<void> {
-  const tally = new Tally();
+async function recordEnqueued(work: StepContext, moment: Moment, rows: readonly NumberedRow[]): Promise<void> {
+  const ledger = new LedgerEntry();
   const sums = new Map<number, number>();
   for (const row of rows) {
-    tally.add(row.queue_id, 'total_enqueued');
-    tally.add(row.queue_id, isReady(row) ? 'ready' : 'scheduled');
+    ledger.add(row.queue_id, 'total_enqueued');
+    ledger.add(row.queue_id, isReady(row) ? 'ready' : 'scheduled');
     sums.set(row.queue_id, (sums.get(row.queue_id) ?? 0) + 1);
   }
-  await tally.note(work, moment);
+  await ledger.note(work, moment);
   const queues = [...sums].sort(([one], [other]) => one - other);
-  await tell(
+  await writeEvents(
     work,
     moment,
     queues.map(([queue_id, count]) => ({ kind: 'enqueued', queue_id, count })),
@@ -132,17 +132,17 @@ export const replace: Step<'replace'> = {
     await deleteWaiting(work, was);
     await rewriteJob(work, row, change);
     await insertWaiting(work, [row], isReady);
-    const tally = new Tally();
-    tally.add(job.queue_id, was.place, -1);
-    if (was.place === 'scheduled' && was.row.attempts > 0) tally.add(job.queue_id, 'retrying', -1);
-    tally.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
-    await tally.note(work, change);
+    const ledger = new LedgerEntry();
+    ledger.add(job.queue_id, was.place, -1);
+    if (was.place === 'scheduled' && was.row.attempts > 0) ledger.add(job.queue_id, 'retrying', -1);
+    ledger.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
+    await ledger.note(work, change);
     return [{ number, queue_id: job.queue_id, waits_ms: row.waits_ms }];
   },
 };
 
 /** Overwrites the job and deletes its history. */
-async function rewriteJob(work: Work, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
+async function rewriteJob(work: StepContext, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
   const j = { ...jobColumns(job), enqueued_at_ms: atMs };
   await work.rows(sql`
     update hf.job set queue_id = ${j.queue_id}, name = ${j.name}, max_attempts = ${j.max_attempts},
@@ -150,9 +150,11 @@ async function rewriteJob(work: Work, { number, job }: NumberedRow, { atMs }: Mo
       backoff_jitter = ${j.backoff_jitter}, backoff_name = ${j.backoff_name}, payload_text = ${j.payload_text},
       payload_bytes = ${j.payload_bytes}, payload_size = ${j.payload_size}, headers = ${j.headers},
       timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = null
-    where number = ${number} and ${notUndone(work)}`);
+    where number = ${number} and ${notRolledBack(work)}`);
   const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
-  await work.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notUndone(work)}`);
+  await work.rows(
+    sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notRolledBack(work)}`,
+  );
   if (job.dedupe_key !== null) await endWindows(work, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
   await deleteHistory(work, number);
 }
@@ -187,7 +189,7 @@ export const clone: Step<'clone'> = {
     const row = numbered(job, id, change);
     await insertWaiting(work, [row], isReady);
     await insertRows(work, 'hf.act', [{ number: id, act: 'clone', at_ms: change.atMs, actor, reason }]);
-    await tellEnqueued(work, change, [row]);
+    await recordEnqueued(work, change, [row]);
     return [{ number: id, queue_id: row.queue_id }];
   },
 };

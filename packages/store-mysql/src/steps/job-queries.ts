@@ -11,14 +11,14 @@ import type {
 } from '@holdfast/sql-store';
 import { unchangedSince } from '../sql/change-snapshot.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
-import type { Surroundings, Work } from '../sql/step-context.js';
+import type { Environment, StepContext } from '../sql/step-context.js';
 import { NOTE_COLUMNS } from './notes.js';
 import type { Step } from './step.js';
 
 type Alias = 'r' | 's' | 'l' | 'e';
 
 /** The table of each state, and its alias. */
-const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias: Alias }>> = {
+const STATE_TABLES: Readonly<Record<JobState, { readonly table: string; readonly alias: Alias }>> = {
   scheduled: { table: 'scheduled', alias: 's' },
   ready: { table: 'ready', alias: 'r' },
   leased: { table: 'lease', alias: 'l' },
@@ -28,10 +28,11 @@ const PLACES: Readonly<Record<JobState, { readonly table: string; readonly alias
 };
 
 /** The columns whose source depends on the state table. */
-const OF_PLACE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Readonly<Partial<Record<Alias, string>>>>> = {
-  updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
-  expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
-};
+const COLUMNS_BY_TABLE: Readonly<Record<'expires_at_ms' | 'updated_at_ms', Readonly<Partial<Record<Alias, string>>>>> =
+  {
+    updated_at_ms: { r: 'r.updated_at_ms', s: 's.updated_at_ms', l: 'l.leased_at_ms', e: 'e.ended_at_ms' },
+    expires_at_ms: { r: 'r.expires_at_ms', s: 's.expires_at_ms' },
+  };
 const IN_ALL = ['priority', 'attempts', 'run_at_ms'] as const;
 const OF_LEASE = ['token', 'worker', 'leased_at_ms', 'lease_ms'] as const;
 const ALL: readonly Alias[] = ['r', 's', 'l', 'e'];
@@ -44,7 +45,7 @@ const CHANGED_IN = `coalesce(${ALL.map((alias) => `${alias}.changed_in`).join(',
  */
 function joins({ state, queueId }: JobScope): SqlText {
   if (state !== undefined) {
-    const { table, alias } = PLACES[state];
+    const { table, alias } = STATE_TABLES[state];
     return new SqlText(
       `hf.${table} ${alias} join hf.job j on j.number = ${alias}.number join hf.queue q on q.id = j.queue_id`,
     );
@@ -57,12 +58,12 @@ function joins({ state, queueId }: JobScope): SqlText {
     left join hf.ended e force index (ended_number) on e.number = j.number`;
 }
 
-function rowColumns({ now }: Surroundings, state: JobState | undefined): SqlText {
-  const places = state === undefined ? ALL : [PLACES[state].alias];
+function rowColumns({ now }: Environment, state: JobState | undefined): SqlText {
+  const places = state === undefined ? ALL : [STATE_TABLES[state].alias];
   const first = (columns: readonly string[]) => (columns.length === 0 ? 'null' : `coalesce(${columns.join(', ')})`);
   const common = IN_ALL.map((column) => `${first(places.map((alias) => `${alias}.${column}`))} as ${column}`);
   const others = (['updated_at_ms', 'expires_at_ms'] as const).map(
-    (column) => `${first(places.flatMap((alias) => OF_PLACE[column][alias] ?? []))} as ${column}`,
+    (column) => `${first(places.flatMap((alias) => COLUMNS_BY_TABLE[column][alias] ?? []))} as ${column}`,
   );
   const isLeased = places.includes('l');
   const lease = OF_LEASE.map((column) => (isLeased ? `l.${column}` : `null as ${column}`));
@@ -96,7 +97,7 @@ function errorText(column: string, places: readonly Alias[]): string {
 
 /** Builds the `where` condition. Internal queues are listed only by name. */
 function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobScope): SqlText {
-  const at = state === undefined ? 'j' : PLACES[state].alias;
+  const at = state === undefined ? 'j' : STATE_TABLES[state].alias;
   const column = (of: string) => new SqlText(`${at}.${of}`);
   return joined(
     [
@@ -119,7 +120,7 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
 export const page: Step<'page'> = {
   scope: 'autocommit',
   run(work, [place, below, limit, withPayload, withBytes]) {
-    const number = new SqlText(`${place.state === undefined ? 'j' : PLACES[place.state].alias}.number`);
+    const number = new SqlText(`${place.state === undefined ? 'j' : STATE_TABLES[place.state].alias}.number`);
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
@@ -132,7 +133,8 @@ export const page: Step<'page'> = {
 export const count: Step<'count'> = {
   scope: 'autocommit',
   run(work, [place, limit]) {
-    const from = place.state === undefined ? 'job j' : `${PLACES[place.state].table} ${PLACES[place.state].alias}`;
+    const from =
+      place.state === undefined ? 'job j' : `${STATE_TABLES[place.state].table} ${STATE_TABLES[place.state].alias}`;
     return work.rows<{ count: number }>(sql`
       select count(*) as count from (
         select 1 from ${new SqlText(`hf.${from}`)} where ${wanted(place)} limit ${new SqlText(String(limit))}) x`);
@@ -142,7 +144,7 @@ export const count: Step<'count'> = {
 export const countByQueue: Step<'countByQueue'> = {
   scope: 'autocommit',
   run(work, [place]) {
-    const { table, alias } = PLACES[place.state];
+    const { table, alias } = STATE_TABLES[place.state];
     const from = new SqlText(`hf.${table} ${alias} join hf.queue q on q.id = ${alias}.queue_id`);
     return work.rows<{ queue: string; count: number }>(sql`
       select q.name as queue, count(*) as count from ${from} where ${wanted(place)} group by q.name`);
@@ -152,7 +154,7 @@ export const countByQueue: Step<'countByQueue'> = {
 export const numbers: Step<'numbers'> = {
   scope: 'autocommit',
   run(work, [place]) {
-    const { table, alias } = PLACES[place.state];
+    const { table, alias } = STATE_TABLES[place.state];
     const from = new SqlText(`${alias}.number from hf.${table} ${alias}`);
     return work.rows<{ number: number }>(sql`
       select ${from} where ${wanted(place)} order by ${new SqlText(`${alias}.number`)}`);
@@ -175,7 +177,10 @@ export const detail: Step<'detail'> = {
   },
 };
 
-async function historyOf(work: Work, number: number): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
+async function historyOf(
+  work: StepContext,
+  number: number,
+): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
   return {
     attempt_log: await work.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
     notes: await work.rows<AttemptNoteRow>(

@@ -4,7 +4,7 @@ import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { insertRows, updating } from '../sql/inserts.js';
 import { anyOf, slices } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** The number of rows in `name_lock`. A hash collision only causes a wait. */
@@ -62,7 +62,7 @@ export const keyHolders: Step<'keyHolders'> = {
 const IS_LIVE = sql`coalesce(r.number, s.number,
   (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
 
-async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
+async function holdersOf(work: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
   const rows: KeyHolderRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
@@ -78,7 +78,7 @@ async function holdersOf(work: Work, keys: readonly KeyRow[]): Promise<KeyHolder
 }
 
 /** A locking read, which sees both the latest commits and the transaction's own changes. */
-async function liveOf(work: Work, numbers: readonly number[]): Promise<number[]> {
+async function liveOf(work: StepContext, numbers: readonly number[]): Promise<number[]> {
   if (numbers.length === 0) return [];
   const rows = await work.rows<{ number: number }>(sql`
     select number from hf.key_holder force index (primary) where number in (${numbers}) order by number lock in share mode`);
@@ -112,7 +112,11 @@ export const keyWindows: Step<'keyWindows'> = {
   },
 };
 
-async function windowsOf(work: Work, keys: readonly KeyRow[], how: 'plain' | 'locked' = 'plain'): Promise<WindowRow[]> {
+async function windowsOf(
+  work: StepContext,
+  keys: readonly KeyRow[],
+  how: 'plain' | 'locked' = 'plain',
+): Promise<WindowRow[]> {
   const rows: WindowRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(w.queue_id = ${queue_id} and w.dedupe_key = ${key})`);
@@ -129,7 +133,7 @@ async function windowsOf(work: Work, keys: readonly KeyRow[], how: 'plain' | 'lo
 export const findRequest: Step<'findRequest'> = {
   scope: 'autocommit',
   async run(work, [id, keptMs]) {
-    const find = (where: Work) =>
+    const find = (where: StepContext) =>
       where.rows<{ fingerprint: string; answer: string }>(
         sql`select fingerprint, answer from hf.request where id = ${id} and at_ms > ${where.now} - ${keptMs}`,
       );
@@ -151,7 +155,7 @@ export const keepRequest: Step<'keepRequest'> = {
 /** Deletes requests that are too old, or beyond the limits on requests and jobs. */
 export const forgetRequests: Step<'forgetRequests'> = {
   scope: 'transaction',
-  async isWorth(work, [keptMs, kept, jobsKept]) {
+  async hasWork(work, [keptMs, kept, jobsKept]) {
     const rows = await work.rows(sql`
       select count(*) from hf.request
       having min(at_ms) <= ${work.now} - ${keptMs} or count(*) > ${kept} or sum(jobs) > ${jobsKept}`);

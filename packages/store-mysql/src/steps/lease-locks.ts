@@ -1,7 +1,7 @@
 import type { LeaseKey, LeaseLockRow } from '@holdfast/sql-store';
 import { slices } from '../sql/job-tables.js';
 import { sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 type Found<Item> = Item & { readonly worker: string };
@@ -31,7 +31,7 @@ export const leasesToAwait: Step<'leasesToAwait'> = {
 
 /** Returns the live leases, and locks those that no other transaction has locked. */
 export async function tryLeases<Item extends LeaseKey>(
-  work: Work,
+  work: StepContext,
   items: readonly Item[],
 ): Promise<(Found<Item> & LeaseLockRow)[]> {
   const held = await findLeases(work, items, sql`for update skip locked`);
@@ -41,7 +41,7 @@ export async function tryLeases<Item extends LeaseKey>(
 }
 
 async function findLeases<Item extends LeaseKey>(
-  work: Work,
+  work: StepContext,
   items: readonly Item[],
   lock = sql``,
 ): Promise<Found<Item>[]> {

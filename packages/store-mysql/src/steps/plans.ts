@@ -1,8 +1,8 @@
 import { JOB_STATES } from '@holdfast/contract';
-import { type ShownRow, snapshotText } from '../sql/change-snapshot.js';
+import { snapshotText, type VisibleChangeRow } from '../sql/change-snapshot.js';
 import { BY_ID, deleteRows } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 import { COUNTED, type CountedRow, sums } from './queues.js';
 import type { Step } from './step.js';
 
@@ -12,8 +12,8 @@ export const snapshot: Step<'snapshot'> = {
 };
 
 /** A single statement, so that both tables are read consistently. */
-async function snapshotOf(work: Work): Promise<string> {
-  const rows = await work.rows<ShownRow>(sql`
+async function snapshotOf(work: StepContext): Promise<string> {
+  const rows = await work.rows<VisibleChangeRow>(sql`
     select below as id, still_open, 1 as is_bound, @@auto_increment_increment as step from hf.settled_changes
     union all select id, null, 0, 0 from hf.job_change`);
   return snapshotText(rows);
@@ -59,7 +59,7 @@ interface SettledRow {
  */
 export const catchUp: Step<'catchUp'> = {
   scope: 'readUncommitted',
-  isWorth: async (work) => (await settledRows(work, sql``)).length > 0,
+  hasWork: async (work) => (await settledRows(work, sql``)).length > 0,
   async run(work) {
     const [settled] = await settledRows(work, sql`for update skip locked`);
     if (settled === undefined) return [];
@@ -71,18 +71,18 @@ export const catchUp: Step<'catchUp'> = {
     const open = stored.filter((number) => !hasEnded.has(number)).join(',');
     await deleteRows(work, 'job_change', ended, BY_ID);
     await work.rows(sql`update hf.settled_changes set below = ${below}, still_open = ${open}`);
-    if (isAll) await lookAhead(work);
+    if (isAll) await recordNextBound(work);
     return [{ more: !isAll }];
   },
 };
 
-function settledRows(work: Work, lock: SqlText): Promise<readonly SettledRow[]> {
+function settledRows(work: StepContext, lock: SqlText): Promise<readonly SettledRow[]> {
   return work.rows<SettledRow>(
     sql`select next_below from hf.settled_changes where seen_at_s <= unix_timestamp() - ${SETTLED_AFTER_S} ${lock}`,
   );
 }
 
-async function changesBelow(work: Work, below: number, rest: SqlText): Promise<number[]> {
+async function changesBelow(work: StepContext, below: number, rest: SqlText): Promise<number[]> {
   const rows = await work.rows<{ id: number }>(
     sql`select id from hf.job_change force index (primary) where id < ${below} order by id ${rest}`,
   );
@@ -90,7 +90,7 @@ async function changesBelow(work: Work, below: number, rest: SqlText): Promise<n
 }
 
 /** Records the bound for the next run. */
-async function lookAhead(work: Work): Promise<void> {
+async function recordNextBound(work: StepContext): Promise<void> {
   const [last] = await work.rows<{ id: number | null }>(sql`select max(id) as id from hf.job_change`);
   await work.rows(sql`
     update hf.settled_changes set next_below = greatest(below, ${(last?.id ?? 0) + 1}), seen_at_s = unix_timestamp()`);

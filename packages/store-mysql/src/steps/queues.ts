@@ -1,10 +1,10 @@
 import { COUNTS, type Count, type PauseRow, type QueueRow, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { forgetWhere } from '../sql/batch-deletes.js';
-import { tell } from '../sql/event-writer.js';
+import { writeEvents } from '../sql/event-writer.js';
 import { insertRows, type NewRow } from '../sql/inserts.js';
 import { BY_ID, deleteRows, slices } from '../sql/job-tables.js';
 import { joined, SqlText, sql } from '../sql/sql-text.js';
-import { momentOf, type Work } from '../sql/step-context.js';
+import { momentOf, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 /** The cast is needed because `sum` returns a decimal. */
@@ -20,7 +20,7 @@ export const COUNTED = new SqlText(
 /** In a longer queue, the oldest ready job is sought only among this many at the front. */
 const OLDEST_SCAN_MAX = 10_000;
 /** Queues per `union`. Large unions become slow long before they reach the server's limits. */
-const LOOKED_AT_MAX = 100;
+const UNION_QUEUES_MAX = 100;
 
 const ALL = new SqlText('true');
 
@@ -53,9 +53,12 @@ export const queues: Step<'queues'> = {
   },
 };
 
-async function oldestReady(work: Work, queueIds: readonly number[]): Promise<ReadonlyMap<number, number | null>> {
+async function oldestReady(
+  work: StepContext,
+  queueIds: readonly number[],
+): Promise<ReadonlyMap<number, number | null>> {
   const oldest = new Map<number, number | null>();
-  for (const slice of slices(queueIds, LOOKED_AT_MAX)) {
+  for (const slice of slices(queueIds, UNION_QUEUES_MAX)) {
     const each = slice.map(
       (id) => sql`(select ${id} as queue_id, min(run_at_ms) as at_ms from (
         select run_at_ms from hf.ready force index (primary) where queue_id = ${id}
@@ -69,7 +72,7 @@ async function oldestReady(work: Work, queueIds: readonly number[]): Promise<Rea
 
 type Point = readonly [step: number, enqueued: number, completed: number, failed: number];
 
-async function throughputs(work: Work, where: SqlText): Promise<ReadonlyMap<number, readonly Point[]>> {
+async function throughputs(work: StepContext, where: SqlText): Promise<ReadonlyMap<number, readonly Point[]>> {
   const rows = await work.rows<Record<'queue_id' | 'step' | 'enqueued' | 'completed' | 'failed', number>>(sql`
     select queue_id, step, cast(sum(enqueued) as signed) as enqueued, cast(sum(completed) as signed) as completed,
       cast(sum(failed) as signed) as failed from (
@@ -94,7 +97,7 @@ export const totals: Step<'totals'> = {
 };
 
 /** Ledger rows per fold. */
-const LINES_MAX = 5000;
+const FOLD_ROWS_MAX = 5000;
 
 type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; readonly step: number };
 
@@ -103,7 +106,7 @@ export const fold: Step<'fold'> = {
   scope: 'transaction',
   async run(work) {
     const lines = await work.rows<LedgerRow>(
-      sql`select * from hf.ledger order by id limit ${new SqlText(String(LINES_MAX))} for update skip locked`,
+      sql`select * from hf.ledger order by id limit ${new SqlText(String(FOLD_ROWS_MAX))} for update skip locked`,
     );
     if (lines.length === 0) return [];
     const counts = added(
@@ -128,7 +131,7 @@ export const fold: Step<'fold'> = {
       lines.map(({ id }) => id),
       BY_ID,
     );
-    return [{ more: lines.length === LINES_MAX }];
+    return [{ more: lines.length === FOLD_ROWS_MAX }];
   },
 };
 
@@ -198,7 +201,7 @@ export const pause: Step<'pause'> = {
     await work.rows(sql`
       update hf.queue set paused_since_ms = ${paused.paused_since_ms}, paused_until_ms = ${paused.paused_until_ms},
         paused_actor = ${actor}, paused_reason = ${reason} where id = ${queueId}`);
-    await tell(work, moment, [{ kind: 'paused', queue_id: queueId, actor }]);
+    await writeEvents(work, moment, [{ kind: 'paused', queue_id: queueId, actor }]);
     return [paused];
   },
 };
@@ -216,7 +219,7 @@ export const resume: Step<'resume'> = {
       where id = ${held.id}`);
     const moment = await momentOf(work);
     if (held.paused_until_ms !== null && held.paused_until_ms <= moment.atMs) return [];
-    await tell(work, moment, [{ kind: 'resumed', queue_id: held.id, actor }]);
+    await writeEvents(work, moment, [{ kind: 'resumed', queue_id: held.id, actor }]);
     return [held];
   },
 };

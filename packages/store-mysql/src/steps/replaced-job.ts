@@ -6,9 +6,9 @@
 
 import { deleteRows, lockJobs, type WaitingRow } from '../sql/job-tables.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import { notUndone, type Work } from '../sql/step-context.js';
+import { notRolledBack, type StepContext } from '../sql/step-context.js';
 
-const PLACES = ['ready', 'scheduled'] as const;
+const STATE_TABLES = ['ready', 'scheduled'] as const;
 /** The history tables, each with the column that completes its primary key. */
 const HISTORY = [
   ['attempt', 'token'],
@@ -17,26 +17,26 @@ const HISTORY = [
 ] as const;
 
 interface Waiting {
-  readonly place: (typeof PLACES)[number];
+  readonly place: (typeof STATE_TABLES)[number];
   readonly row: WaitingRow;
 }
 
 /** Locks a waiting job. Returns `undefined` if the job is not waiting. */
-export async function lockWaiting(work: Work, number: number): Promise<Waiting | undefined> {
+export async function lockWaiting(work: StepContext, number: number): Promise<Waiting | undefined> {
   // The second view finds a job that this transaction has inserted itself.
   for (const view of work.latest === undefined ? [] : [work.latest, work]) {
     const waiting = await lockAsSeen(work, view, number);
     if (waiting !== undefined) return waiting;
   }
-  for (const place of PLACES) {
+  for (const place of STATE_TABLES) {
     const [row] = await lockJobs<WaitingRow>(work, place, [number]);
     if (row !== undefined) return { place, row };
   }
   return undefined;
 }
 
-async function lockAsSeen(work: Work, view: Work, number: number): Promise<Waiting | undefined> {
-  for (const place of PLACES) {
+async function lockAsSeen(work: StepContext, view: StepContext, number: number): Promise<Waiting | undefined> {
+  for (const place of STATE_TABLES) {
     const [seen] = await view.rows<WaitingRow>(sql`select * from ${tableOf(place)} where number = ${number}`);
     if (seen === undefined) continue;
     const [row] = await work.rows<WaitingRow>(sql`select * ${byKey({ place, row: seen })} for update`);
@@ -45,8 +45,8 @@ async function lockAsSeen(work: Work, view: Work, number: number): Promise<Waiti
   return undefined;
 }
 
-export async function deleteWaiting(work: Work, waiting: Waiting): Promise<void> {
-  await work.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notUndone(work)}`);
+export async function deleteWaiting(work: StepContext, waiting: Waiting): Promise<void> {
+  await work.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notRolledBack(work)}`);
 }
 
 function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
@@ -56,13 +56,13 @@ function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting)
 }
 
 /** The job is locked, so no history is added concurrently. */
-export async function deleteHistory(work: Work, number: number): Promise<void> {
+export async function deleteHistory(work: StepContext, number: number): Promise<void> {
   for (const [table, column] of HISTORY) {
     const key = new SqlText(column);
     const from = sql`from ${tableOf(table)} where number = ${number}`;
     const rows = await work.latest?.rows<{ id: number }>(sql`select ${key} as id ${from}`);
     if (rows === undefined) await deleteRows(work, table, [number]);
-    else for (const { id } of rows) await work.rows(sql`delete ${from} and ${key} = ${id} and ${notUndone(work)}`);
+    else for (const { id } of rows) await work.rows(sql`delete ${from} and ${key} = ${id} and ${notRolledBack(work)}`);
   }
 }
 

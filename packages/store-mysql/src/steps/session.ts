@@ -11,7 +11,7 @@ export const nextProcess: Step<'nextProcess'> = {
   },
 };
 
-interface RowOfMeta {
+interface StoredMetaRow {
   readonly store_id: string;
   readonly opened: number;
   readonly at_ms: number;
@@ -21,7 +21,7 @@ interface RowOfMeta {
 export const meta: Step<'meta'> = {
   scope: 'transaction',
   async run(work) {
-    const [row] = await work.rows<RowOfMeta>(sql`
+    const [row] = await work.rows<StoredMetaRow>(sql`
       select m.store_id, m.opened, ${work.now} as at_ms,
         (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m for update`);
     if (row === undefined) return [];

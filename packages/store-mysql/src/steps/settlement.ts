@@ -1,23 +1,23 @@
 import type { Backoff } from '@holdfast/contract';
 import { backoffMs } from '@holdfast/contract/rules';
 import type { ExtendedLease, FailedLease, LeaseKey, LocatedRow, SettledRow } from '@holdfast/sql-store';
-import { type Happening, ofJob, tell } from '../sql/event-writer.js';
+import { jobEvent, type NewEvent, writeEvents } from '../sql/event-writer.js';
 import { insertNumbered, insertRows } from '../sql/inserts.js';
 import {
   BY_TOKEN,
-  cameIn,
   deleteRows,
   endOf,
+  entryColumns,
   freeKeys,
   insertWaiting,
   type LeaseRow,
-  noteAttempts,
+  recordAttempts,
   slices,
   type WaitingRow,
 } from '../sql/job-tables.js';
-import { Tally } from '../sql/ledger-entry.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
 import { sql } from '../sql/sql-text.js';
-import { type Change, changeOf, type Moment, momentOf, type Work } from '../sql/step-context.js';
+import { type Change, changeOf, type Moment, momentOf, type StepContext } from '../sql/step-context.js';
 import { tryLeases } from './lease-locks.js';
 import type { Step } from './step.js';
 
@@ -25,7 +25,7 @@ import type { Step } from './step.js';
 type Settling<Item extends LeaseKey> = LeaseRow & { readonly item: Item };
 
 /** Locks and returns the live leases, in input order. */
-async function liveLeases<Item extends LeaseKey>(work: Work, items: readonly Item[]): Promise<Settling<Item>[]> {
+async function liveLeases<Item extends LeaseKey>(work: StepContext, items: readonly Item[]): Promise<Settling<Item>[]> {
   const rows = new Map<number, LeaseRow>();
   const tokens = items.map(({ token }) => token).sort((one, other) => one - other);
   for (const slice of slices(tokens)) {
@@ -67,17 +67,17 @@ export const ack: Step<'ack'> = {
     await insertRows(work, 'hf.ended', ends);
     await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
     await keepWindows(work, rows, change);
-    const tally = new Tally();
+    const ledger = new LedgerEntry();
     for (const { queue_id } of rows) {
-      tally.add(queue_id, 'total_completed');
-      tally.add(queue_id, 'leased', -1);
-      tally.add(queue_id, 'completed');
+      ledger.add(queue_id, 'total_completed');
+      ledger.add(queue_id, 'leased', -1);
+      ledger.add(queue_id, 'completed');
     }
-    await tally.note(work, change);
-    await tell(
+    await ledger.note(work, change);
+    await writeEvents(
       work,
       change,
-      rows.map((row) => ofJob('completed', row)),
+      rows.map((row) => jobEvent('completed', row)),
     );
     return rows.map((row) => settled(row, null));
   },
@@ -89,7 +89,7 @@ const LATER_WINDOW = ` on duplicate key update
   until_ms = greatest(until_ms, values(until_ms))`;
 
 /** Opens the dedupe windows of completed jobs. If two jobs share a key, the window that ends later wins. */
-async function keepWindows(work: Work, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
+async function keepWindows(work: StepContext, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
   const freed = (await freeKeys(work, rows)).filter(({ until_ms }) => until_ms > atMs);
   const windows = freed.map(({ queue_id, dedupe_key, number, until_ms }) => ({
     queue_id,
@@ -109,7 +109,7 @@ interface RulesRow {
   readonly backoff_jitter: Backoff['jitter'];
 }
 
-type Judged = Settling<FailedLease> & {
+type ResolvedFailure = Settling<FailedLease> & {
   readonly state: 'scheduled' | 'dead' | 'cancelled';
   readonly retryAtMs: number;
 };
@@ -121,27 +121,27 @@ export const fail: Step<'fail'> = {
     const rows = await liveLeases(work, items);
     if (rows.length === 0) return [];
     const change = await changeOf(work);
-    const judged = await judge(work, rows, change);
-    await noteFailures(work, judged, change, outcome);
+    const failures = await resolveFailures(work, rows, change);
+    await recordFailures(work, failures, change, outcome);
     await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
-    await tallyJobless(work, rows, judged, change);
-    const again = judged.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
+    await countOrphanedLeases(work, rows, failures, change);
+    const again = failures.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
     await insertWaiting(work, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     await endJobs(
       work,
-      judged.filter(({ state }) => state !== 'scheduled'),
+      failures.filter(({ state }) => state !== 'scheduled'),
       change,
     );
-    await tallyFailures(work, judged, change, outcome);
-    await tell(
+    await countFailures(work, failures, change, outcome);
+    await writeEvents(
       work,
       change,
-      judged.flatMap((row) => [
+      failures.flatMap((row) => [
         ...(outcome === 'leaseExpired' ? [failure(row, outcome)] : []),
         failure(row, endKind(row)),
       ]),
     );
-    return judged.map((row) => settled(row, row.state === 'scheduled' ? row.retryAtMs - change.atMs : null));
+    return failures.map((row) => settled(row, row.state === 'scheduled' ? row.retryAtMs - change.atMs : null));
   },
 };
 
@@ -149,14 +149,23 @@ export const fail: Step<'fail'> = {
  * A rollback in the middle of an enqueue without a mark can leave a state row without a job. Its lease must end too, or
  * it would stay first among the overdue leases.
  */
-async function tallyJobless(work: Work, rows: readonly LeaseRow[], judged: readonly Judged[], moment: Moment) {
-  const withJob = new Set(tokensOf(judged));
-  const tally = new Tally();
-  for (const { token, queue_id } of rows) if (!withJob.has(token)) tally.add(queue_id, 'leased', -1);
-  await tally.note(work, moment);
+async function countOrphanedLeases(
+  work: StepContext,
+  rows: readonly LeaseRow[],
+  failures: readonly ResolvedFailure[],
+  moment: Moment,
+) {
+  const withJob = new Set(tokensOf(failures));
+  const ledger = new LedgerEntry();
+  for (const { token, queue_id } of rows) if (!withJob.has(token)) ledger.add(queue_id, 'leased', -1);
+  await ledger.note(work, moment);
 }
 
-async function judge(work: Work, rows: readonly Settling<FailedLease>[], { atMs }: Moment): Promise<Judged[]> {
+async function resolveFailures(
+  work: StepContext,
+  rows: readonly Settling<FailedLease>[],
+  { atMs }: Moment,
+): Promise<ResolvedFailure[]> {
   const rules = new Map<number, RulesRow>();
   for (const slice of slices(rows.map(({ number }) => number))) {
     const found = await work.rows<RulesRow>(sql`
@@ -166,11 +175,11 @@ async function judge(work: Work, rows: readonly Settling<FailedLease>[], { atMs 
   }
   return rows.flatMap((row) => {
     const rule = rules.get(row.number);
-    return rule === undefined ? [] : [judgement(work, row, rule, atMs)];
+    return rule === undefined ? [] : [resolveFailure(work, row, rule, atMs)];
   });
 }
 
-function judgement(work: Work, row: Settling<FailedLease>, rule: RulesRow, atMs: number): Judged {
+function resolveFailure(work: StepContext, row: Settling<FailedLease>, rule: RulesRow, atMs: number): ResolvedFailure {
   const { ending, retry_ms } = row.item;
   const isLast = rule.max_attempts !== null && row.attempts >= rule.max_attempts;
   const backoff: Backoff = {
@@ -184,20 +193,20 @@ function judgement(work: Work, row: Settling<FailedLease>, rule: RulesRow, atMs:
   return { ...row, state, retryAtMs: atMs + retryMs };
 }
 
-async function noteFailures(
-  work: Work,
-  judged: readonly Judged[],
+async function recordFailures(
+  work: StepContext,
+  failures: readonly ResolvedFailure[],
   { atMs }: Moment,
   outcome: 'failed' | 'leaseExpired',
 ): Promise<void> {
-  const ends = new Map(judged.map((row) => [row.token, row]));
-  await noteAttempts(work, judged, atMs, ({ token }) => {
+  const ends = new Map(failures.map((row) => [row.token, row]));
+  await recordAttempts(work, failures, atMs, ({ token }) => {
     const { state, item } = ends.get(token)!;
     const { error_class, error_message, error_stack } = item;
     return { outcome: state === 'cancelled' ? 'cancelled' : outcome, error_class, error_message, error_stack };
   });
   if (outcome !== 'leaseExpired') return;
-  const expiries = judged.map(({ number, queue_id, name, worker, attempts, state, item }) => ({
+  const expiries = failures.map(({ number, queue_id, name, worker, attempts, state, item }) => ({
     number,
     queue_id,
     name,
@@ -211,29 +220,31 @@ async function noteFailures(
 }
 
 /** A retry keeps its rank. */
-function waiting(row: Judged, change: Change): WaitingRow {
-  return { ...row, ...cameIn(change), run_at_ms: row.retryAtMs, expires_at_ms: null };
+function waiting(row: ResolvedFailure, change: Change): WaitingRow {
+  return { ...row, ...entryColumns(change), run_at_ms: row.retryAtMs, expires_at_ms: null };
 }
 
-async function endJobs(work: Work, judged: readonly Judged[], change: Change): Promise<void> {
-  const ends = judged.map((row) => ({
+async function endJobs(work: StepContext, failures: readonly ResolvedFailure[], change: Change): Promise<void> {
+  const ends = failures.map((row) => ({
     ...endOf(row, change),
     state: row.state,
     cancel_cause: row.state === 'cancelled' ? 'handler' : null,
   }));
   const endNumbers = await insertNumbered(work, 'hf.ended', ends);
-  await noteDeaths(
+  await recordDeadJobs(
     work,
-    judged.map((row, index) => ({ ...row, endNumber: endNumbers[index] ?? 0 })).filter(({ state }) => state === 'dead'),
+    failures
+      .map((row, index) => ({ ...row, endNumber: endNumbers[index] ?? 0 }))
+      .filter(({ state }) => state === 'dead'),
     change.atMs,
   );
-  await freeKeys(work, judged);
+  await freeKeys(work, failures);
 }
 
 /** Records the error fingerprints of dead jobs, for dead groups. */
-async function noteDeaths(
-  work: Work,
-  dead: readonly (Judged & { readonly endNumber: number })[],
+async function recordDeadJobs(
+  work: StepContext,
+  dead: readonly (ResolvedFailure & { readonly endNumber: number })[],
   atMs: number,
 ): Promise<void> {
   const kinds = new Map(
@@ -250,31 +261,36 @@ async function noteDeaths(
   await insertRows(work, 'hf.death', deaths);
 }
 
-async function tallyFailures(work: Work, judged: readonly Judged[], moment: Moment, outcome: string): Promise<void> {
-  const tally = new Tally();
-  for (const { queue_id, state, retryAtMs } of judged) {
-    tally.add(queue_id, 'leased', -1);
-    if (state !== 'cancelled') tally.add(queue_id, 'total_failed');
-    if (outcome === 'leaseExpired') tally.add(queue_id, 'total_expired');
-    if (state === 'dead') tally.add(queue_id, 'total_dead');
-    if (state !== 'scheduled') tally.add(queue_id, state);
-    else if (retryAtMs <= moment.atMs) tally.add(queue_id, 'ready');
+async function countFailures(
+  work: StepContext,
+  failures: readonly ResolvedFailure[],
+  moment: Moment,
+  outcome: string,
+): Promise<void> {
+  const ledger = new LedgerEntry();
+  for (const { queue_id, state, retryAtMs } of failures) {
+    ledger.add(queue_id, 'leased', -1);
+    if (state !== 'cancelled') ledger.add(queue_id, 'total_failed');
+    if (outcome === 'leaseExpired') ledger.add(queue_id, 'total_expired');
+    if (state === 'dead') ledger.add(queue_id, 'total_dead');
+    if (state !== 'scheduled') ledger.add(queue_id, state);
+    else if (retryAtMs <= moment.atMs) ledger.add(queue_id, 'ready');
     else {
-      tally.add(queue_id, 'scheduled');
-      tally.add(queue_id, 'retrying');
+      ledger.add(queue_id, 'scheduled');
+      ledger.add(queue_id, 'retrying');
     }
   }
-  await tally.note(work, moment);
+  await ledger.note(work, moment);
 }
 
-function endKind({ state }: Judged): string {
+function endKind({ state }: ResolvedFailure): string {
   return state === 'scheduled' ? 'retried' : state;
 }
 
-function failure(row: Judged, kind: string): Happening {
+function failure(row: ResolvedFailure, kind: string): NewEvent {
   const { attempts, worker, item } = row;
   const { error_class, error_message } = item;
-  return { ...ofJob(kind, row), attempt: attempts, worker, error_class, error_message };
+  return { ...jobEvent(kind, row), attempt: attempts, worker, error_class, error_message };
 }
 
 /** Returns jobs to their queue without counting the attempt. */
@@ -284,23 +300,23 @@ export const release: Step<'release'> = {
     const rows = await liveLeases(work, items);
     if (rows.length === 0) return [];
     const change = await changeOf(work);
-    await noteAttempts(work, rows, change.atMs, () => ({ outcome: 'released' }));
+    await recordAttempts(work, rows, change.atMs, () => ({ outcome: 'released' }));
     await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
     const again = rows.map((row) => ({
       ...row,
-      ...cameIn(change),
+      ...entryColumns(change),
       attempts: row.attempts - 1,
       run_at_ms: change.atMs + row.item.delay_ms,
       expires_at_ms: null,
     }));
     await insertWaiting(work, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
-    const tally = new Tally();
+    const ledger = new LedgerEntry();
     for (const { queue_id, attempts, item } of rows) {
-      tally.add(queue_id, 'leased', -1);
-      tally.add(queue_id, item.delay_ms > 0 ? 'scheduled' : 'ready');
-      if (item.delay_ms > 0 && attempts > 1) tally.add(queue_id, 'retrying');
+      ledger.add(queue_id, 'leased', -1);
+      ledger.add(queue_id, item.delay_ms > 0 ? 'scheduled' : 'ready');
+      if (item.delay_ms > 0 && attempts > 1) ledger.add(queue_id, 'retrying');
     }
-    await tally.note(work, change);
+    await ledger.note(work, change);
     return rows.map((row) => settled(row, row.item.delay_ms));
   },
 };
@@ -343,7 +359,7 @@ export const locate: Step<'locate'> = {
   },
 };
 
-async function locateIn(work: Work, numbers: readonly number[]): Promise<LocatedRow[]> {
+async function locateIn(work: StepContext, numbers: readonly number[]): Promise<LocatedRow[]> {
   const rows: LocatedRow[] = [];
   for (const slice of slices(numbers)) {
     rows.push(

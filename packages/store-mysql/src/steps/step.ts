@@ -1,5 +1,5 @@
 import type { StatementName, Statements } from '@holdfast/sql-store';
-import type { Work } from '../sql/step-context.js';
+import type { StepContext } from '../sql/step-context.js';
 
 /**
  * How a step runs when it is not part of a larger transaction. `autocommit`: without a transaction. `transaction`: in
@@ -10,7 +10,7 @@ export type Scope = 'autocommit' | 'transaction' | 'snapshot' | 'readUncommitted
 /** Implements one store operation as a sequence of SQL statements. */
 export interface Step<Name extends StatementName> {
   readonly scope: Scope;
-  readonly run: (work: Work, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
+  readonly run: (work: StepContext, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
   /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
-  readonly isWorth?: (work: Work, values: Statements[Name]['values']) => Promise<boolean>;
+  readonly hasWork?: (work: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
 }

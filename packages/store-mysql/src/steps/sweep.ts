@@ -3,9 +3,9 @@ import { keptUntilMs } from '@holdfast/contract/rules';
 import type { OldestEndedRow, OverdueRow } from '@holdfast/sql-store';
 import { deleteBatch, forgetWhere } from '../sql/batch-deletes.js';
 import { deleteRows, insertWaiting, type WaitingRow } from '../sql/job-tables.js';
-import { Tally } from '../sql/ledger-entry.js';
+import { LedgerEntry } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
-import { changeOf, momentOf, type Work } from '../sql/step-context.js';
+import { changeOf, momentOf, type StepContext } from '../sql/step-context.js';
 import type { Step } from './step.js';
 
 function atMost(limit: number): SqlText {
@@ -66,15 +66,15 @@ export const promote: Step<'promote'> = {
       'scheduled',
       due.map(({ number }) => number),
     );
-    const tally = new Tally();
+    const ledger = new LedgerEntry();
     const counts = new Map<number, number>();
     for (const { queue_id, attempts } of due) {
-      tally.add(queue_id, 'scheduled', -1);
-      if (attempts > 0) tally.add(queue_id, 'retrying', -1);
-      tally.add(queue_id, 'ready');
+      ledger.add(queue_id, 'scheduled', -1);
+      if (attempts > 0) ledger.add(queue_id, 'retrying', -1);
+      ledger.add(queue_id, 'ready');
       counts.set(queue_id, (counts.get(queue_id) ?? 0) + 1);
     }
-    await tally.note(work, change);
+    await ledger.note(work, change);
     return [...counts].map(([queue_id, count]) => ({ queue_id, count }));
   },
 };
@@ -109,7 +109,7 @@ export const endedHeads: Step<'endedHeads'> = {
   },
 };
 
-async function endedCount(work: Work, queueId: number, state: JobState): Promise<number> {
+async function endedCount(work: StepContext, queueId: number, state: JobState): Promise<number> {
   const column = new SqlText(state);
   const [counted] = await work.rows<{ count: number }>(sql`
     select cast(coalesce(sum(${column}), 0) as signed) as count from (
@@ -121,7 +121,7 @@ async function endedCount(work: Work, queueId: number, state: JobState): Promise
 /** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
 export const beyondCount: Step<'beyondCount'> = {
   scope: 'snapshot',
-  isWorth: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
+  hasWork: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
   async run(work, [queueId, state, kept, limit]) {
     const beyond = Math.min(limit, (await endedCount(work, queueId, state)) - kept);
     if (beyond <= 0) return [];
@@ -161,14 +161,14 @@ export const forgetEvents: Step<'forgetEvents'> = forgetWhere(
 
 export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
   scope: 'transaction',
-  isWorth: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
+  hasWork: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
   async run(work, [kept]) {
     const [last] = await newestOldExpiry(work, kept);
     return last === undefined ? [] : deleteBatch(work, 'lease_expiry', sql`id <= ${last.id}`);
   },
 };
 
-function newestOldExpiry(work: Work, kept: number) {
+function newestOldExpiry(work: StepContext, kept: number) {
   return work.rows<{ id: number }>(
     sql`select id from hf.lease_expiry order by id desc limit 1 offset ${new SqlText(String(kept))}`,
   );

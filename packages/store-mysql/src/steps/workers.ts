@@ -23,12 +23,12 @@ export const crews: Step<'crews'> = {
     ),
 };
 
-type RowOfBusy = Omit<BusyWorkerRow, 'queues'> & { readonly queues: string };
+type StoredBusyRow = Omit<BusyWorkerRow, 'queues'> & { readonly queues: string };
 
 export const busyWorkers: Step<'busyWorkers'> = {
   scope: 'autocommit',
   async run(work) {
-    const rows = await work.rows<RowOfBusy>(sql`
+    const rows = await work.rows<StoredBusyRow>(sql`
       select w.worker, cast(sum(w.busy) as signed) as busy, cast(json_arrayagg(w.queue) as char) as queues, max(w.leased_at_ms) as leased_at_ms, ${work.now} as at_ms
       from (
         select l.worker, q.name as queue, count(*) as busy, max(l.leased_at_ms) as leased_at_ms

@@ -4,7 +4,7 @@ import type { Database } from '../connection/database.js';
 import type { MysqlLink } from '../connection/session-link.js';
 import type { Schema } from '../schema/schema.js';
 import { sql } from '../sql/sql-text.js';
-import type { Surroundings, Work } from '../sql/step-context.js';
+import type { Environment, StepContext } from '../sql/step-context.js';
 import { CallerQueries, type MysqlTransaction, type MysqlValue } from './caller-queries.js';
 
 export type { MysqlTransaction, MysqlValue };
@@ -109,13 +109,13 @@ const ABOUT_CONNECTION = "select connection_id() as id, @@character_set_connecti
 export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   readonly #database: Database;
   readonly #schema: Schema;
-  readonly #surroundings: Surroundings;
+  readonly #environment: Environment;
   readonly #link: MysqlLink | undefined;
 
-  constructor(database: Database, schema: Schema, surroundings: Surroundings, link: MysqlLink | undefined) {
+  constructor(database: Database, schema: Schema, environment: Environment, link: MysqlLink | undefined) {
     this.#database = database;
     this.#schema = schema;
-    this.#surroundings = surroundings;
+    this.#environment = environment;
     this.#link = link;
   }
 
@@ -144,7 +144,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     return new CallerQueries(
       transaction,
       this.#schema,
-      { ...this.#surroundings, latest: this.#latest },
+      { ...this.#environment, latest: this.#latest },
       this.#link?.work,
     );
   }
@@ -153,7 +153,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
    * Reads the latest committed data. It prefers the session connection, because every pool connection may be in an
    * application's transaction.
    */
-  get #latest(): Work {
+  get #latest(): StepContext {
     return this.#link?.work ?? this.#database.latest;
   }
 

@@ -2,7 +2,7 @@ import { InvalidArgumentError, StoreFailedError } from '@holdfast/contract';
 import type { Queries, StatementName, Statements } from '@holdfast/sql-store';
 import type { Schema } from '../schema/schema.js';
 import { type SqlText, sql } from '../sql/sql-text.js';
-import { NEW_CHANGE, type Work } from '../sql/step-context.js';
+import { NEW_CHANGE, type StepContext } from '../sql/step-context.js';
 import { boundValues, plainRow } from '../sql/values.js';
 import { STEPS } from '../statements.js';
 
@@ -30,7 +30,7 @@ type Inserted = { readonly insertId?: unknown; readonly serverStatus?: number } 
 const IN_TRANSACTION = 1;
 /** The server error that `unlessRolledBack` provokes. */
 const SUBQUERY_OF_TWO_ROWS = 1242;
-const UNDONE = 'The transaction was rolled back while this call was running. Nothing was stored.';
+const ROLLED_BACK = 'The transaction was rolled back while this call was running. Nothing was stored.';
 
 /**
  * Sources that report no `insertId`. A mark is useless there, and inserting one could change `last_insert_id()` under
@@ -44,10 +44,15 @@ export class CallerQueries implements Queries {
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
-  readonly #work: Work;
+  readonly #work: StepContext;
 
   /** @param session the store's session connection, if it has one */
-  constructor(transaction: MysqlTransaction, schema: Schema, work: Omit<Work, 'rows'>, kept: Work | undefined) {
+  constructor(
+    transaction: MysqlTransaction,
+    schema: Schema,
+    work: Omit<StepContext, 'rows'>,
+    kept: StepContext | undefined,
+  ) {
     this.#transaction = transaction;
     this.#schema = schema;
     this.#work = { ...work, rows: (query) => this.#rows(query) };
@@ -63,7 +68,7 @@ export class CallerQueries implements Queries {
     return STEPS[name].run({ ...this.#work, mark: await this.mark }, values);
   }
 
-  async #setMark(kept: Work | undefined): Promise<number | undefined> {
+  async #setMark(kept: StepContext | undefined): Promise<number | undefined> {
     const source = this.#transaction.source ?? this.#transaction;
     if (unnumbered.has(source)) return undefined;
     const answer = (await this.#send(NEW_CHANGE)) as Inserted;
@@ -86,7 +91,7 @@ export class CallerQueries implements Queries {
     try {
       return await this.#transaction.run(this.#schema.qualify(query.text), boundValues(query));
     } catch (error) {
-      throw isUndone(error) ? new StoreFailedError('rejected', UNDONE, { cause: error }) : error;
+      throw isRolledBack(error) ? new StoreFailedError('rejected', ROLLED_BACK, { cause: error }) : error;
     }
   }
 }
@@ -96,14 +101,14 @@ function numberOf(answer: Inserted): number | undefined {
 }
 
 /** If the library hides the server status, the session connection checks whether the mark is already visible. */
-async function isCommitted(mark: number, status: number | undefined, kept: Work | undefined): Promise<boolean> {
+async function isCommitted(mark: number, status: number | undefined, kept: StepContext | undefined): Promise<boolean> {
   if (status !== undefined) return (status & IN_TRANSACTION) === 0;
   return kept !== undefined && (await kept.rows(sql`select id from hf.job_change where id = ${mark}`)).length > 0;
 }
 
 /** A library may wrap the error of its driver. */
-function isUndone(error: unknown): boolean {
+function isRolledBack(error: unknown): boolean {
   return (
-    error instanceof Error && (('errno' in error && error.errno === SUBQUERY_OF_TWO_ROWS) || isUndone(error.cause))
+    error instanceof Error && (('errno' in error && error.errno === SUBQUERY_OF_TWO_ROWS) || isRolledBack(error.cause))
   );
 }

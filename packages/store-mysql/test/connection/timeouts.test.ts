@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Database } from '../../src/connection/database.js';
 import { MysqlLink } from '../../src/connection/session-link.js';
-import { REAL } from '../../src/open-mysql-store.js';
+import { REAL_ENVIRONMENT } from '../../src/open-mysql-store.js';
 import { Schema } from '../../src/schema/schema.js';
 import { SilentServer } from '../harness/silent-server.js';
 
@@ -10,7 +10,7 @@ const COMMON = {
   schema: Schema.dedicated('holdfast'),
   location: 'db',
   callTimeoutMs: CALL_TIMEOUT_MS,
-  surroundings: REAL,
+  environment: REAL_ENVIRONMENT,
 };
 
 beforeEach(() => {

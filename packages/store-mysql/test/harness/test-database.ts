@@ -14,7 +14,7 @@ import {
 } from '../../src/index.js';
 import { openMysqlStoreIn } from '../../src/open-mysql-store.js';
 import { Schema } from '../../src/schema/schema.js';
-import type { Surroundings } from '../../src/sql/step-context.js';
+import type { Environment } from '../../src/sql/step-context.js';
 
 const CONNECT_TIMEOUT_MS = 2000;
 const URL_NAME = 'HOLDFAST_TEST_MYSQL_URL';
@@ -28,7 +28,7 @@ export interface TestDatabase extends Server {
 export const NO_DATABASE = `no MySQL or MariaDB server at ${LOCAL}, and ${URL_NAME} is not set`;
 
 /** The skip reason for the kind of server that this run does not cover. */
-export function untried({ kind, version }: TestDatabase): string {
+export function untestedKind({ kind, version }: TestDatabase): string {
   const other = kind === 'MySQL' ? 'MariaDB' : 'MySQL';
   return `this run uses ${kind} ${version}; set ${URL_NAME} to test ${other}`;
 }
@@ -127,11 +127,11 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
   }
 
   /** Opens another store, as a separate process would. */
-  async open(options: Partial<MysqlStoreOptions> = {}, surroundings?: Surroundings): Promise<MysqlStore> {
+  async open(options: Partial<MysqlStoreOptions> = {}, environment?: Environment): Promise<MysqlStore> {
     if (this.#tables.prefix !== '') await this.#beginSharedStore();
     const own = this.#options.pool === undefined && options.pool === undefined ? { connectionString: this.url } : {};
     const all = { ...own, schema: this.schema, connectionsMax: 4, ...this.#options, ...options };
-    const store = surroundings === undefined ? await openMysqlStore(all) : await openMysqlStoreIn(all, surroundings);
+    const store = environment === undefined ? await openMysqlStore(all) : await openMysqlStoreIn(all, environment);
     this.#stores.push(store);
     return store;
   }

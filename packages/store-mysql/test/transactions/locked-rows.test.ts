@@ -21,8 +21,8 @@ overRig('retention skips a locked job', async (rig) => {
 databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
   'a commit wakes a claim that waits for a job which the transaction locked',
   async (rig) => {
-    let looks = 0;
-    const pool = interceptedPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && looks++);
+    let checks = 0;
+    const pool = interceptedPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && checks++);
     const store = await rig.open({ pool });
     const job = {
       queue: 'mail',
@@ -34,19 +34,19 @@ databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
     const { transaction, commit } = await rig.begin();
     await store.enqueue([job], { transaction });
     const waiting = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 25_000 });
-    await vi.waitUntil(() => looks > 1, 5000);
+    await vi.waitUntil(() => checks > 1, 5000);
     await commit();
     expect(await waiting).toHaveLength(1);
   },
 );
 
 overRig('an extension does not mistake a slow sweep for an ack', async (rig) => {
-  const seen = { looks: 0, isOverdue: false, isEnding: false, isAnswered: false };
+  const seen = { checks: 0, isOverdue: false, isEnding: false, hasReturned: false };
   const pool = interceptedPool(rig.url, async (text) => {
-    if (seen.isEnding && text.includes('read uncommitted')) seen.looks++;
+    if (seen.isEnding && text.includes('read uncommitted')) seen.checks++;
     if (!/insert into \S+ledger/.test(text) || !seen.isOverdue) return;
     seen.isEnding = true;
-    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+    await vi.waitUntil(() => seen.hasReturned || seen.checks > 1, 10_000);
   });
   const store = await rig.open({ pool });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
@@ -57,26 +57,26 @@ overRig('an extension does not mistake a slow sweep for an ack', async (rig) => 
   const sweep = store.sweepNow();
   await vi.waitUntil(() => seen.isEnding, 10_000);
   const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 })));
-  seen.isAnswered = true;
+  seen.hasReturned = true;
   await sweep;
   expect(answers).toEqual(['stale']);
 });
 
 overRig('an extension does not mistake a slow note for a rolled-back ack', async (rig) => {
-  const seen = { looks: 0, isNoting: false, isAnswered: false };
+  const seen = { checks: 0, isWritingNote: false, hasReturned: false };
   const pool = interceptedPool(rig.url, async (text) => {
-    if (seen.isNoting && text.includes('read uncommitted')) seen.looks++;
+    if (seen.isWritingNote && text.includes('read uncommitted')) seen.checks++;
     if (!/insert into \S+note/.test(text)) return;
-    seen.isNoting = true;
-    await vi.waitUntil(() => seen.isAnswered || seen.looks > 1, 10_000);
+    seen.isWritingNote = true;
+    await vi.waitUntil(() => seen.hasReturned || seen.checks > 1, 10_000);
   });
   const store = await rig.open({ pool });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
   const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
   const noting = store.note(leases.map(({ id, token }) => ({ id, token, progress: '1' })));
-  await vi.waitUntil(() => seen.isNoting, 10_000);
+  await vi.waitUntil(() => seen.isWritingNote, 10_000);
   const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 5000 })));
-  seen.isAnswered = true;
+  seen.hasReturned = true;
   await noting;
   expect(answers).toEqual(['ok']);
   expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
