@@ -7,6 +7,7 @@ import { coreLayerFindings } from './rules/core-layers.js';
 import { DEPENDENCY_PAGE, dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
 import { gitPackageFindings } from './rules/git-package.js';
+import { importCycleFindings } from './rules/import-cycles.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
 import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
@@ -48,6 +49,10 @@ it('packages import only the packages below them', () => {
 
 it('the layers of core import only what their rules allow', () => {
   expectNone(sources.flatMap(coreLayerFindings));
+});
+
+it('there are no import cycles', () => {
+  expectNone(importCycleFindings(sources));
 });
 
 it('core receives its clock and random source as arguments', () => {

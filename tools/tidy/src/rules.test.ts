@@ -5,6 +5,7 @@ import { catalogOf, type Manifest, type Member, membersOf } from './manifest.js'
 import { coreLayerFindings } from './rules/core-layers.js';
 import { dependencyPageFindings, unknownLicenceFindings } from './rules/dependency-page.js';
 import { exampleManifestFindings } from './rules/example-manifests.js';
+import { importCycleFindings } from './rules/import-cycles.js';
 import { markdownAnchorFindings } from './rules/markdown-anchors.js';
 import { markdownLinkFindings } from './rules/markdown-links.js';
 import { anyTypeFindings, bucketNameFindings, exportAllFindings, logWordFindings } from './rules/naming.js';
@@ -96,6 +97,16 @@ describe('imports inside core', () => {
   ])('allows in %s: %s', (path, line) => {
     expect(findings(path, line)).toEqual([]);
   });
+});
+
+it('finds an import cycle, even through a type-only import, but not a shared dependency', () => {
+  const a = parseSourceFile('x/a.ts', "import './b.js';\nimport './c.js';");
+  const b = parseSourceFile('x/b.ts', "import './c.js';");
+  const c = (text: string) => parseSourceFile('x/c.tsx', text);
+  expect(importCycleFindings([a, b, c('')])).toEqual([]);
+  expect(importCycleFindings([a, b, c("\nimport type { B } from './b.js';")])).toEqual([
+    { path: 'x/c.tsx', line: 2, message: 'closes the import cycle x/b.ts → x/c.tsx → x/b.ts' },
+  ]);
 });
 
 describe('clocks and randomness', () => {
