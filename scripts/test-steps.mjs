@@ -1,70 +1,62 @@
-// The steps of a test run. Each answers whether it passed; those that run tests reply with every test by name.
+// The steps of a test run.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { fromPlaywright } from '../tools/test-run/test-results.mjs';
-import { localCommand, root, runCommand, runStepCommand } from './command.mjs';
+import { localCommand, readCommand, root, runCommand, runStepCommand } from './command.mjs';
 import { findChromium } from './find-chromium.mjs';
+import { QUICK_BROWSER_TAG, suiteOf } from './test-suites.mjs';
 import { build, install, installOptional } from './workspace.mjs';
 
 /** @typedef {import('../tools/test-run/plan.mjs').StepOutcome} StepOutcome */
 /** @typedef {import('../tools/test-run/plan.mjs').StepContext} StepContext */
-/** @typedef {import('../tools/test-run/test-servers.mjs').TestServers} TestServers */
-
-/** They get a tenth of a processor beside tests that compute too, and all of it while those wait. */
-const COMPUTING_NICENESS = 10;
-/** The longest of the unit tests, which waits for nothing. Where its own step runs, `unit` leaves it out. */
-const SIMULATION = 'test/sim/simulation.test.ts';
+/** @typedef {import('../tools/test-run/test-results.mjs').TestResult} TestResult */
 
 /**
- * @param {readonly string[]} testArguments What to hand on to the runners: file filters and their own options.
- * @param {TestServers} servers Those that the step of this name finds, for the steps behind it.
- * @param {readonly string[]} [names] The steps that are going to run.
+ * @typedef {object} TestRun
+ * @property {import('../tools/test-run/test-servers.mjs').TestServers} servers Filled in by the `servers` step.
+ * @property {readonly string[]} testArguments File filters and options for Vitest or Playwright.
+ * @property {import('./test-suites.mjs').Suite} [suite] Without a suite, each step runs all of its tests.
+ */
+
+/** CPU-bound steps run at low priority, so that they use only the time that other tests spend waiting. */
+const LOW_PRIORITY = 10;
+const SIMULATION = 'packages/core/test/sim/simulation.test.ts';
+
+/**
+ * @param {TestRun} run
  * @returns {import('../tools/test-run/plan.mjs').Step[]}
  */
-export function testSteps(testArguments, servers, names = []) {
-  const areSameLivesTested = names.includes('unit') && testArguments.length === 0 && 'HOLDFAST_SEED' in process.env;
-  const unitArguments = names.includes('simulation') ? [...testArguments, `--exclude=${SIMULATION}`] : testArguments;
+export function testSteps(run) {
+  const needs = ['install', 'build'];
   return [
     { name: 'install', needs: [], run: () => passes(install) },
-    // The first two wait for a registry and for servers, and the build leaves processors idle where packages need each other.
-    { name: 'servers', needs: ['install'], inBackground: true, run: () => servers.find() },
+    { name: 'servers', needs: ['install'], inBackground: true, run: () => run.servers.find() },
     { name: 'prisma', needs: ['install'], after: ['servers'], inBackground: true, run: installPrisma },
     { name: 'lint', needs: ['install'], inBackground: true, run: lint },
     { name: 'build', needs: ['install'], run: () => passes(() => build()) },
-    { name: 'typecheck', needs: ['install', 'build'], after: ['lint'], run: () => passes(typecheck) },
-    // The first two of these compute all the time; the two behind them mostly wait: for disks, for servers, and for processes.
-    {
-      name: 'mutants',
-      needs: ['install', 'build'],
-      inBackground: true,
-      run: (context) => runMutants(areSameLivesTested, context),
-    },
+    { name: 'typecheck', needs, after: ['lint'], run: () => passes(typecheck) },
+    { name: 'mutants', needs, inBackground: true, run: (context) => runMutants(run, context) },
     {
       name: 'simulation',
-      needs: ['install', 'build'],
+      needs,
       inBackground: true,
-      run: (context) => runVitest('simulation', [`packages/core/${SIMULATION}`], servers, context, COMPUTING_NICENESS),
+      run: (context) => runVitest('simulation', [SIMULATION], run, context, LOW_PRIORITY),
     },
     {
       name: 'crash',
-      needs: ['install', 'build'],
+      needs,
       after: ['servers'],
       inBackground: true,
-      run: (context) => runVitest('crash', ['--root', 'e2e', ...testArguments], servers, context),
+      run: async (context) => runVitest('crash', await vitestArguments(run, 'crash', ['--root', 'e2e']), run, context),
     },
     {
       name: 'unit',
-      needs: ['install', 'build'],
+      needs,
       after: ['servers', 'prisma'],
-      run: (context) => runVitest('unit', unitArguments, servers, context),
+      run: async (context) => runVitest('unit', await vitestArguments(run, 'unit', []), run, context),
     },
-    // A browser needs all that it can get.
-    {
-      name: 'browser',
-      needs: ['install', 'build'],
-      after: ['servers', 'crash', 'unit'],
-      run: () => runPlaywright(testArguments, servers),
-    },
+    // Browser tests time out when they have to compete for the CPU.
+    { name: 'browser', needs, after: ['servers', 'crash', 'unit'], run: () => runPlaywright(run) },
   ];
 }
 
@@ -81,12 +73,12 @@ function typecheck() {
 async function lint(context) {
   const biome = await runStepCommand(localCommand('biome', ['check', '--error-on-warnings', '.']), context);
   const knip = await runStepCommand(localCommand('knip', []), context);
-  const complaining = [...(biome === 0 ? [] : ['biome']), ...(knip === 0 ? [] : ['knip'])];
-  return complaining.length === 0 ? { passed: true } : { passed: false, note: complaining.join(' and ') };
+  const failed = [...(biome === 0 ? [] : ['biome']), ...(knip === 0 ? [] : ['knip'])];
+  return failed.length === 0 ? { passed: true } : { passed: false, note: failed.join(' and ') };
 }
 
 /**
- * Prisma is larger than all that the workspace needs for its other tests with libraries. Where it cannot be had, those with it are skipped.
+ * Prisma is large, so it is installed only for the tests. If that fails, its tests are skipped.
  *
  * @returns {Promise<StepOutcome>}
  */
@@ -96,86 +88,81 @@ async function installPrisma() {
 }
 
 /**
+ * Adds the files of the run's suite to the options. The simulation is left out, because it has its own step.
+ *
+ * @param {TestRun} run
  * @param {string} name
  * @param {readonly string[]} options
- * @param {TestServers} servers
- * @param {StepContext} context
- * @param {number} [niceness]
  */
-function runVitest(name, options, servers, context, niceness) {
+async function vitestArguments({ suite, testArguments }, name, options) {
+  if (suite === undefined) return [...options, ...testArguments];
+  const listing = emptyResultsFile(`${name}-files`);
+  const { code, output } = await readCommand(
+    localCommand('vitest', ['list', ...options, '--filesOnly', `--json=${listing}`]),
+  );
+  if (code !== 0) throw new Error(`Cannot list the test files:\n${output}`);
+  /** @type {{ file: string }[]} */
+  const all = JSON.parse(readFileSync(listing, 'utf8'));
+  const chosen = all.filter(({ file }) => {
+    const path = relative(root, file).replaceAll(sep, '/');
+    return path !== SIMULATION && suiteOf(path) === suite;
+  });
+  return [...options, ...chosen.map(({ file }) => file), ...testArguments];
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} options
+ * @param {TestRun} run
+ * @param {StepContext} context
+ */
+async function runVitest(name, options, { servers }, context, niceness = 0) {
   const reporter = join(root, 'tools', 'test-run', 'vitest-reporter.mjs');
   const file = emptyResultsFile(name);
-  return testOutcome(
-    file,
-    runStepCommand(
-      {
-        ...localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]),
-        env: { ...servers.environment, TEST_RESULTS_FILE: file },
-        ...(niceness === undefined ? {} : { niceness }),
-      },
-      context,
-    ),
-    (results) => results,
-  );
+  const command = localCommand('vitest', ['run', '--reporter=default', `--reporter=${reporter}`, ...options]);
+  const env = { ...servers.environment, TEST_RESULTS_FILE: file };
+  return testOutcome(file, await runStepCommand({ ...command, env, niceness }, context));
 }
 
 /**
- * Each planted bug against the test that has to catch it.
- *
- * @param {boolean} areSameLivesTested Whether this run has all unit tests, with the seed that the mutants get.
+ * @param {TestRun} run
  * @param {StepContext} context
  */
-function runMutants(areSameLivesTested, context) {
+async function runMutants({ suite }, context) {
   const file = emptyResultsFile('mutants');
-  const run = join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs');
+  const args = ['--enable-source-maps', join(root, 'packages', 'core', 'test', 'mutants', 'run.mjs')];
+  // With a fixed seed, the long suite's unit step already shows that the slow tests pass without a mutant.
+  const skipBaselines = suite === 'long' && 'HOLDFAST_SEED' in process.env;
+  const env = { TEST_RESULTS_FILE: file, HOLDFAST_SKIP_SLOW_BASELINES: String(skipBaselines) };
   return testOutcome(
     file,
-    runStepCommand(
-      {
-        file: process.execPath,
-        args: ['--enable-source-maps', run],
-        env: { TEST_RESULTS_FILE: file, HOLDFAST_SAME_LIVES_TESTED: String(areSameLivesTested) },
-        niceness: COMPUTING_NICENESS,
-      },
-      context,
-    ),
-    (results) => results,
+    await runStepCommand({ file: process.execPath, args, env, niceness: LOW_PRIORITY }, context),
   );
 }
 
-/**
- * @param {readonly string[]} options
- * @param {TestServers} servers
- */
-async function runPlaywright(options, servers) {
-  const chromium = await findChromium();
+/** @param {TestRun} run */
+async function runPlaywright({ suite, servers, testArguments }) {
   const file = emptyResultsFile('browser');
-  return testOutcome(
-    file,
-    runCommand({
-      ...localCommand('playwright', ['test', '--config', join('e2e', 'playwright.config.ts'), ...options], 'e2e'),
-      env: { ...servers.environment, CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_FILE: file },
-    }),
-    fromPlaywright,
-  );
+  const filter = suite === 'quick' ? ['--project=log', '--grep', QUICK_BROWSER_TAG] : [];
+  const args = ['test', '--config', join('e2e', 'playwright.config.ts'), ...filter, ...testArguments];
+  const env = { ...servers.environment, CHROMIUM: await findChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+  return testOutcome(file, await runCommand({ ...localCommand('playwright', args, 'e2e'), env }), fromPlaywright);
 }
 
 /**
- * @template Report
  * @param {string} file
- * @param {Promise<number>} exitCode
- * @param {(report: Report) => import('../tools/test-run/test-results.mjs').TestResult[]} read
- * @returns {Promise<StepOutcome>}
+ * @param {number} code The runner's exit code.
+ * @param {(report: never) => TestResult[]} [convert] Converts a report in another format.
+ * @returns {StepOutcome}
  */
-async function testOutcome(file, exitCode, read) {
-  const code = await exitCode;
-  if (!existsSync(file)) return { passed: false, note: `the runner ended with code ${code} and reported no tests` };
-  const tests = read(JSON.parse(readFileSync(file, 'utf8')));
-  return { passed: code === 0, tests };
+function testOutcome(file, code, convert = (report) => report) {
+  if (!existsSync(file)) return { passed: false, note: `the runner exited with code ${code} and reported no tests` };
+  return { passed: code === 0, tests: convert(/** @type {never} */ (JSON.parse(readFileSync(file, 'utf8')))) };
 }
 
 /**
- * Where a runner reports its tests. The report of an earlier run is removed: nobody shall read it as this run's.
+ * Returns the path for a runner's report, after removing the previous run's report so that it cannot be mistaken for
+ * this one's.
  *
  * @param {string} name
  */

@@ -1,17 +1,25 @@
-// npm test: installs, builds and checks everything. The last line that it prints counts the tests.
-//   node scripts/test.mjs                                     every step
-//   node scripts/test.mjs install build unit                  these steps; `servers` before tests finds or starts their databases
+// Runs a test suite or individual steps, and prints a summary whose last line counts the tests.
+//   node scripts/test.mjs quick                               npm test
+//   node scripts/test.mjs long                                npm run test:long
+//   node scripts/test.mjs install build servers unit          these steps
 //   node scripts/test.mjs unit packages/core -t 'torn tail'   one step, with arguments for its runner
 import { chooseSteps, runSteps } from '../tools/test-run/plan.mjs';
 import { failures, formatSummary } from '../tools/test-run/summary.mjs';
 import { TestServers } from '../tools/test-run/test-servers.mjs';
 import { testSteps } from './test-steps.mjs';
+import { SUITE_STEPS } from './test-suites.mjs';
 
 const servers = new TestServers();
-const known = testSteps([], servers).map(({ name }) => name);
-const { names, testArguments } = chooseSteps(process.argv.slice(2), known);
-const chosen = testSteps(testArguments, servers, names).filter(({ name }) => names.includes(name));
+const [first = '', ...rest] = process.argv.slice(2);
+const suite = first === 'quick' || first === 'long' ? first : undefined;
+const known = testSteps({ servers, testArguments: [] }).map(({ name }) => name);
+const { names, testArguments } = chooseSteps([...(suite === undefined ? [first] : SUITE_STEPS[suite]), ...rest], known);
+if (names.length === 0) {
+  console.error(`Unknown suite or step "${first}". Use quick, long, or some of: ${known.join(', ')}.`);
+  process.exit(2);
+}
 
-const results = await runSteps(chosen, Date.now).finally(() => servers.close());
+const steps = testSteps({ servers, testArguments, ...(suite && { suite }) }).filter(({ name }) => names.includes(name));
+const results = await runSteps(steps, Date.now).finally(() => servers.close());
 process.exitCode = failures(results).length === 0 ? 0 : 1;
 console.log(formatSummary(results));

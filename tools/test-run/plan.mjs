@@ -79,7 +79,7 @@ async function runStep(step, context) {
 }
 
 /**
- * Splits a command line into step names and arguments for the test runners. Without names, all steps are chosen.
+ * Splits a command line into step names and arguments for the test runners.
  *
  * @param {readonly string[]} words
  * @param {readonly string[]} known
@@ -87,5 +87,5 @@ async function runStep(step, context) {
 export function chooseSteps(words, known) {
   const firstArgument = words.findIndex((word) => !known.includes(word));
   const names = firstArgument === -1 ? words : words.slice(0, firstArgument);
-  return { names: names.length === 0 ? known : names, testArguments: words.slice(names.length) };
+  return { names, testArguments: words.slice(names.length) };
 }

@@ -136,10 +136,6 @@ describe('runSteps', () => {
 describe('chooseSteps', () => {
   const known = ['install', 'build', 'unit'];
 
-  it('chooses all steps by default', () => {
-    expect(chooseSteps([], known)).toEqual({ names: known, testArguments: [] });
-  });
-
   it('passes on everything from the first word that is not a step name', () => {
     expect(chooseSteps(['build', 'unit', 'packages/core', '-t', 'unit'], known)).toEqual({
       names: ['build', 'unit'],

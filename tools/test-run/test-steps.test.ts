@@ -1,23 +1,36 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { root } from '../../scripts/command.mjs';
 import { testSteps } from '../../scripts/test-steps.mjs';
+import { QUICK_INTEGRATION_TESTS, SUITE_STEPS, suiteOf } from '../../scripts/test-suites.mjs';
 import { TestServers } from './test-servers.mjs';
 
-const steps = testSteps([], new TestServers());
+const steps = testSteps({ servers: new TestServers(), testArguments: [] });
+const names = steps.map(({ name }) => name);
 
-it.each(steps)('$name waits only for steps that stand before it', ({ name, needs, after = [] }) => {
-  const before = steps
-    .slice(
-      0,
-      steps.findIndex((step) => step.name === name),
-    )
-    .map((step) => step.name);
-  expect(before).toEqual(expect.arrayContaining([...needs, ...after]));
+it.each(steps)('$name waits only for earlier steps', ({ name, needs, after = [] }) => {
+  expect(names.slice(0, names.indexOf(name))).toEqual(expect.arrayContaining([...needs, ...after]));
 });
 
-it.each(['unit', 'crash', 'browser'])('%s waits for the servers that it is flags of', (name) => {
+it.each(['unit', 'crash', 'browser'])('%s waits for the database servers', (name) => {
   expect(steps.find((step) => step.name === name)?.after).toContain('servers');
 });
 
-it('what is installed for some unit tests alone is there before them', () => {
+it('installs Prisma before the unit tests', () => {
   expect(steps.find(({ name }) => name === 'unit')?.after).toContain('prisma');
+});
+
+it('runs every step in at least one suite', () => {
+  expect(new Set([...SUITE_STEPS.quick, ...SUITE_STEPS.long])).toEqual(new Set(names));
+});
+
+it('puts unit tests and the listed integration tests in the quick suite, and all others in the long suite', () => {
+  expect(suiteOf('packages/core/src/log/segmented-log.test.ts')).toBe('quick');
+  expect(suiteOf('packages/store-postgres/test/conformance.test.ts')).toBe('quick');
+  expect(suiteOf('packages/core/test/torture/kill.test.ts')).toBe('long');
+});
+
+it('lists only integration tests that exist', () => {
+  expect(QUICK_INTEGRATION_TESTS.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });

@@ -1,0 +1,40 @@
+// Divides the tests between `npm test` and `npm run test:long`.
+
+/** @typedef {'quick' | 'long'} Suite */
+
+/** @type {Readonly<Record<Suite, readonly string[]>>} */
+export const SUITE_STEPS = {
+  quick: ['install', 'servers', 'lint', 'build', 'typecheck', 'crash', 'unit', 'browser'],
+  long: ['install', 'servers', 'prisma', 'build', 'mutants', 'simulation', 'crash', 'unit', 'browser'],
+};
+
+/** The browser tests that `npm test` runs have this tag. `npm run test:long` runs all of them. */
+export const QUICK_BROWSER_TAG = '@quick';
+
+/**
+ * `npm test` runs the unit tests beside the source, plus these integration tests. Each entry is the start of a path.
+ * Every other test is in the long suite.
+ */
+export const QUICK_INTEGRATION_TESTS = [
+  'apps/dashboard/test/',
+  'e2e/compatibility/',
+  'e2e/crash/poison-order.test.ts',
+  'packages/cli/test/golden.test.ts',
+  'packages/cli/test/verify.test.ts',
+  'packages/core/test/conformance/log-store.test.ts',
+  'packages/core/test/mutants/',
+  'packages/nestjs/test/admin/access.test.ts',
+  'packages/nestjs/test/admin/jobs.test.ts',
+  'packages/nestjs/test/admin/log-store.test.ts',
+  'packages/store-mysql/test/conformance.test.ts',
+  'packages/store-postgres/test/conformance.test.ts',
+  'packages/testing/test/',
+];
+
+/**
+ * @param {string} path Relative to the repository root, with forward slashes.
+ * @returns {Suite}
+ */
+export function suiteOf(path) {
+  return path.includes('/src/') || QUICK_INTEGRATION_TESTS.some((start) => path.startsWith(start)) ? 'quick' : 'long';
+}
