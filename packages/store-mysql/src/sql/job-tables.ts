@@ -110,7 +110,7 @@ function byNumber(table: string): { readonly column: string; readonly index: str
   return { column: 'number', index: table in BY_NUMBER ? BY_NUMBER[table as Table] : 'primary' };
 }
 
-export function placeOf(row: LiveRow) {
+export function liveColumns(row: LiveRow) {
   const { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in } = row;
   return { number, queue_id, priority, rank_ms, name, attempts, run_at_ms, keyed, changed_in };
 }
@@ -132,7 +132,7 @@ export async function insertWaiting(
   isReady: (row: WaitingRow) => boolean,
 ): Promise<void> {
   const rowOf = (row: WaitingRow): NewRow => {
-    return { ...placeOf(row), updated_at_ms: row.updated_at_ms, expires_at_ms: row.expires_at_ms };
+    return { ...liveColumns(row), updated_at_ms: row.updated_at_ms, expires_at_ms: row.expires_at_ms };
   };
   await insertRows(work, 'hf.ready', rows.filter(isReady).map(rowOf));
   await insertRows(work, 'hf.scheduled', rows.filter((row) => !isReady(row)).map(rowOf));

@@ -1,6 +1,6 @@
 import type { ClaimRow } from '@holdfast/sql-store';
 import { insertNumbered } from '../sql/inserts.js';
-import { deleteRows, placeOf, slices, type WaitingRow } from '../sql/job-tables.js';
+import { deleteRows, liveColumns, slices, type WaitingRow } from '../sql/job-tables.js';
 import { LedgerEntry } from '../sql/ledger-entry.js';
 import { SqlText, sql } from '../sql/sql-text.js';
 import {
@@ -77,7 +77,7 @@ async function lease(
   worker: string,
 ): Promise<ClaimRow[]> {
   const leases = jobs.map((job) => ({
-    ...placeOf(job),
+    ...liveColumns(job),
     changed_in: change.changedIn,
     attempts: job.attempts + 1,
     worker,
