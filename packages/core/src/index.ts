@@ -1,6 +1,7 @@
 export type { JobState } from '@holdfast/contract';
 export type { LogStore } from './client/log-store.js';
 export type { HealthListener } from './client/supervisor/health-report.js';
+export * from './deprecated.js';
 export { IsolateEndedError } from './isolation/isolate-ended-error.js';
 export type { IsolationOptions } from './isolation/isolated-handlers.js';
 export { type LogStoreOptions, openLogStore } from './open-log-store.js';
@@ -10,7 +11,7 @@ export {
   mysqlOutbox,
   mysqlOutboxTable,
 } from './outbox/mysql-outbox.js';
-export type { Outbox, OutboxRow, Refusals } from './outbox/outbox.js';
+export type { Outbox, OutboxRejections, OutboxRow } from './outbox/outbox.js';
 export { OutboxFailedError, OutboxRowRejectedError } from './outbox/outbox-errors.js';
 export type { OutboxQueue, OutboxRelay, OutboxRelayOptions } from './outbox/outbox-relay.js';
 export { type PgOutboxClient, type PgOutboxPool, pgOutbox, pgOutboxTable } from './outbox/pg-outbox.js';

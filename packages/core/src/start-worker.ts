@@ -25,26 +25,29 @@ export type StartWorkerOptions<Jobs extends object = JobMap> = Omit<WorkerOption
 export function createWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
   const { isolation, file, names, wrapIsolated, clock = systemClock, name, ...rest } = options;
   const queues = [options.queue].flat().join('+');
-  const whole = { ...rest, clock, name: name ?? defaultName(queues) };
-  const isolated = isolatedHandlers({ isolation, file, names }, whole.clock, whole.codec);
-  if (isolated === undefined) return new Worker<Jobs>(whole);
+  const resolved = { ...rest, clock, name: name ?? defaultName(queues) };
+  const isolated = isolatedHandlers({ isolation, file, names }, resolved.clock, resolved.codec);
+  if (isolated === undefined) return new Worker<Jobs>(resolved);
   const { onClose } = isolated;
   const handler = wrapIsolated?.(unlessAborted(isolated.handler)) ?? isolated.handler;
-  if (names === undefined && whole.handler !== undefined) {
+  if (names === undefined && resolved.handler !== undefined) {
     throw new InvalidArgumentError(
       'handler',
       'set together with file',
       'omitted, unless names lists the jobs that the file handles',
     );
   }
-  const ofFile = Object.fromEntries((names ?? []).map((name) => [name, handler]));
-  const handlers = { ...whole.handlers, ...ofFile } as Handlers<Jobs>;
-  return new Worker<Jobs>({ ...whole, onClose, handlers, ...(names === undefined ? { handler } : {}) });
+  const fileHandlers = Object.fromEntries((names ?? []).map((name) => [name, handler]));
+  const handlers = { ...resolved.handlers, ...fileHandlers } as Handlers<Jobs>;
+  return new Worker<Jobs>({ ...resolved, onClose, handlers, ...(names === undefined ? { handler } : {}) });
 }
 
 /**
  * Creates a worker and starts it. Listeners that you add synchronously afterwards miss no events.
  * @throws InvalidArgumentError if an option is invalid
+ * @example
+ * const worker = startWorker({ store, queue: 'mail', handlers: { send: (job) => sendMail(job.payload) } });
+ * process.once('SIGTERM', () => worker.close());
  */
 export function startWorker<Jobs extends object = JobMap>(options: StartWorkerOptions<Jobs>): Worker<Jobs> {
   return createWorker(options).start();

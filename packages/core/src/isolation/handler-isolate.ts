@@ -1,7 +1,7 @@
 import type { Clock, TimerHandle } from '@holdfast/contract';
 import { parseWithTypes } from '../queue/codecs/typed-strings.js';
-import { LostResult } from '../queue/lost-result.js';
 import type { Job, JobContext } from '../queue/worker/handler.js';
+import { LostResult } from '../queue/worker/outcome.js';
 import { RunningJob } from '../queue/worker/running-job.js';
 import type { Isolate, IsolateEnd, StartIsolate } from './isolate.js';
 import { IsolateEndedError } from './isolate-ended-error.js';
@@ -42,7 +42,7 @@ export class HandlerIsolate {
 
   constructor(options: HandlerIsolateOptions) {
     this.#options = options;
-    this.#isolate = options.start((message) => this.#hear(message));
+    this.#isolate = options.start((message) => this.#receive(message));
     this.gone = this.#isolate.gone;
     void this.gone.then((end) => this.#ended(end));
   }
@@ -104,7 +104,7 @@ export class HandlerIsolate {
     this.#idleTimer = undefined;
   }
 
-  #hear(message: FromIsolate): void {
+  #receive(message: FromIsolate): void {
     const run = this.#run;
     // All other messages are short text, so an unreadable one must have been the handler's result.
     if (message.kind === 'unreadable') run?.resolve(new LostResult(message.why));
@@ -133,9 +133,9 @@ export class HandlerIsolate {
     const { context } = run;
     try {
       await context.extend(leaseMs);
-      this.#answer(run, { kind: 'extended', call });
+      this.#reply(run, { kind: 'extended', call });
     } catch (error) {
-      this.#answer(run, { kind: 'extended', call, thrown: toThrown(error, context.signal.reason) });
+      this.#reply(run, { kind: 'extended', call, thrown: toThrown(error, context.signal.reason) });
     }
   }
 
@@ -143,8 +143,8 @@ export class HandlerIsolate {
    * Drops replies to an attempt that has ended. Call numbers restart with each attempt, so the next one would mistake
    * them for its own.
    */
-  #answer(run: Run, answer: Extract<ToIsolate, { kind: 'extended' }>): void {
-    if (this.#run === run) this.#isolate.post(answer);
+  #reply(run: Run, reply: Extract<ToIsolate, { kind: 'extended' }>): void {
+    if (this.#run === run) this.#isolate.post(reply);
   }
 
   #ended({ exitCode, signal, uncaught }: IsolateEnd): void {

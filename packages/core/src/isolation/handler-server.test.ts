@@ -6,21 +6,21 @@ import { serveHandlers } from './handler-server.js';
 const MODULE = 'data:text/javascript,export default (_, { signal, extend }) => ({ signal, extending: extend() })';
 const RUN = { run: 1, job: { name: 'send' } as Job, context: { token: 't', attempt: 1, worker: 'tester' } };
 
-it('tells an attempt that has ended nothing that was on its way: what it threw then would hit the next one', async () => {
-  let hear: (value: unknown) => void = () => {};
+it('ignores an abort or a reply that arrives after the attempt has ended', async () => {
+  let receive: (value: unknown) => void = () => {};
   const returned = new Promise((resolve) => {
-    hear = resolve;
+    receive = resolve;
   });
   const server = serveHandlers(MODULE, new VirtualClock(), (message) => {
-    if (message.kind === 'returned') hear(message.value);
+    if (message.kind === 'returned') receive(message.value);
   });
-  server.hear({ kind: 'run', hasDefaultCodec: false, ...RUN });
+  server.receive({ kind: 'run', hasDefaultCodec: false, ...RUN });
   const { signal, extending } = (await returned) as { signal: AbortSignal; extending: Promise<void> };
-  const refusals: unknown[] = [];
-  extending.catch((error) => refusals.push(error));
+  const rejections: unknown[] = [];
+  extending.catch((error) => rejections.push(error));
   await settled();
-  server.hear({ kind: 'abort', reason: 'cancelled' });
-  server.hear({ kind: 'extended', call: 1, thrown: { kind: 'aborted' } });
+  server.receive({ kind: 'abort', reason: 'cancelled' });
+  server.receive({ kind: 'extended', call: 1, thrown: { kind: 'aborted' } });
   await settled();
-  expect([signal.aborted, refusals]).toEqual([false, []]);
+  expect([signal.aborted, rejections]).toEqual([false, []]);
 });

@@ -16,7 +16,7 @@ export interface HandlerModule {
 }
 
 export interface HandlerServer {
-  hear(message: Exclude<ToIsolate, { kind: 'end' }>): void;
+  receive(message: Exclude<ToIsolate, { kind: 'end' }>): void;
   /** Sends the buffered progress and log lines of the current attempt. */
   flush(): void;
   /** Calls the module's `close`. Never rejects. */
@@ -24,15 +24,15 @@ export interface HandlerServer {
 }
 
 /** Runs inside an isolate: loads the handler file and runs the attempts that the worker sends, one at a time. */
-export function serveHandlers(url: string, clock: Clock, tell: (message: FromIsolate) => void): HandlerServer {
+export function serveHandlers(url: string, clock: Clock, send: (message: FromIsolate) => void): HandlerServer {
   let current: Attempt | undefined;
   const loading = load(url);
   // A load error is reported with the first attempt.
   loading.catch(() => {});
   return {
-    hear(message) {
+    receive(message) {
       if (message.kind === 'run') {
-        current = new Attempt(message, clock, tell);
+        current = new Attempt(message, clock, send);
         // An abort or a reply may still be in transit. Ignore it from here on: an error that it caused would fail the
         // next attempt.
         void current.run(loading).then(() => {
@@ -68,16 +68,16 @@ type Waiting = (thrown: unknown) => void;
 class Attempt {
   readonly notes: IsolateNotes;
   readonly #given: IsolatedRun;
-  readonly #tell: (message: FromIsolate) => void;
+  readonly #send: (message: FromIsolate) => void;
   readonly #controller = new AbortController();
   readonly #extensions = new Map<number, Waiting>();
   #aborted: JobAbortedError | undefined;
   #calls = 0;
 
-  constructor(given: IsolatedRun, clock: Clock, tell: (message: FromIsolate) => void) {
+  constructor(given: IsolatedRun, clock: Clock, send: (message: FromIsolate) => void) {
     this.#given = given;
-    this.#tell = tell;
-    this.notes = new IsolateNotes(clock, (notes) => tell({ kind: 'notes', run: given.run, ...notes }));
+    this.#send = send;
+    this.notes = new IsolateNotes(clock, (notes) => send({ kind: 'notes', run: given.run, ...notes }));
   }
 
   async run(loading: Promise<HandlerModule>): Promise<void> {
@@ -87,13 +87,13 @@ class Attempt {
       handler = handlerOf(await loading, job.name);
     } catch (error) {
       // Node caches a failed import, so ask the worker for a new isolate.
-      this.#tell({ kind: 'threw', run, thrown: toThrown(error), broken: true });
+      this.#send({ kind: 'threw', run, thrown: toThrown(error), broken: true });
       return;
     }
     try {
       this.#return(await this.#work(handler));
     } catch (error) {
-      this.#tell({ kind: 'threw', run, thrown: toThrown(error, this.#aborted) });
+      this.#send({ kind: 'threw', run, thrown: toThrown(error, this.#aborted) });
     }
   }
 
@@ -127,10 +127,10 @@ class Attempt {
       // A structured clone ignores `toJSON`, and fails on an instance with a bound method.
       const isReduced = hasDefaultCodec && value !== undefined;
       const sent = isReduced ? defaultCodec.decode(defaultCodec.encode(value, 'result')) : value;
-      this.#tell({ kind: 'returned', run, value: sent });
+      this.#send({ kind: 'returned', run, value: sent });
     } catch (error) {
       const why = error instanceof PayloadNotJsonError ? `${error.path} ${error.problem}` : toJobError(error).message;
-      this.#tell({ kind: 'lostResult', run, why });
+      this.#send({ kind: 'lostResult', run, why });
     }
   }
 
@@ -145,7 +145,7 @@ class Attempt {
         new Promise((resolve, reject) => {
           const call = ++this.#calls;
           this.#extensions.set(call, (thrown) => (thrown === undefined ? resolve() : reject(thrown)));
-          this.#tell({ kind: 'extend', run, call, leaseMs });
+          this.#send({ kind: 'extend', run, call, leaseMs });
         }),
     };
   }

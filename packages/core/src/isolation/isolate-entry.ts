@@ -17,20 +17,20 @@ function startInThread(): void {
     port.postMessage(message);
   });
   process.on('exit', server.flush);
-  const hear = (message: ToIsolate) => {
+  const receive = (message: ToIsolate) => {
     if (message.kind === 'end') void server.end().then(() => process.exit());
-    else server.hear(message);
+    else server.receive(message);
   };
   // The worker is waiting for a reply to the unreadable message. Crashing the thread makes the attempt fail instead of
   // hang.
-  const refuse = (error: Error) => {
+  const crash = (error: Error) => {
     throw error;
   };
   // Called before every outgoing message, because a handler may have removed all listeners. A port ignores a listener
   // that it already has.
   const listen = () => {
-    port.on('message', hear);
-    port.on('messageerror', refuse);
+    port.on('message', receive);
+    port.on('messageerror', crash);
   };
   listen();
 }
@@ -42,26 +42,26 @@ function startInProcess(): void {
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
   const server = serveHandlers(module, systemClock, (message) => {
     listen();
-    tell(message);
+    send(message);
   });
   process.on('exit', server.flush);
   // Handlers must not start, and possibly block this thread, before the watchdog thread runs.
   const watched = watchParent(Number(parent));
-  const hear = (message: unknown) => {
-    const heard = message as ToIsolate; // Only the worker writes to this channel.
+  const receive = (message: unknown) => {
+    const received = message as ToIsolate; // Only the worker writes to this channel.
     void watched.then(() => {
-      if (heard.kind === 'end') void server.end().then(() => process.exit());
-      else server.hear(heard);
+      if (received.kind === 'end') void server.end().then(() => process.exit());
+      else server.receive(received);
     });
   };
   // Called before every outgoing message, because a handler may have removed all listeners, including Node's own that
   // keep the process alive.
   const listen = () => {
-    if (process.listeners('message').includes(hear)) return;
-    process.on('message', hear);
+    if (process.listeners('message').includes(receive)) return;
+    process.on('message', receive);
     // Exit with the worker's process: its jobs may already be running elsewhere.
     process.on('disconnect', end);
-    process.on('uncaughtExceptionMonitor', tellUncaught);
+    process.on('uncaughtExceptionMonitor', sendUncaught);
     process.channel?.ref();
   };
   listen();
@@ -71,15 +71,15 @@ function end(): void {
   process.exit();
 }
 
-function tellUncaught(error: unknown): void {
-  tell({ kind: 'uncaught', run: 0, thrown: toThrown(error) });
+function sendUncaught(error: unknown): void {
+  send({ kind: 'uncaught', run: 0, thrown: toThrown(error) });
 }
 
 /**
  * Serializes results itself: if the IPC channel failed to deserialize one, it would throw in the parent where nothing
  * can catch it.
  */
-function tell(message: FromIsolate): void {
+function send(message: FromIsolate): void {
   process.send?.(message.kind === 'returned' ? { ...message, value: serialize(message.value) } : message);
 }
 

@@ -12,7 +12,7 @@ export const BUFFER_MS = 100;
 /** Sends a handler's progress and log lines to its worker, rate-limited so that a call in a tight loop is cheap. */
 export class IsolateNotes {
   readonly #clock: Clock;
-  readonly #tell: (notes: Notes) => void;
+  readonly #send: (notes: Notes) => void;
   /**
    * Monotonic time from which the next call is sent immediately. Separate for each kind, so that frequent progress does
    * not delay log lines.
@@ -24,9 +24,9 @@ export class IsolateNotes {
   #droppedLines = 0;
   #timer: TimerHandle | undefined;
 
-  constructor(clock: Clock, tell: (notes: Notes) => void) {
+  constructor(clock: Clock, send: (notes: Notes) => void) {
     this.#clock = clock;
-    this.#tell = tell;
+    this.#send = send;
   }
 
   progress(value: unknown): void {
@@ -35,7 +35,7 @@ export class IsolateNotes {
     } catch (error) {
       this.#progressError ??= toThrown(error);
     }
-    this.#tellInTime('progress');
+    this.#sendOrBuffer('progress');
   }
 
   log(line: string): void {
@@ -44,7 +44,7 @@ export class IsolateNotes {
       this.#lines.shift();
       this.#droppedLines++;
     }
-    this.#tellInTime('log');
+    this.#sendOrBuffer('log');
   }
 
   /** Sends whatever is buffered. */
@@ -58,11 +58,11 @@ export class IsolateNotes {
     this.#progressError = undefined;
     this.#lines = [];
     this.#droppedLines = 0;
-    this.#tell({ ...notes, ...rejected });
+    this.#send({ ...notes, ...rejected });
   }
 
   /** Checks the clock on every call, because timers do not fire during synchronous work. */
-  #tellInTime(call: 'progress' | 'log'): void {
+  #sendOrBuffer(call: 'progress' | 'log'): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs < this.#freeAtMs[call]) {
       this.#timer ??= this.#clock.setTimer(BUFFER_MS, () => this.flush(), true);

@@ -7,56 +7,56 @@ import { IsolatePool } from './isolate-pool.js';
 const JOB = { name: 'send', payload: null } as Job;
 const CONTEXT = { token: 't', attempt: 1, worker: 'tester', signal: new AbortController().signal } as JobContext;
 
-/** Isolates that run everything at once, and do not end before they are killed. */
-function stubbornIsolates(told: string[], answer: FromIsolate = { kind: 'returned', run: 0, value: 1 }) {
-  return (hear: (message: FromIsolate) => void) => {
+/** Isolates that finish every attempt immediately and ignore the request to exit. */
+function stubbornIsolates(reported: string[], result: FromIsolate = { kind: 'returned', run: 0, value: 1 }) {
+  return (receive: (message: FromIsolate) => void) => {
     let kill: () => void = () => {};
     const gone = new Promise<object>((resolve) => {
       kill = () => {
-        told.push('kill');
+        reported.push('kill');
         resolve({});
       };
     });
     const post = (message: ToIsolate) => {
-      told.push(message.kind);
-      if (message.kind === 'run') queueMicrotask(() => hear({ ...answer, run: message.run }));
+      reported.push(message.kind);
+      if (message.kind === 'run') queueMicrotask(() => receive({ ...result, run: message.run }));
     };
     return { gone, post, kill };
   };
 }
 
-it('kills one that had no work for a minute and then does not end in its time: each minute without work left another one', async () => {
+it('kills an idle isolate that does not exit in time', async () => {
   const clock = new VirtualClock();
-  const told: string[] = [];
-  const pool = new IsolatePool({ isolation: 'process', clock, start: stubbornIsolates(told) });
+  const reported: string[] = [];
+  const pool = new IsolatePool({ isolation: 'process', clock, start: stubbornIsolates(reported) });
   expect(await pool.handler(JOB, CONTEXT)).toBe(1);
   await clock.advance(60_000);
-  expect(told).toEqual(['run', 'end']);
+  expect(reported).toEqual(['run', 'end']);
   await clock.advance(400);
   await settled();
-  expect(told).toEqual(['run', 'end', 'kill']);
+  expect(reported).toEqual(['run', 'end', 'kill']);
   expect([pool.size, clock.timers]).toEqual([0, 0]);
 });
 
-it('kills one that has no handler for a job and then does not end in its time', async () => {
+it('kills a broken isolate that does not exit in time', async () => {
   const clock = new VirtualClock();
-  const told: string[] = [];
+  const reported: string[] = [];
   const thrown = { kind: 'error', error: { class: 'Error', message: 'no such name' } } as const;
-  const start = stubbornIsolates(told, { kind: 'threw', run: 0, thrown, broken: true });
+  const start = stubbornIsolates(reported, { kind: 'threw', run: 0, thrown, broken: true });
   const pool = new IsolatePool({ isolation: 'process', clock, start });
   await expect(pool.handler(JOB, CONTEXT)).rejects.toThrow('no such name');
   await clock.advance(400);
   await settled();
-  expect(told).toEqual(['run', 'end', 'kill']);
+  expect(reported).toEqual(['run', 'end', 'kill']);
   expect([pool.size, clock.timers]).toEqual([0, 0]);
 });
 
-it('tells one to end only once, though the pool is closed while it ends', async () => {
+it('asks an isolate to exit only once, even if the pool closes meanwhile', async () => {
   const clock = new VirtualClock();
-  const told: string[] = [];
-  const pool = new IsolatePool({ isolation: 'process', clock, start: stubbornIsolates(told) });
+  const reported: string[] = [];
+  const pool = new IsolatePool({ isolation: 'process', clock, start: stubbornIsolates(reported) });
   await pool.handler(JOB, CONTEXT);
   await clock.advance(60_000);
   await Promise.all([pool.close(), clock.advance(400)]);
-  expect(told.filter((kind) => kind === 'end')).toHaveLength(1);
+  expect(reported.filter((kind) => kind === 'end')).toHaveLength(1);
 });

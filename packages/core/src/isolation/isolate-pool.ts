@@ -48,7 +48,7 @@ export class IsolatePool {
     try {
       return await isolate.run(job, context);
     } finally {
-      if (isolate.isUsable) this.#rest(isolate);
+      if (isolate.isUsable) this.#park(isolate);
       else void this.#end([isolate]);
     }
   }
@@ -58,14 +58,14 @@ export class IsolatePool {
     this.#all.add(isolate);
     void isolate.gone.then(() => {
       this.#all.delete(isolate);
-      const place = this.#idle.indexOf(isolate);
-      if (place !== -1) this.#idle.splice(place, 1);
+      const index = this.#idle.indexOf(isolate);
+      if (index !== -1) this.#idle.splice(index, 1);
       isolate.stopIdling();
     });
     return isolate;
   }
 
-  #rest(isolate: HandlerIsolate): void {
+  #park(isolate: HandlerIsolate): void {
     this.#idle.push(isolate);
     isolate.idleFor(IDLE_MS, () => {
       this.#idle.splice(this.#idle.indexOf(isolate), 1);

@@ -17,4 +17,4 @@ export interface Isolate {
   kill(): void;
 }
 
-export type StartIsolate = (hear: (message: FromIsolate) => void) => Isolate;
+export type StartIsolate = (receive: (message: FromIsolate) => void) => Isolate;

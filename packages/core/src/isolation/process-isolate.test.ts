@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { inheritedArguments, processIsolates } from './process-isolate.js';
 
-it('says why the system did not start it', async () => {
+it('reports why a spawn failed', async () => {
   const { execPath } = process;
   onTestFinished(() => {
     process.execPath = execPath;
@@ -13,7 +13,7 @@ it('says why the system did not start it', async () => {
   expect(end).toMatchObject({ uncaught: { kind: 'error', error: { message: 'spawn /nowhere/node ENOENT' } } });
 });
 
-it('inherits no debugger, and no code to run in place of its own', () => {
+it('does not pass debugger or eval options to the child', () => {
   const given = [
     '--import',
     'tsx',
@@ -26,6 +26,6 @@ it('inherits no debugger, and no code to run in place of its own', () => {
   expect(inheritedArguments(given)).toEqual(['--import', 'tsx', '--no-warnings']);
 });
 
-it('leaves no port of a debugger behind, which a child would take for its program', () => {
+it('drops the value of --inspect-port, which the child would run as its script', () => {
   expect(inheritedArguments(['--inspect-port', '9230', '--no-warnings'])).toEqual(['--no-warnings']);
 });

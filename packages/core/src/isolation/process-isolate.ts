@@ -7,7 +7,7 @@ import { toThrown } from './thrown-errors.js';
 
 /** Starts isolates as child processes that share this process's stdout and stderr. */
 export function processIsolates(entry: string, module: string): StartIsolate {
-  return (hear) => {
+  return (receive) => {
     const child = fork(entry, [module, String(process.pid)], {
       execArgv: inheritedArguments(process.execArgv),
       serialization: 'advanced',
@@ -19,7 +19,7 @@ export function processIsolates(entry: string, module: string): StartIsolate {
     child.on('message', (message: unknown) => {
       if (!isFromIsolate(message)) return;
       if (message.kind === 'uncaught') uncaught = message.thrown;
-      hear(message.kind === 'returned' ? readResult(message) : message);
+      receive(message.kind === 'returned' ? readResult(message) : message);
     });
     const isolate: Isolate = {
       gone: goneOf(child).then((end) => (uncaught === undefined ? end : { ...end, uncaught })),

@@ -5,13 +5,13 @@ import { toThrown } from './thrown-errors.js';
 
 /** Starts isolates as worker threads. */
 export function threadIsolates(entry: string, module: string): StartIsolate {
-  return (hear) => {
+  return (receive) => {
     const workerData: IsolateStart = { module };
     const worker = new Worker(entry, { workerData, name: 'holdfast-handlers' });
     worker.on('message', (message: unknown) => {
-      if (isFromIsolate(message)) hear(message);
+      if (isFromIsolate(message)) receive(message);
     });
-    worker.on('messageerror', (error) => hear({ kind: 'unreadable', run: 0, why: error.message }));
+    worker.on('messageerror', (error) => receive({ kind: 'unreadable', run: 0, why: error.message }));
     // Must come after the listeners, because adding a `message` listener references the thread again.
     worker.unref();
     const isolate: Isolate = {

@@ -2,22 +2,22 @@ import { JobAbortedError, Snooze } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { toThrown } from './thrown-errors.js';
 
-const refuse = () => {
-  throw new Error('is not read');
+const throwOnRead = () => {
+  throw new Error('unreadable');
 };
 
-it('anything that a handler throws can be told to its worker, also what cannot be read', () => {
+it('converts any thrown value to cloneable data, even one that cannot be read', () => {
   const aborted = new JobAbortedError('j-1', 'cancelled');
   for (const thrown of [
-    new Proxy(new Error('x'), { get: refuse, getPrototypeOf: refuse }),
-    new Proxy({}, { getPrototypeOf: refuse }),
+    new Proxy(new Error('x'), { get: throwOnRead, getPrototypeOf: throwOnRead }),
+    new Proxy({}, { getPrototypeOf: throwOnRead }),
     Proxy.revocable({}, {}).proxy,
-    Object.defineProperty(new Snooze(1), 'delayMs', { get: refuse }),
+    Object.defineProperty(new Snooze(1), 'delayMs', { get: throwOnRead }),
   ]) {
     for (const reason of [undefined, aborted]) {
-      const told = toThrown(thrown, reason);
-      expect(told.kind).toBe('error');
-      expect(structuredClone(told)).toEqual(told);
+      const reported = toThrown(thrown, reason);
+      expect(reported.kind).toBe('error');
+      expect(structuredClone(reported)).toEqual(reported);
     }
   }
 });

@@ -81,7 +81,7 @@ describe('a round trip', () => {
 });
 
 describe('a repeated import', () => {
-  it('adds nothing, whatever became of the jobs', async () => {
+  it('adds nothing, whatever state the jobs are in', async () => {
     const store = newStore();
     const file = line().repeat(4);
     expect(await imported(store, file)).toMatchObject({ created: 4, duplicates: 0 });

@@ -75,9 +75,9 @@ class LineSplitter {
   #codeUnits(chunk: Uint8Array): string {
     const bytes = Buffer.concat([this.#oddByte, chunk]);
     if (this.#encoding === 'utf-8') return bytes.toString('latin1');
-    const whole = bytes.subarray(0, bytes.length & ~1);
-    this.#oddByte = bytes.subarray(whole.length);
-    return (this.#encoding === 'utf-16be' ? whole.swap16() : whole).toString('utf16le');
+    const complete = bytes.subarray(0, bytes.length & ~1);
+    this.#oddByte = bytes.subarray(complete.length);
+    return (this.#encoding === 'utf-16be' ? complete.swap16() : complete).toString('utf16le');
   }
 
   #takeLine(): TextLine {

@@ -43,7 +43,7 @@ export function mysqlOutbox<Jobs extends object = JobMap>(
       }),
       // REPEATABLE READ would also lock the gap after the selected rows, which blocks inserts into the outbox.
       begin: ['SET TRANSACTION ISOLATION LEVEL READ COMMITTED', 'START TRANSACTION'],
-      place: () => '?',
+      placeholder: () => '?',
       connect: async () => sessionOf(await pool.getConnection()),
       run: (connection, { text, values }) => connection.query(text, values),
       isPool: (connection: object) => connection === pool,

@@ -5,35 +5,35 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { StoreHarness } from '../../test/queue/store-harness.js';
 import { jsonCodec } from '../queue/codecs/json-codec.js';
 import { Queue } from '../queue/producer/queue.js';
-import type { Outbox, OutboxRow, Refusals } from './outbox.js';
+import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 import { OutboxFailedError, type OutboxRowRejectedError } from './outbox-errors.js';
 import { OutboxRelay, type OutboxRelayOptions } from './outbox-relay.js';
 
-/** A table in memory that does what the contract of an outbox says. */
-class ListedOutbox implements Outbox {
+/** An in-memory outbox table. */
+class MemoryOutbox implements Outbox {
   readonly codec = jsonCodec;
   rows: OutboxRow[] = [];
   readonly refused = new Map<OutboxRow, string>();
   readonly carries: number[] = [];
   retries = 0;
-  underWay = 0;
-  underWayMost = 0;
-  /** Called in each transaction before anything is read, and before anything is removed; what it throws is the database's. */
-  disturb: (step: 'read' | 'remove') => Promise<void> | void = () => {};
+  pending = 0;
+  pendingMax = 0;
+  /** Called in each transaction before the read and before the delete. Throw from it to simulate a database error. */
+  onStep: (step: 'read' | 'remove') => Promise<void> | void = () => {};
 
-  async carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<Refusals>): Promise<number> {
-    this.underWayMost = Math.max(this.underWayMost, ++this.underWay);
+  async carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number> {
+    this.pendingMax = Math.max(this.pendingMax, ++this.pending);
     try {
-      await this.disturb('read');
+      await this.onStep('read');
       const found = this.rows.filter((row) => !this.refused.has(row)).slice(0, rowsMax);
-      const refusals = found.length === 0 ? new Map() : await store(found);
-      await this.disturb('remove');
-      this.rows = this.rows.filter((row) => !found.includes(row) || refusals.has(row));
-      for (const [row, { because }] of refusals) this.refused.set(row, because);
+      const rejections = found.length === 0 ? new Map() : await store(found);
+      await this.onStep('remove');
+      this.rows = this.rows.filter((row) => !found.includes(row) || rejections.has(row));
+      for (const [row, { because }] of rejections) this.refused.set(row, because);
       this.carries.push(found.length);
       return found.length;
     } finally {
-      this.underWay--;
+      this.pending--;
     }
   }
 
@@ -52,7 +52,7 @@ class ListedOutbox implements Outbox {
   }
 }
 
-/** What waits for `opened` goes on when the test opens it. */
+/** A promise that the test resolves. */
 class Gate {
   open!: () => void;
   readonly opened = new Promise<void>((resolve) => {
@@ -63,26 +63,26 @@ class Gate {
 let clock: VirtualClock;
 let harness: StoreHarness;
 let store: JobStore;
-let outbox: ListedOutbox;
-let told: (OutboxFailedError | OutboxRowRejectedError)[];
+let outbox: MemoryOutbox;
+let reported: (OutboxFailedError | OutboxRowRejectedError)[];
 
 beforeEach(() => {
   clock = new VirtualClock();
   harness = new StoreHarness(clock);
   store = harness.store;
-  outbox = new ListedOutbox();
-  told = [];
+  outbox = new MemoryOutbox();
+  reported = [];
 });
 
 function start(options: Partial<OutboxRelayOptions> = {}): OutboxRelay {
   const queue = new Queue('receipts', { store });
-  return OutboxRelay.start({ queue, outbox, onError: (error) => void told.push(error), clock, ...options });
+  return OutboxRelay.start({ queue, outbox, onError: (error) => void reported.push(error), clock, ...options });
 }
 
 const namesStored = async () => (await harness.jobs()).map(({ name }) => name);
 
 describe('OutboxRelay', () => {
-  it('carries what is there when it starts, in order, and looks again until the table is empty', async () => {
+  it('relays existing rows in order at startup, until the table is empty', async () => {
     outbox.put('a', 'b', 'c', 'd', 'e');
     const relay = start({ rowsMax: 2 });
     await clock.advance(0);
@@ -92,23 +92,23 @@ describe('OutboxRelay', () => {
     expect(harness.timers).toBe(0);
   });
 
-  it('enqueues a row with its options, under its request id', async () => {
-    const asked: unknown[][] = [];
-    const queue = { name: 'receipts', enqueue: async (...call: unknown[]) => void asked.push(call) };
+  it('enqueues a row with its options and request id', async () => {
+    const calls: unknown[][] = [];
+    const queue = { name: 'receipts', enqueue: async (...call: unknown[]) => void calls.push(call) };
     outbox.add({ requestId: 'r-1', payload: '{"orderId":"o-1"}', options: '{"priority":3,"requestId":"forged"}' });
     const relay = start({ queue });
     await clock.advance(0);
-    expect(asked).toEqual([['send', { orderId: 'o-1' }, { priority: 3, requestId: 'r-1' }]]);
+    expect(calls).toEqual([['send', { orderId: 'o-1' }, { priority: 3, requestId: 'r-1' }]]);
     await relay.close();
   });
 
-  it('gives the queue large rows a few at a time: a store refuses all calls beyond so many bytes that wait', async () => {
+  it("enqueues large rows in chunks, to stay within the store's backlog limit", async () => {
     const payload = JSON.stringify('x'.repeat(1_000_000));
     for (let row = 0; row < 40; row++) outbox.add({ name: `${row}`, payload });
     const names: string[] = [];
     let waiting = 0;
     const enqueue = async (name: string) => {
-      if (waiting === 20) throw new StoreFailedError('rejected', 'Too many bytes wait.');
+      if (waiting === 20) throw new StoreFailedError('rejected', 'The backlog is too large.');
       waiting++;
       names.push(name);
       await Promise.resolve();
@@ -116,12 +116,12 @@ describe('OutboxRelay', () => {
     };
     const relay = start({ queue: { name: 'receipts', enqueue } });
     await clock.advance(0);
-    expect([told, outbox.carries]).toEqual([[], [40]]);
+    expect([reported, outbox.carries]).toEqual([[], [40]]);
     expect(names).toEqual(Array.from({ length: 40 }, (_, row) => `${row}`));
     await relay.close();
   });
 
-  it('looks every so often, and soon when it is woken, once for all who call meanwhile', async () => {
+  it('polls periodically, and once for a burst of wake calls', async () => {
     const relay = start({ lookEveryMs: 1000 });
     await clock.advance(999);
     expect(outbox.carries).toHaveLength(1);
@@ -134,9 +134,9 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
-  it('looks once more when it is woken while it looks, and never twice at once', async () => {
+  it('polls again when woken during a poll, and never concurrently', async () => {
     const gate = new Gate();
-    outbox.disturb = (step) => (step === 'remove' && outbox.carries.length === 0 ? gate.opened : undefined);
+    outbox.onStep = (step) => (step === 'remove' && outbox.carries.length === 0 ? gate.opened : undefined);
     const relay = start();
     await clock.advance(0);
     for (let call = 0; call < 10; call++) relay.wake();
@@ -145,17 +145,17 @@ describe('OutboxRelay', () => {
     expect(await namesStored()).toEqual([]);
     gate.open();
     await clock.advance(0);
-    expect([await namesStored(), outbox.carries, outbox.underWayMost]).toEqual([['late'], [0, 1], 1]);
+    expect([await namesStored(), outbox.carries, outbox.pendingMax]).toEqual([['late'], [0, 1], 1]);
     await relay.close();
   });
 
-  it('tells once of a failing spell, tries again more and more seldom however often it is woken, and tells of the next one', async () => {
+  it('reports each outage once, and backs off despite wake calls', async () => {
     let tries = 0;
     const broken = () => {
       tries++;
       throw new Error('connect ECONNREFUSED');
     };
-    outbox.disturb = broken;
+    outbox.onStep = broken;
     outbox.put('a');
     const relay = start({ lookEveryMs: 60_000 });
     await clock.advance(0);
@@ -167,20 +167,20 @@ describe('OutboxRelay', () => {
     await clock.advance(10);
     expect(tries).toBe(2);
     await clock.advance(20_000);
-    expect([tries, told.length]).toEqual([9, 1]);
-    expect(told[0]).toBeInstanceOf(OutboxFailedError);
-    expect(told[0]).toMatchObject({
+    expect([tries, reported.length]).toEqual([9, 1]);
+    expect(reported[0]).toBeInstanceOf(OutboxFailedError);
+    expect(reported[0]).toMatchObject({
       code: 'OUTBOX_FAILED',
       queue: 'receipts',
       cause: { message: 'connect ECONNREFUSED' },
     });
-    expect(told[0]?.message).toContain('ECONNREFUSED. Its rows are kept');
-    outbox.disturb = () => {};
+    expect(reported[0]?.message).toContain('ECONNREFUSED. The rows are kept');
+    outbox.onStep = () => {};
     await clock.advance(5000);
     expect([await namesStored(), outbox.rows]).toEqual([['a'], []]);
-    outbox.disturb = broken;
+    outbox.onStep = broken;
     await clock.advance(60_000);
-    expect(told).toHaveLength(2);
+    expect(reported).toHaveLength(2);
     await relay.close();
   });
 
@@ -188,16 +188,16 @@ describe('OutboxRelay', () => {
     new StoreFailedError('unknown', 'The engine was lost.'),
     new StoreFailedError('rejected', 'It cannot be reached.'),
     new StoreFullError('/data', 0),
-  ])('leaves all rows when the store fails, and marks none: %s', async (failure) => {
+  ])('keeps all rows unmarked when the store fails: %s', async (failure) => {
     outbox.put('a', 'b');
     harness.fail('enqueue', failure);
     const relay = start();
     await clock.advance(0);
-    expect([outbox.rows.length, outbox.refused.size, told.length]).toEqual([2, 0, 1]);
-    expect(told[0]?.cause).toBe(failure);
+    expect([outbox.rows.length, outbox.refused.size, reported.length]).toEqual([2, 0, 1]);
+    expect(reported[0]?.cause).toBe(failure);
     harness.clear();
     await clock.advance(100);
-    expect([outbox.rows.length, (await harness.jobs()).length, told.length]).toEqual([0, 2, 1]);
+    expect([outbox.rows.length, (await harness.jobs()).length, reported.length]).toEqual([0, 2, 1]);
     await relay.close();
   });
 
@@ -222,7 +222,7 @@ describe('OutboxRelay', () => {
     await relay.close();
   });
 
-  it('goes past rows that the queue does not take, and tells of each once', async () => {
+  it('skips rejected rows and reports each once', async () => {
     outbox.add({ requestId: 'big', payload: JSON.stringify('x'.repeat(store.capabilities.payloadBytesMax)) });
     outbox.add({ requestId: 'text', payload: 'no JSON' });
     outbox.add({ requestId: 'option', options: '{"delay":5}' });
@@ -234,58 +234,58 @@ describe('OutboxRelay', () => {
     await clock.advance(0);
     expect(await namesStored()).toEqual(['good', 'better']);
     expect(outbox.rows.map(({ requestId }) => requestId)).toEqual(['big', 'text', 'option', 'list']);
-    expect(told.map((error) => 'requestId' in error && error.requestId)).toEqual(['big', 'text', 'option', 'list']);
-    expect(told[0]).toMatchObject({ code: 'OUTBOX_ROW_REFUSED', queue: 'receipts', jobName: 'send' });
-    expect(told[0]?.cause).toBeInstanceOf(InvalidJobError);
+    expect(reported.map((error) => 'requestId' in error && error.requestId)).toEqual(['big', 'text', 'option', 'list']);
+    expect(reported[0]).toMatchObject({ code: 'OUTBOX_ROW_REFUSED', queue: 'receipts', jobName: 'send' });
+    expect(reported[0]?.cause).toBeInstanceOf(InvalidJobError);
     expect([...outbox.refused.values()][0]).toMatch(new RegExp(`payload .*${store.capabilities.payloadBytesMax}`));
     await relay.close();
   });
 
-  it('says of a row that was stored before, under other defaults, that its job is there and the row can go', async () => {
+  it('advises deleting a row that was already enqueued with other defaults', async () => {
     outbox.put('send');
-    outbox.disturb = (step) => {
+    outbox.onStep = (step) => {
       if (step === 'remove') throw new Error('connection lost');
     };
     const before = start({ queue: new Queue('receipts', { store, defaults: { maxAttempts: 3 } }) });
     await clock.advance(0);
     await before.close();
-    outbox.disturb = () => {};
-    told = [];
+    outbox.onStep = () => {};
+    reported = [];
     const after = start({ queue: new Queue('receipts', { store, defaults: { maxAttempts: 5 } }) });
     await clock.advance(0);
-    expect(told).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', requestId: 'request-0' }]);
-    expect(told[0]?.message).toContain('the job is in the queue: delete the row');
+    expect(reported).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', requestId: 'request-0' }]);
+    expect(reported[0]?.message).toContain('the job is in the queue: delete the row');
     expect(await harness.jobs()).toHaveLength(1);
     await after.close();
   });
 
-  it('tries rows that were refused again when it starts, and every hour', async () => {
+  it('retries rejected rows at startup and every hour', async () => {
     outbox.add({ payload: 'no JSON' });
     const relay = start();
     await clock.advance(3_500_000);
-    expect([outbox.retries, told.length]).toEqual([1, 1]);
+    expect([outbox.retries, reported.length]).toEqual([1, 1]);
     await clock.advance(200_000);
-    expect([outbox.retries, told.length]).toEqual([2, 2]);
+    expect([outbox.retries, reported.length]).toEqual([2, 2]);
     outbox.rows[0] = { ...outbox.rows[0]!, payload: '{}' };
     await clock.advance(3_600_000);
-    expect([outbox.rows.length, (await harness.jobs()).length, told.length]).toEqual([0, 1, 2]);
+    expect([outbox.rows.length, (await harness.jobs()).length, reported.length]).toEqual([0, 1, 2]);
     await relay.close();
   });
 
-  it('does not tell of a refused row whose mark was not committed', async () => {
+  it('does not report a rejected row until its mark is committed', async () => {
     outbox.add({ payload: 'no JSON' });
-    outbox.disturb = (step) => {
+    outbox.onStep = (step) => {
       if (step === 'remove') throw new Error('the connection was lost');
     };
     const relay = start();
     await clock.advance(0);
-    outbox.disturb = () => {};
+    outbox.onStep = () => {};
     await clock.advance(100);
-    expect(told.map(({ code }) => code)).toEqual(['OUTBOX_FAILED', 'OUTBOX_ROW_REFUSED']);
+    expect(reported.map(({ code }) => code)).toEqual(['OUTBOX_FAILED', 'OUTBOX_ROW_REFUSED']);
     await relay.close();
   });
 
-  it('finishes the batch that it carries before it is closed, and begins no other', async () => {
+  it('finishes the current batch on close, and starts no other', async () => {
     const enqueues = harness.hold('enqueue');
     outbox.put('a', 'b', 'c');
     const relay = start({ rowsMax: 2 });
@@ -303,8 +303,8 @@ describe('OutboxRelay', () => {
     expect(outbox.carries).toEqual([2]);
   });
 
-  it('closes at once while it waits after a failure', async () => {
-    outbox.disturb = () => {
+  it('closes immediately during the backoff after a failure', async () => {
+    outbox.onStep = () => {
       throw new Error('down');
     };
     const relay = start();
@@ -313,7 +313,7 @@ describe('OutboxRelay', () => {
     expect(harness.timers).toBe(0);
   });
 
-  it('goes on when the listener throws', async () => {
+  it('continues when onError throws', async () => {
     const warned = new Promise<Error>((resolve) => process.once('warning', resolve));
     outbox.add({ payload: 'no JSON' });
     const relay = start({
@@ -336,7 +336,7 @@ describe('OutboxRelay', () => {
     ['rowsMax', 1001],
     ['retryRefusedEveryMs', -1],
     ['onError', undefined],
-  ])('refuses %s: %s', (option, value) => {
+  ])('rejects %s: %s', (option, value) => {
     expect(() => start({ [option]: value })).toThrow(InvalidArgumentError);
     expect(() => start({ [option]: value })).toThrow(option);
   });

@@ -3,7 +3,7 @@ import { checkedMs, checkInteger } from '@holdfast/contract/rules';
 import { pause, retryPauseMs } from '../queue/delays.js';
 import { warn } from '../queue/emitter.js';
 import type { JobOptions } from '../queue/producer/job-options.js';
-import type { Outbox, OutboxRow, Refusals } from './outbox.js';
+import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 import { OutboxFailedError, OutboxRowRejectedError } from './outbox-errors.js';
 
 /** The part of `Queue` that a relay uses. */
@@ -32,7 +32,7 @@ export interface OutboxRelayOptions {
   readonly clock: Clock;
 }
 
-const LOOK_EVERY_MS = 5000;
+const POLL_INTERVAL_MS = 5000;
 const ROWS = 100;
 const ROWS_MAX = 1000;
 const RETRY_REFUSED_EVERY_MS = 3_600_000;
@@ -41,7 +41,7 @@ const EVERY_MS_MAX = 86_400_000;
  * Limits the payloads that are enqueued concurrently. The log store rejects enqueues while its backlog is too large,
  * and would do so on every retry of the same rows.
  */
-const CHARACTERS_AT_ONCE = 8 * 1024 * 1024;
+const CHUNK_CHARACTERS = 8 * 1024 * 1024;
 
 /**
  * Moves jobs from an outbox into a queue, one batch at a time. Any number of relays, in any number of processes, can
@@ -60,7 +60,7 @@ export class OutboxRelay {
   #failures = 0;
   #woken = false;
   #closed = false;
-  #rest = new AbortController();
+  #sleeping = new AbortController();
   #work: Promise<void> = Promise.resolve();
 
   /** @throws InvalidArgumentError if an option is invalid */
@@ -71,7 +71,7 @@ export class OutboxRelay {
   }
 
   private constructor(options: OutboxRelayOptions) {
-    const { lookEveryMs = LOOK_EVERY_MS, rowsMax = ROWS, retryRefusedEveryMs = RETRY_REFUSED_EVERY_MS } = options;
+    const { lookEveryMs = POLL_INTERVAL_MS, rowsMax = ROWS, retryRefusedEveryMs = RETRY_REFUSED_EVERY_MS } = options;
     if (typeof options.onError !== 'function') {
       throw new InvalidArgumentError('onError', options.onError, 'a function, or failures would go unreported');
     }
@@ -92,7 +92,7 @@ export class OutboxRelay {
    */
   wake(): void {
     this.#woken = true;
-    if (this.#failures === 0) this.#rest.abort();
+    if (this.#failures === 0) this.#sleeping.abort();
   }
 
   /**
@@ -101,7 +101,7 @@ export class OutboxRelay {
    */
   close(): Promise<void> {
     this.#closed = true;
-    this.#rest.abort();
+    this.#sleeping.abort();
     return this.#work;
   }
 
@@ -112,7 +112,7 @@ export class OutboxRelay {
         () => (this.#failures = 0),
         (error: unknown) => this.#failed(error),
       );
-      await this.#restOnce();
+      await this.#sleep();
     }
   }
 
@@ -125,37 +125,37 @@ export class OutboxRelay {
   }
 
   async #carry(): Promise<number> {
-    let refusals: Refusals = new Map();
-    const rows = await this.#outbox.carry(this.#rowsMax, async (handed) => {
-      refusals = await this.#store(handed);
-      return refusals;
+    let rejections: OutboxRejections = new Map();
+    const rows = await this.#outbox.carry(this.#rowsMax, async (batch) => {
+      rejections = await this.#store(batch);
+      return rejections;
     });
     // Report only after the marks are committed, so that each rejection is reported once.
-    for (const refusal of refusals.values()) this.#tell(refusal);
+    for (const rejection of rejections.values()) this.#report(rejection);
     return rows;
   }
 
   /** @throws if the store fails */
-  async #store(rows: readonly OutboxRow[]): Promise<Refusals> {
-    const refusals = new Map<OutboxRow, OutboxRowRejectedError>();
-    for (const piece of piecesOf(rows)) {
-      for (const [row, refusal] of await this.#storeAtOnce(piece)) refusals.set(row, refusal);
+  async #store(rows: readonly OutboxRow[]): Promise<OutboxRejections> {
+    const rejections = new Map<OutboxRow, OutboxRowRejectedError>();
+    for (const chunk of chunksOf(rows)) {
+      for (const [row, rejection] of await this.#storeChunk(chunk)) rejections.set(row, rejection);
     }
-    return refusals;
+    return rejections;
   }
 
   /** Enqueues rows concurrently, so that they share one sync of the log. */
-  async #storeAtOnce(rows: readonly OutboxRow[]): Promise<Refusals> {
-    const refusals = new Map<OutboxRow, OutboxRowRejectedError>();
+  async #storeChunk(rows: readonly OutboxRow[]): Promise<OutboxRejections> {
+    const rejections = new Map<OutboxRow, OutboxRowRejectedError>();
     // Every enqueue must finish before the transaction ends, even if one fails.
-    const answers = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
-    for (const [index, answer] of answers.entries()) {
-      if (answer.status === 'fulfilled') continue;
-      if (isFailureOfStore(answer.reason)) throw answer.reason;
+    const results = await Promise.allSettled(rows.map((row) => this.#enqueue(row)));
+    for (const [index, result] of results.entries()) {
+      if (result.status === 'fulfilled') continue;
+      if (isFailureOfStore(result.reason)) throw result.reason;
       const row = rows[index]!;
-      refusals.set(row, new OutboxRowRejectedError(this.#queue.name, row, answer.reason));
+      rejections.set(row, new OutboxRowRejectedError(this.#queue.name, row, result.reason));
     }
-    return refusals;
+    return rejections;
   }
 
   async #enqueue({ requestId, name, payload, options }: OutboxRow): Promise<void> {
@@ -163,19 +163,19 @@ export class OutboxRelay {
     await this.#queue.enqueue(name, value, { ...readOptions(options), requestId });
   }
 
-  async #restOnce(): Promise<void> {
+  async #sleep(): Promise<void> {
     if (this.#closed || (this.#woken && this.#failures === 0)) return;
-    this.#rest = new AbortController();
+    this.#sleeping = new AbortController();
     const ms = this.#failures === 0 ? this.#lookEveryMs : retryPauseMs(this.#failures);
-    await pause(this.#clock, ms, this.#rest.signal);
+    await pause(this.#clock, ms, this.#sleeping.signal);
   }
 
   #failed(error: unknown): void {
     this.#failures++;
-    if (this.#failures === 1) this.#tell(new OutboxFailedError(this.#queue.name, error));
+    if (this.#failures === 1) this.#report(new OutboxFailedError(this.#queue.name, error));
   }
 
-  #tell(error: OutboxFailedError | OutboxRowRejectedError): void {
+  #report(error: OutboxFailedError | OutboxRowRejectedError): void {
     try {
       this.#onError(error);
     } catch (thrown) {
@@ -185,13 +185,13 @@ export class OutboxRelay {
 }
 
 /** Splits rows into chunks of limited payload size, in order. */
-function* piecesOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> {
+function* chunksOf(rows: readonly OutboxRow[]): Generator<readonly OutboxRow[]> {
   let from = 0;
   let characters = 0;
   for (const [index, { payload }] of rows.entries()) {
     // A custom table may hold something other than text. That row is rejected later, like any invalid one.
     characters += typeof payload === 'string' ? payload.length : 0;
-    if (characters < CHARACTERS_AT_ONCE && index < rows.length - 1) continue;
+    if (characters < CHUNK_CHARACTERS && index < rows.length - 1) continue;
     yield rows.slice(from, index + 1);
     from = index + 1;
     characters = 0;

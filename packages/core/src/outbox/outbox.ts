@@ -13,7 +13,7 @@ export interface OutboxRow {
 }
 
 /** The rows that the queue rejected. All other rows of the batch are durably stored. */
-export type Refusals = ReadonlyMap<OutboxRow, OutboxRowRejectedError>;
+export type OutboxRejections = ReadonlyMap<OutboxRow, OutboxRowRejectedError>;
 
 /** The interface through which a relay reads pending jobs. */
 export interface Outbox {
@@ -26,7 +26,7 @@ export interface Outbox {
    * no row changes.
    * @returns the number of rows passed to `store`
    */
-  carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<Refusals>): Promise<number>;
+  carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number>;
 
   /** Clears the mark of all rejected rows, so that they are tried once more. */
   retryRefused(): Promise<void>;

@@ -34,13 +34,13 @@ export function pgOutbox<Jobs extends object = JobMap>(
       table,
       byId: table,
       removal(ids) {
-        const places = ids.map((_, index) => `$${index + 1}`).join(', ');
-        return { text: `DELETE FROM ${table} WHERE id IN (${places})`, values: [...ids] };
+        const placeholders = ids.map((_, index) => `$${index + 1}`).join(', ');
+        return { text: `DELETE FROM ${table} WHERE id IN (${placeholders})`, values: [...ids] };
       },
       // Explicit, because under a stricter default level concurrent relays would cause each other's transactions to
       // fail.
       begin: ['BEGIN ISOLATION LEVEL READ COMMITTED'],
-      place: (number) => `$${number}`,
+      placeholder: (number) => `$${number}`,
       connect: async () => sessionOf(await pool.connect()),
       run: (client, { text, values }) => client.query(text, values),
       isPool: (client: object) => client === pool,

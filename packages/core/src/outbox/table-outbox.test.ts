@@ -10,16 +10,16 @@ interface ReceiptJobs {
   send: { orderId: string };
 }
 
-/** Is never asked. */
+/** A pool that must not be used. */
 const pool = {
-  connect: () => Promise.reject(new Error('nobody asked for a connection')),
-  getConnection: () => Promise.reject(new Error('nobody asked for a connection')),
+  connect: () => Promise.reject(new Error('unexpected connection')),
+  getConnection: () => Promise.reject(new Error('unexpected connection')),
 };
 const outbox = pgOutbox<ReceiptJobs>(pool, { table: 'outbox' });
 
-/** An outbox of three rows, the second of which is refused, over a connection that fails at statements of one kind. */
+/** An outbox with three rows, of which the second is rejected. Statements that match `failing` throw. */
 function scripted(failing = /^nothing/) {
-  const asked: [string, unknown[]][] = [];
+  const calls: [string, unknown[]][] = [];
   const released: (boolean | undefined)[] = [];
   const listeners: unknown[] = [];
   const rows = [1, 2, 3].map((id) => ({
@@ -31,7 +31,7 @@ function scripted(failing = /^nothing/) {
   }));
   const client = {
     async query(text: string, values: unknown[]) {
-      asked.push([text, values]);
+      calls.push([text, values]);
       if (failing.test(text)) throw new Error(`${text.split(' ')[0]} failed`);
       return { rows: text.startsWith('SELECT') ? rows : [] };
     },
@@ -42,14 +42,14 @@ function scripted(failing = /^nothing/) {
   const own = pgOutbox({ connect: async () => client }, { table: 'outbox' });
   const carry = () =>
     own.carry(10, async (handed) => {
-      const refused = handed[1]!;
-      return new Map([[refused, new OutboxRowRejectedError('receipts', refused, new Error('The payload is a \0'))]]);
+      const rejected = handed[1]!;
+      return new Map([[rejected, new OutboxRowRejectedError('receipts', rejected, new Error('The payload is a \0'))]]);
     });
-  return { asked, released, listeners, carry };
+  return { asked: calls, released, listeners, carry };
 }
 
-describe('a table as an outbox', () => {
-  it('makes the statement that writes a job, for each kind of server', () => {
+describe('a table outbox', () => {
+  it('builds the INSERT statement for each database', () => {
     expect(outbox.insert('send', { orderId: 'o-1' })).toEqual({
       text: 'INSERT INTO "outbox" (name, payload, options) VALUES ($1, $2, $3)',
       values: ['send', '{"orderId":"o-1"}', null],
@@ -61,20 +61,20 @@ describe('a table as an outbox', () => {
     });
   });
 
-  it('runs it on the client that it is given', async () => {
-    const asked: unknown[] = [];
+  it('runs the INSERT on the given client', async () => {
+    const calls: unknown[] = [];
     const client: PgOutboxClient = {
       async query(...call) {
-        asked.push(call);
+        calls.push(call);
         return { rows: [] };
       },
     };
     await outbox.add(client, 'send', { orderId: 'o-1' }, { priority: 1 });
     const { text, values } = outbox.insert('send', { orderId: 'o-1' }, { priority: 1 });
-    expect(asked).toEqual([[text, values]]);
+    expect(calls).toEqual([[text, values]]);
   });
 
-  it('takes options from wherever an object has them, and leaves out what is undefined', () => {
+  it('reads inherited options and omits undefined ones', () => {
     const options: JobOptions = Object.assign(Object.create({ delayMs: 5 }), {
       priority: undefined,
       maxAttempts: null,
@@ -82,20 +82,20 @@ describe('a table as an outbox', () => {
     expect(outbox.insert('send', { orderId: 'o-1' }, options).values[2]).toBe('{"maxAttempts":null,"delayMs":5}');
   });
 
-  it('keeps payloads by the codec that it is given', () => {
+  it('encodes payloads with the given codec, which must return strings', () => {
     const rich = pgOutbox(pool, { table: 'outbox', codec: richCodec });
     const [, payload] = rich.insert('send', { at: new Date(5) }).values;
     expect(richCodec.decode(String(payload))).toEqual({ at: new Date(5) });
     const codec = { encode: () => new Uint8Array(1), decode: () => undefined };
-    expect(() => pgOutbox(pool, { table: 'outbox', codec }).insert('send', 1)).toThrow(/codec.*texts/);
+    expect(() => pgOutbox(pool, { table: 'outbox', codec }).insert('send', 1)).toThrow(/codec.*strings/);
   });
 
   it.each<[string, unknown, object | undefined, RegExp]>([
     ['', {}, undefined, /name is empty/],
     ['x'.repeat(101), {}, undefined, /name/],
     ['send', 'x'.repeat(1024 * 1024), undefined, /payload/],
-    ['send', {}, { delay: 5 }, /option delay is not known/],
-    ['send', {}, { requestId: 'mine' }, /option requestId is not known/],
+    ['send', {}, { delay: 5 }, /option delay is unknown/],
+    ['send', {}, { requestId: 'mine' }, /option requestId is unknown/],
     ['send', {}, { priority: -1 }, /priority/],
     ['send', {}, { maxAttempts: Number.POSITIVE_INFINITY }, /maxAttempts/],
     ['send', {}, { backoff: { kind: 'soon' } }, /backoff/],
@@ -105,29 +105,29 @@ describe('a table as an outbox', () => {
     ['send', {}, { timeoutMs: 0 }, /timeoutMs/],
     ['send', {}, { headers: { a: 1 } }, /headers/],
     ['send', {}, { dedupe: { key: '' } }, /dedupe/],
-  ])('tells who writes the row that no store would take it: %.10s %.10o %o', (name, payload, options, problem) => {
+  ])('rejects an invalid job on insert: %.10s %.10o %o', (name, payload, options, problem) => {
     const untyped = pgOutbox(pool, { table: 'outbox' });
     expect(() => untyped.insert(name, payload, options)).toThrow(InvalidJobError);
     expect(() => untyped.insert(name, payload, options)).toThrow(problem);
   });
 
-  it('tells who writes the row which part of the payload JSON would change', async () => {
+  it('names the part of the payload that is not JSON', async () => {
     const untyped = pgOutbox(pool, { table: 'outbox' });
     expect(() => untyped.insert('send', { at: new Map() })).toThrow(PayloadNotJsonError);
     expect(() => untyped.insert('send', { at: new Map() })).toThrow('payload.at');
-    const client = { query: () => Promise.reject(new Error('asked all the same')) };
+    const client = { query: () => Promise.reject(new Error('unexpected query')) };
     await expect(untyped.add(client, 'send', { at: new Map() })).rejects.toThrow(PayloadNotJsonError);
   });
 
-  it('refuses the pool in the place of the client, which would be outside of the transaction', async () => {
-    const asPool = { ...pool, query: () => Promise.reject(new Error('asked all the same')) };
+  it('rejects the pool as a client, because it is outside the transaction', async () => {
+    const asPool = { ...pool, query: () => Promise.reject(new Error('unexpected query')) };
     const own = pgOutbox<ReceiptJobs>(asPool, { table: 'outbox' });
     await expect(own.add(asPool, 'send', { orderId: 'o-1' })).rejects.toThrow(
-      /client is .*the client of the transaction/,
+      /client is .*the client that runs your transaction/,
     );
   });
 
-  it('takes the names of tables that quotes make safe, and no others', () => {
+  it('accepts only table names that are safe to quote', () => {
     expect(pgOutboxTable('Order')).toContain('EXISTS "Order" (');
     expect(mysqlOutboxTable('a.b')).toContain('EXISTS `a`.`b` (');
     for (const table of ['', 'a b', 'a;drop', 'a"b', 'a`b', '1a', 'a.b.c', '.a', 'a.', 'ä', 'x'.repeat(64)]) {
@@ -137,10 +137,10 @@ describe('a table as an outbox', () => {
     }
   });
 
-  it('carries rows in one transaction, which deletes those that are stored and marks those that are refused', async () => {
-    const { asked, released, carry } = scripted();
+  it('deletes stored rows and marks rejected ones in one transaction', async () => {
+    const { asked: calls, released, carry } = scripted();
     expect(await carry()).toBe(3);
-    expect(asked).toEqual([
+    expect(calls).toEqual([
       ['BEGIN ISOLATION LEVEL READ COMMITTED', []],
       [expect.stringMatching(/^SELECT .* FROM "outbox" WHERE refused IS NULL ORDER BY id .* SKIP LOCKED$/), [10]],
       ['DELETE FROM "outbox" WHERE id IN ($1, $2)', ['1', '3']],
@@ -150,20 +150,20 @@ describe('a table as an outbox', () => {
     expect(released).toEqual([false]);
   });
 
-  it('rolls back when anything fails, and tells the first failure', async () => {
-    const { asked, released, carry } = scripted(/^DELETE/);
+  it('rolls back on failure and throws the first error', async () => {
+    const { asked: calls, released, carry } = scripted(/^DELETE/);
     await expect(carry()).rejects.toThrow('DELETE failed');
-    expect(asked.at(-1)).toEqual(['ROLLBACK', []]);
+    expect(calls.at(-1)).toEqual(['ROLLBACK', []]);
     expect(released).toEqual([false]);
   });
 
-  it('gives a connection that cannot even roll back up, and does not keep its listener', async () => {
+  it('destroys a connection that cannot roll back, and removes its listener', async () => {
     const { released, listeners, carry } = scripted(/^COMMIT|^ROLLBACK/);
     await expect(carry()).rejects.toThrow('COMMIT failed');
     expect([released, listeners]).toEqual([[true], []]);
   });
 
-  it('comes to an end with refused rows, though another relay refuses them again at once', async () => {
+  it('finishes retrying rejected rows even if another relay rejects them again', async () => {
     const marked = Array.from({ length: 1500 }, (_, index) => `${index + 1}`);
     const unmarked: unknown[] = [];
     const query = async (text: string, values: unknown[]) => {
@@ -177,7 +177,7 @@ describe('a table as an outbox', () => {
     expect(unmarked).toEqual(marked);
   });
 
-  it('knows the jobs of its type', () => {
+  it('types the payload by job name', () => {
     expectTypeOf(outbox.insert<'send'>)
       .parameter(1)
       .toEqualTypeOf<{ orderId: string }>();

@@ -4,7 +4,7 @@ import { defaultCodec } from '../queue/codecs/default-codec.js';
 import type { PayloadCodec } from '../queue/codecs/payload-codec.js';
 import type { JobMap, JobName, JobOptions } from '../queue/producer/job-options.js';
 import { newRow } from './new-row.js';
-import type { Outbox, OutboxRow, Refusals } from './outbox.js';
+import type { Outbox, OutboxRejections, OutboxRow } from './outbox.js';
 
 export interface TableOutboxOptions {
   /** The table name, with an optional schema: `outbox` or `sales.outbox`. */
@@ -35,7 +35,7 @@ export interface OutboxDatabase<Client> {
   /** The statements that start a transaction. */
   readonly begin: readonly string[];
   /** Returns the placeholder for a parameter. The first one is number 1. */
-  place(number: number): string;
+  placeholder(number: number): string;
   connect(): Promise<OutboxSession>;
   run(client: Client, statement: OutboxStatement): Promise<unknown>;
   /** Whether the caller passed the pool, which would run the statement outside the transaction. */
@@ -95,23 +95,23 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
    */
   insert<Name extends JobName<Jobs>>(name: Name, payload: Jobs[Name], options?: JobOptions): OutboxStatement {
     const { table } = this.#database;
-    const text = `INSERT INTO ${table} (name, payload, options) VALUES (${this.#places(3)})`;
+    const text = `INSERT INTO ${table} (name, payload, options) VALUES (${this.#placeholders(3)})`;
     return { text, values: [...newRow(this.codec, name, payload, options)] };
   }
 
-  carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<Refusals>): Promise<number> {
+  carry(rowsMax: number, store: (rows: readonly OutboxRow[]) => Promise<OutboxRejections>): Promise<number> {
     return this.#inTransaction(async (session) => {
       const found = (await session.rows(this.#select, [rowsMax])) as TableRow[];
       if (found.length === 0) return 0;
       const ids = new Map(found.map((row) => [toOutboxRow(row), row.id_text]));
-      const refusals = await store([...ids.keys()]);
+      const rejections = await store([...ids.keys()]);
       // After a crash at this point the rows are relayed again, and their request ids prevent duplicates.
-      const stored = [...ids].filter(([row]) => !refusals.has(row)).map(([, id]) => id);
+      const stored = [...ids].filter(([row]) => !rejections.has(row)).map(([, id]) => id);
       if (stored.length > 0) {
         const { text, values } = this.#database.removal(stored);
         await session.rows(text, values);
       }
-      for (const [row, { because }] of refusals) await this.#mark(session, ids.get(row)!, because);
+      for (const [row, { because }] of rejections) await this.#mark(session, ids.get(row)!, because);
       return found.length;
     });
   }
@@ -131,14 +131,14 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
   get #select(): string {
     const { byId } = this.#database;
     const columns = `${ID}, request_id, name, payload, options`;
-    return `SELECT ${columns} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#places(1)} FOR UPDATE SKIP LOCKED`;
+    return `SELECT ${columns} FROM ${byId} WHERE refused IS NULL ORDER BY id LIMIT ${this.#placeholders(1)} FOR UPDATE SKIP LOCKED`;
   }
 
   async #mark(session: OutboxSession, id: string, because: string): Promise<void> {
-    const { table, place } = this.#database;
+    const { table, placeholder } = this.#database;
     // A NUL or a lone surrogate would fail the UPDATE, and with it the whole batch.
     const kept = cutText(because.replaceAll('\0', '\uFFFD').toWellFormed(), REFUSED_BYTES_MAX);
-    await session.rows(`UPDATE ${table} SET refused = ${place(1)} WHERE id = ${place(2)}`, [kept, id]);
+    await session.rows(`UPDATE ${table} SET refused = ${placeholder(1)} WHERE id = ${placeholder(2)}`, [kept, id]);
   }
 
   /**
@@ -146,23 +146,23 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
    * other relays have locked.
    */
   async #unmark(session: OutboxSession, afterId: string): Promise<string[]> {
-    const { table, byId, place } = this.#database;
-    const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${place(1)} ORDER BY id LIMIT ${place(2)}`;
+    const { table, byId, placeholder } = this.#database;
+    const marked = `SELECT ${ID} FROM ${table} WHERE refused IS NOT NULL AND id > ${placeholder(1)} ORDER BY id LIMIT ${placeholder(2)}`;
     const found = (await session.rows(marked, [afterId, UNMARKED_MAX])) as Pick<TableRow, 'id_text'>[];
     if (found.length === 0) return [];
     const ids = found.map(({ id_text }) => id_text);
-    await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#places(ids.length)})`, ids);
+    await session.rows(`UPDATE ${byId} SET refused = NULL WHERE id IN (${this.#placeholders(ids.length)})`, ids);
     return ids;
   }
 
-  async #inTransaction<Answer>(work: (session: OutboxSession) => Promise<Answer>): Promise<Answer> {
+  async #inTransaction<Result>(work: (session: OutboxSession) => Promise<Result>): Promise<Result> {
     const session = await this.#database.connect();
     let broken = false;
     try {
       for (const text of this.#database.begin) await session.rows(text, []);
-      const answer = await work(session);
+      const result = await work(session);
       await session.rows('COMMIT', []);
-      return answer;
+      return result;
     } catch (error) {
       // If the rollback fails too, report the original error.
       await session.rows('ROLLBACK', []).catch(() => {
@@ -174,8 +174,8 @@ export class TableOutbox<Client, Jobs extends object = JobMap> implements Outbox
     }
   }
 
-  #places(count: number): string {
-    return Array.from({ length: count }, (_, index) => this.#database.place(index + 1)).join(', ');
+  #placeholders(count: number): string {
+    return Array.from({ length: count }, (_, index) => this.#database.placeholder(index + 1)).join(', ');
   }
 }
 

@@ -1,33 +1,33 @@
 import { expect, it } from 'vitest';
 import { Emitter } from './emitter.js';
 
-it('takes one function that is given twice for two listeners, of which each leaves alone', () => {
-  const events = new Emitter<{ told: number }>();
-  const told: number[] = [];
-  const listener = (event: number) => void told.push(event);
-  const stops = [events.on('told', listener), events.on('told', listener)];
-  events.emit('told', 1);
+it('treats a function that is added twice as two independent listeners', () => {
+  const events = new Emitter<{ tick: number }>();
+  const seen: number[] = [];
+  const listener = (event: number) => void seen.push(event);
+  const stops = [events.on('tick', listener), events.on('tick', listener)];
+  events.emit('tick', 1);
   stops[0]?.();
   stops[0]?.();
-  events.emit('told', 2);
+  events.emit('tick', 2);
   stops[1]?.();
-  expect(events.emit('told', 3)).toBe(false);
-  expect(told).toEqual([1, 1, 2]);
+  expect(events.emit('tick', 3)).toBe(false);
+  expect(seen).toEqual([1, 1, 2]);
 });
 
-it('tells a listener once that leaves and comes again at each event', () => {
-  const events = new Emitter<{ told: number }>();
-  const told: number[] = [];
+it('calls a listener that re-adds itself once for each event', () => {
+  const events = new Emitter<{ tick: number }>();
+  const seen: number[] = [];
   const listen = () => {
-    const stop = events.on('told', (event) => {
+    const stop = events.on('tick', (event) => {
       stop();
-      told.push(event);
-      // Without an end to it, this would be called without end too.
-      if (told.length < 10) listen();
+      seen.push(event);
+      // Bounded, so that a bug fails the test instead of hanging it.
+      if (seen.length < 10) listen();
     });
   };
   listen();
-  events.emit('told', 1);
-  events.emit('told', 2);
-  expect(told).toEqual([1, 2]);
+  events.emit('tick', 1);
+  events.emit('tick', 2);
+  expect(seen).toEqual([1, 2]);
 });

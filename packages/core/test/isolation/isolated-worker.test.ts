@@ -6,15 +6,15 @@ import { scratchDirectory } from '../thread/scratch-directory.js';
 
 const ALL = new URL('handlers/all.mjs', import.meta.url);
 const BY = { actor: 'olga' };
-/** A child of a machine that is busy needs a while to start. */
+/** Child processes start slowly on a busy machine. */
 const LONG = { timeout: 60_000 };
 
-interface Rig {
+interface Harness {
   readonly store: LogStore;
   readonly queue: Queue;
   readonly worker: Worker;
   readonly errors: unknown[];
-  /** Enqueues a job, waits until its attempt has ended, and shows it. */
+  /** Enqueues a job and returns it after its first attempt. */
   run(name: string, payload?: unknown, options?: object): ReturnType<typeof attempted>;
 }
 
@@ -30,7 +30,10 @@ async function attempted(queue: Queue, worker: Worker, id: string) {
   return { ...job!, last: job!.attemptLog.at(-1)! };
 }
 
-async function rigOf(isolation: 'thread' | 'process', options: Partial<StartWorkerOptions> = {}): Promise<Rig> {
+async function createHarness(
+  isolation: 'thread' | 'process',
+  options: Partial<StartWorkerOptions> = {},
+): Promise<Harness> {
   const store = await openLogStore({ directory: scratchDirectory() });
   const queue = new Queue('work', { store });
   const worker = createWorker({ store, queue: 'work', isolation, file: ALL, concurrency: 2, graceMs: 0, ...options });
@@ -44,7 +47,7 @@ async function rigOf(isolation: 'thread' | 'process', options: Partial<StartWork
   return {
     ...{ store, queue, worker, errors },
     async run(name, payload = null, jobOptions = {}) {
-      // Nobody sees a second attempt before the first was looked at, however slow the machine.
+      // A long backoff, so that no second attempt starts before the test has checked the first.
       const backoff = { kind: 'fixed', baseMs: 60_000 } as const;
       const { id } = await queue.enqueue(name, payload, { backoff, ...jobOptions });
       return attempted(queue, worker, id);
@@ -57,8 +60,8 @@ async function until(check: () => Promise<boolean> | boolean): Promise<void> {
 }
 
 describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolation) => {
-  it('run outside, one after the other in the same one, and give results', async () => {
-    const { run, errors } = await rigOf(isolation);
+  it('run in a reused isolate and return results', async () => {
+    const { run, errors } = await createHarness(isolation);
     expect(await run('double', 21)).toMatchObject({ state: 'completed', result: 42 });
     const pids = [(await run('where')).result, (await run('where')).result] as { pid: number }[];
     expect(pids[0]).toEqual(pids[1]);
@@ -66,39 +69,39 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(errors).toEqual([]);
   });
 
-  it('tell progress and lines, extend, and know their attempt', async () => {
-    const { run, worker } = await rigOf(isolation);
-    const job = await run('tell');
+  it('report progress, log, extend the lease and see their attempt', async () => {
+    const { run, worker } = await createHarness(isolation);
+    const job = await run('report');
     expect(job).toMatchObject({ state: 'completed', progress: 1, result: { attempt: 1, worker: worker.name } });
     expect(job.last.lines?.map(({ text }) => text)).toEqual(['first', 'second']);
   });
 
   it('complete although their progress cannot be stored, which is reported', async () => {
-    const { run, errors } = await rigOf(isolation);
+    const { run, errors } = await createHarness(isolation);
     expect(await run('badProgress')).toMatchObject({ state: 'completed' });
     expect(errors).toEqual([expect.objectContaining({ name: 'PayloadNotJsonError' })]);
   });
 
   it('receive dates and return class instances as handlers in the main thread do', async () => {
-    const { run } = await rigOf(isolation);
+    const { run } = await createHarness(isolation);
     expect((await run('entity', new Date(5))).result).toEqual({ due: new Date(5), total: '1.50' });
   });
 
-  it.each(['return', 'throw'])('that tell of each of many rows and %s have them all counted', async (ending) => {
-    const { run } = await rigOf(isolation);
+  it.each(['return', 'throw'])('that log many rows and then %s have every line counted', async (ending) => {
+    const { run } = await createHarness(isolation);
     const { last } = await run('rows', { rows: 20_000, ending });
     expect(last).toMatchObject({ progress: '20000', droppedLines: 19_900 });
     expect([last.lines?.at(0)?.text, last.lines?.at(-1)?.text]).toEqual(['row 19901', 'row 20000']);
   });
 
-  it('that exit tell before what they have gathered', async () => {
-    const { run } = await rigOf(isolation);
+  it('that exit send their buffered notes first', async () => {
+    const { run } = await createHarness(isolation);
     const { last } = await run('rows', { rows: 1000, ending: 'exit' });
     expect(last).toMatchObject({ error: { class: 'IsolateEndedError' }, progress: '1000', droppedLines: 900 });
   });
 
-  it('end as what they throw says, with class, message, stack and cause', async () => {
-    const { run } = await rigOf(isolation);
+  it('get the outcome of what they throw, with its class, message, stack and cause', async () => {
+    const { run } = await createHarness(isolation);
     const failed = await run('typeError');
     expect(failed).toMatchObject({ state: 'scheduled', attempts: 1 });
     expect(failed.last.error).toMatchObject({ class: 'TypeError', message: 'no such thing (caused by too far)' });
@@ -118,44 +121,47 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     });
   });
 
-  it('that end their world cost their own attempt alone, and say how', async () => {
-    const { run } = await rigOf(isolation);
+  it('that crash fail only their own attempt, with the reason', async () => {
+    const { run } = await createHarness(isolation);
     const exited = await run('exit', 3);
     expect(exited).toMatchObject({ state: 'scheduled', attempts: 1, last: { outcome: 'failed' } });
     expect(exited.last.error).toMatchObject({ class: 'IsolateEndedError' });
-    expect(exited.last.error?.message).toContain(`The ${isolation} of the handler ended with exit code 3`);
+    expect(exited.last.error?.message).toContain(`The handler's ${isolation} exited with code 3`);
     const uncaught = await run('uncaught');
-    expect(uncaught.last.error?.message).toContain('exit code 1');
+    expect(uncaught.last.error?.message).toContain('exited with code 1');
     expect(uncaught.last.error?.stack).toContain('caused by RangeError: nobody caught this');
     expect(await run('double', 2)).toMatchObject({ state: 'completed', result: 4 });
   });
 
-  it.each(['return', 'throw'])('that leave a rejection behind and %s cost the next job nothing', async (ending) => {
-    const { run } = await rigOf(isolation, { concurrency: 1 });
-    const [careless, next] = await Promise.all([run('leaveRejection', ending), run('double', 2)]);
-    expect(next).toMatchObject({ state: 'completed', attempts: 1 });
-    expect(careless.last.error).toMatchObject({ class: 'IsolateEndedError' });
-    expect(careless.last.error?.stack).toContain('caused by RangeError: nobody awaited this');
-  });
+  it.each(['return', 'throw'])(
+    'that leave an unhandled rejection and %s do not affect the next job',
+    async (ending) => {
+      const { run } = await createHarness(isolation, { concurrency: 1 });
+      const [careless, next] = await Promise.all([run('leaveRejection', ending), run('double', 2)]);
+      expect(next).toMatchObject({ state: 'completed', attempts: 1 });
+      expect(careless.last.error).toMatchObject({ class: 'IsolateEndedError' });
+      expect(careless.last.error?.stack).toContain('caused by RangeError: nobody awaited this');
+    },
+  );
 
-  it('that post whatever they like are not heard, and end nobody', async () => {
-    const { run, errors } = await rigOf(isolation);
+  it('that post arbitrary messages are ignored', async () => {
+    const { run, errors } = await createHarness(isolation);
     expect(await run('postJunk')).toMatchObject({ state: 'completed', result: 'done' });
     expect(errors).toEqual([]);
   });
 
-  it('that take off the listeners of their world cost the next job nothing', async () => {
-    const { run } = await rigOf(isolation, { concurrency: 1, timeoutMs: 10_000 });
+  it('that remove all listeners do not affect the next job', async () => {
+    const { run } = await createHarness(isolation, { concurrency: 1, timeoutMs: 10_000 });
     const { pid } = (await run('where')).result as { pid: number };
     for (const event of ['message', null]) {
-      expect(await run('takeOffListeners', event)).toMatchObject({ state: 'completed' });
+      expect(await run('removeListeners', event)).toMatchObject({ state: 'completed' });
       expect(await run('where')).toMatchObject({ state: 'completed', result: { pid } });
     }
-    expect(await run('tell')).toMatchObject({ state: 'completed' });
+    expect(await run('report')).toMatchObject({ state: 'completed' });
   });
 
-  it('that block for ever are killed when their time is over, and their slot goes on', async () => {
-    const { run, worker } = await rigOf(isolation, { concurrency: 1 });
+  it('that block forever are killed on timeout, which frees their slot', async () => {
+    const { run, worker } = await createHarness(isolation, { concurrency: 1 });
     const runaways: unknown[] = [];
     worker.on('runaway', (event) => runaways.push(event));
     const blocked = await run('spin', null, { timeoutMs: 1000 });
@@ -164,9 +170,9 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect([runaways, worker.runaways()]).toEqual([[], []]);
   });
 
-  it('that block for ever are killed when their job is cancelled', async () => {
-    const { queue, worker, run } = await rigOf(isolation, { concurrency: 1 });
-    const { id } = await queue.enqueue('tellAndSpin', null);
+  it('that block forever are killed when their job is cancelled', async () => {
+    const { queue, worker, run } = await createHarness(isolation, { concurrency: 1 });
+    const { id } = await queue.enqueue('logAndSpin', null);
     await until(async () => (await queue.job(id))?.attemptLog[0]?.lines !== undefined);
     await queue.cancel([id], BY);
     await until(() => worker.running === 0);
@@ -174,18 +180,18 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(await run('double', 1)).toMatchObject({ state: 'completed', result: 2 });
   });
 
-  it('hear the signal, and are handed back when the worker closes', async () => {
-    const { queue, worker } = await rigOf(isolation);
+  it('are aborted and their jobs released when the worker closes', async () => {
+    const { queue, worker } = await createHarness(isolation);
     const { id } = await queue.enqueue('listen', null);
-    const { id: deaf } = await queue.enqueue('spin', null);
+    const { id: stuck } = await queue.enqueue('spin', null);
     await until(async () => (await queue.job(id))?.attemptLog[0]?.lines !== undefined);
-    await until(async () => (await queue.job(deaf))?.state === 'leased');
+    await until(async () => (await queue.job(stuck))?.state === 'leased');
     await worker.close();
-    for (const job of [id, deaf]) expect(await queue.job(job)).toMatchObject({ state: 'ready', attempts: 0 });
+    for (const job of [id, stuck]) expect(await queue.job(job)).toMatchObject({ state: 'ready', attempts: 0 });
   });
 
-  it('are at most as many as may run at once', async () => {
-    const { run, worker } = await rigOf(isolation, { concurrency: 2 });
+  it('use no more isolates than the concurrency', async () => {
+    const { run, worker } = await createHarness(isolation, { concurrency: 2 });
     let most = 0;
     worker.on('completed', () => {
       most = Math.max(most, worker.running);
@@ -195,30 +201,33 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(most).toBeLessThanOrEqual(2);
   });
 
-  it('of a file that does not load fail with its error, each time anew', async () => {
+  it('in a file that fails to load fail every attempt with that error', async () => {
     for (const [file, error] of [
       ['broken.mjs', { class: 'SyntaxError', message: 'this module does not load' }],
       ['missing.mjs', { message: expect.stringContaining('missing.mjs') }],
     ] as const) {
-      const { run } = await rigOf(isolation, { file: new URL(`handlers/${file}`, import.meta.url) });
+      const { run } = await createHarness(isolation, { file: new URL(`handlers/${file}`, import.meta.url) });
       for (let attempt = 0; attempt < 2; attempt++) {
         expect(await run('any')).toMatchObject({ state: 'scheduled', last: { error } });
       }
     }
   });
 
-  it('may be one for all names, in a CommonJS module, and close what they have open', async () => {
-    const { run } = await rigOf(isolation, { file: new URL('handlers/one.cjs', import.meta.url), concurrency: 1 });
+  it('can be a single function or a CommonJS module, and can export close', async () => {
+    const { run } = await createHarness(isolation, {
+      file: new URL('handlers/one.cjs', import.meta.url),
+      concurrency: 1,
+    });
     expect([(await run('a')).result, (await run('b')).result]).toEqual(['a 1', 'b 2']);
-    const closing = await rigOf(isolation, { file: new URL('handlers/closing.mjs', import.meta.url) });
+    const closing = await createHarness(isolation, { file: new URL('handlers/closing.mjs', import.meta.url) });
     const file = join(scratchDirectory(), 'closed');
     await closing.run('any', file);
     await closing.worker.close();
     expect(readFileSync(file, 'utf8')).toBe('closed');
   });
 
-  it('complete also where their result cannot cross', async () => {
-    const { run, errors } = await rigOf(isolation);
+  it('complete even if their result cannot be transferred', async () => {
+    const { run, errors } = await createHarness(isolation);
     const job = await run('function');
     expect(job).toMatchObject({ state: 'completed' });
     expect(job.result).toBeUndefined();
@@ -226,9 +235,9 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
     expect(String(errors[0])).toContain('result is a function, which JSON cannot hold. Convert it first.');
   });
 
-  it('for some names leave the others to the worker', async () => {
+  it('for some names leave the other names to the worker', async () => {
     const handlers = { here: () => process.pid };
-    const { run, queue } = await rigOf(isolation, { names: ['double'], handlers });
+    const { run, queue } = await createHarness(isolation, { names: ['double'], handlers });
     expect(await run('here')).toMatchObject({ result: process.pid });
     expect(await run('double', 4)).toMatchObject({ result: 8 });
     const { id } = await queue.enqueue('where', null);
@@ -238,16 +247,16 @@ describe.each(['thread', 'process'] as const)('handlers in a %s', LONG, (isolati
 });
 
 describe('handlers in a thread', LONG, () => {
-  it('complete though their result is so deep that only their own stack holds it', async () => {
-    const { run, errors } = await rigOf('thread');
+  it("complete even if their result is too deep for the main thread's stack", async () => {
+    const { run, errors } = await createHarness('thread');
     const job = await run('deep', 5000);
     expect(job).toMatchObject({ state: 'completed' });
     expect(job.result).toBeUndefined();
     expect(errors).toEqual([expect.objectContaining({ code: 'PAYLOAD_UNSUPPORTED', path: 'result' })]);
   });
 
-  it('end at once where what they are sent cannot be read', async () => {
-    const { run } = await rigOf('thread');
+  it('fail immediately when a message to them cannot be read', async () => {
+    const { run } = await createHarness('thread');
     const { last } = await run('unreadable');
     expect(last.error).toMatchObject({ class: 'IsolateEndedError' });
     expect(last.error?.message).toContain('caused by it cannot be read');
@@ -255,26 +264,29 @@ describe('handlers in a thread', LONG, () => {
 });
 
 describe('handlers in a process', LONG, () => {
-  it('do not end the application with a result that can be written, but is too deep to be read', async () => {
-    const { run } = await rigOf('process');
+  it('do not crash the application with a result that is too deep to deserialize', async () => {
+    const { run } = await createHarness('process');
     for (const levels of [2000, 2500, 3000]) expect(await run('chain', levels)).toMatchObject({ state: 'completed' });
   });
 
-  it('do not end the application with progress whose clone would be refused', async () => {
-    const { run } = await rigOf('process');
-    expect((await run('summedUpProgress')).last).toMatchObject({ outcome: 'completed', progress: '"much"' });
+  it('do not crash the application with progress that is valid only as JSON', async () => {
+    const { run } = await createHarness('process');
+    expect((await run('summarizedProgress')).last).toMatchObject({ outcome: 'completed', progress: '"much"' });
   });
 
-  it.each(['SIGINT', 'SIGTERM'])('go on after %s, which a whole service gets as it is stopped', async (signal) => {
-    const { run } = await rigOf('process');
-    expect(await run('outlastSignal', signal)).toMatchObject({ state: 'completed', attempts: 1 });
-  });
+  it.each(['SIGINT', 'SIGTERM'])(
+    'keep running after %s, which is sent to all processes of a service',
+    async (signal) => {
+      const { run } = await createHarness('process');
+      expect(await run('outlastSignal', signal)).toMatchObject({ state: 'completed', attempts: 1 });
+    },
+  );
 
-  it.each(['SIGKILL', 'SIGSEGV'])('killed by %s cost their own attempt alone', async (signal) => {
-    const { run } = await rigOf('process');
+  it.each(['SIGKILL', 'SIGSEGV'])('killed by %s fail only their own attempt', async (signal) => {
+    const { run } = await createHarness('process');
     const killed = await run('signal', signal);
     expect(killed).toMatchObject({ state: 'scheduled', attempts: 1, last: { outcome: 'failed' } });
-    expect(killed.last.error?.message).toContain(`ended by the signal ${signal}`);
+    expect(killed.last.error?.message).toContain(`was killed by ${signal}`);
     expect(await run('double', 2)).toMatchObject({ state: 'completed', result: 4 });
   });
 });
@@ -286,9 +298,9 @@ describe('options', () => {
     [{ isolation: 'fiber', file: ALL }, 'isolation is'],
     [{ file: ALL }, 'isolation is'],
     [{ isolation: 'thread', file: ALL, handler: () => {} }, 'handler is'],
-  ])('%o are refused', async (options, message) => {
-    const store = { capabilities: {} } as unknown as LogStore; // never asked
-    const given = { store, queue: 'work', ...options } as unknown as StartWorkerOptions; // wrong on purpose
+  ])('%o are rejected', async (options, message) => {
+    const store = { capabilities: {} } as unknown as LogStore; // never called
+    const given = { store, queue: 'work', ...options } as unknown as StartWorkerOptions; // deliberately invalid
     expect(() => createWorker(given)).toThrow(message);
   });
 });

@@ -14,7 +14,7 @@ function start(handlers: Handlers<Record<string, string>>) {
   return { clock, workers, store, mail, close };
 }
 
-it('a held worker works during drain and advance, and not before, between or after', async () => {
+it('a held worker runs only during drain and advance', async () => {
   const done: string[] = [];
   const { workers, mail } = start({ send: ({ payload }) => void done.push(payload) });
   await mail.enqueue('send', 'a');
@@ -31,7 +31,7 @@ it('a held worker works during drain and advance, and not before, between or aft
   expect(done).toEqual(['a', 'c', 'b']);
 });
 
-it('a test that drains while it drains waits for both', async () => {
+it('concurrent drains wait for all jobs', async () => {
   const done: string[] = [];
   const { workers, mail } = start({ send: ({ payload }) => void done.push(payload) });
   await mail.enqueue('send', 'a');
@@ -39,7 +39,7 @@ it('a test that drains while it drains waits for both', async () => {
   expect(done).toEqual(['a', 'b']);
 });
 
-it('a claim that asks without waiting is never held back', async () => {
+it('a claim without waitMs is never held', async () => {
   const { workers, store, mail, clock } = start({ other: () => undefined });
   const held = workers.hold(store);
   await mail.enqueue('send', 'a');
@@ -51,7 +51,7 @@ it('a claim that asks without waiting is never held back', async () => {
   expect(await store.leases(1)).toEqual([]);
 });
 
-it('a worker that closes is given the time that it takes, though its handler never ends', async () => {
+it('during advances the clock until a worker with a stuck handler has closed', async () => {
   const { clock, workers, mail, close } = start({ deaf: () => new Promise(() => {}) });
   const { id } = await mail.enqueue('deaf', 'a');
   await expect(workers.drain({ timeoutMs: 5 })).rejects.toThrow(`${id} (mail/deaf)`);
@@ -61,7 +61,7 @@ it('a worker that closes is given the time that it takes, though its handler nev
 });
 
 it.each(['drain', 'advance'] as const)(
-  '%s gives up on a job that enqueues itself, and can go on later',
+  '%s gives up on a job that keeps enqueueing itself, and can continue later',
   async (call) => {
     let left = 100;
     const { workers, mail } = start({
@@ -79,14 +79,14 @@ it.each(['drain', 'advance'] as const)(
   },
 );
 
-it('advance goes on with a job that enqueues itself for later', async () => {
+it('advance keeps running a job that enqueues itself with a delay', async () => {
   const { workers, mail } = start({ again: async () => void (await mail.enqueue('again', 'a', { delayMs: 1 })) });
   await mail.enqueue('again', 'a');
   await workers.advance(10, { attemptsMax: 1 });
   expect(await mail.counts()).toMatchObject({ completed: 11 });
 });
 
-it('time stands still for a handler though one of another store, with the same token, was given up on', async () => {
+it('the clock waits for a handler even if one with the same token in another store was abandoned', async () => {
   const { clock, workers, mail } = start({ deaf: () => new Promise(() => {}) });
   await mail.enqueue('deaf', 'a');
   await workers.advance(0, { patienceMs: 0 });

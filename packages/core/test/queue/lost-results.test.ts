@@ -7,26 +7,26 @@ import { LogStoreHarness } from '../conformance/log-store-harness.js';
 
 const RESERVE_BYTES = 128 * 1024;
 
-it('tells the worker and those who ask of a result that had no room, also after a restart', async () => {
-  const rig = new LogStoreHarness({ diskReserveBytes: RESERVE_BYTES });
-  const store = await rig.open();
+it('reports a result that was lost to a full disk to the worker and to waitFor, even after a restart', async () => {
+  const harness = new LogStoreHarness({ diskReserveBytes: RESERVE_BYTES });
+  const store = await harness.open();
   const queue = new Queue('mail', { store });
   const long = await queue.enqueue('long', null);
   const none = await queue.enqueue('none', null);
-  await rig.clock.advance(100);
-  rig.fillDisk();
+  await harness.clock.advance(100);
+  harness.fillDisk();
   const waited = queue.waitFor(long.id).catch((error: unknown) => error);
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   const handlers = { long: () => 'r'.repeat(RESERVE_BYTES), none: () => {} };
-  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock: rig.clock, concurrency: 1, handlers });
-  worker.on('error', ({ during, error, job }) => told.push([during, job?.id, error]));
-  worker.on('completed', ({ job }) => told.push(['completed', job.id]));
+  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock: harness.clock, concurrency: 1, handlers });
+  worker.on('error', ({ during, error, job }) => reported.push([during, job?.id, error]));
+  worker.on('completed', ({ job }) => reported.push(['completed', job.id]));
   worker.start();
   await settled();
-  await rig.clock.advance(100);
+  await harness.clock.advance(100);
 
   const lost = new ResultLostError(long.id);
-  expect(told).toEqual([
+  expect(reported).toEqual([
     ['result', long.id, new ResultLostError(long.id, 'diskFull')],
     ['completed', long.id],
     ['completed', none.id],
@@ -34,33 +34,33 @@ it('tells the worker and those who ask of a result that had no room, also after 
   expect(await waited).toEqual(lost);
   await worker.close();
 
-  const reopened = new Queue('mail', { store: await rig.reopen('killed') });
+  const reopened = new Queue('mail', { store: await harness.reopen('killed') });
   expect(await reopened.job(long.id)).toMatchObject({ state: 'completed', attempts: 1, resultLost: true });
   await expect(reopened.waitFor(long.id)).rejects.toEqual(lost);
   expect(await reopened.job(none.id)).not.toHaveProperty('resultLost');
   expect(await reopened.waitFor(none.id)).toBeUndefined();
-  await rig.close();
+  await harness.close();
 });
 
 it.each([
-  ['the codec refuses', () => ({ at: new Map() })],
+  ['the codec rejects', () => ({ at: new Map() })],
   ['is too large', () => 'r'.repeat(300 * 1024)],
-])('tells those who ask of a result that %s', async (_, handler) => {
-  const rig = new LogStoreHarness();
-  const store = await rig.open();
+])('makes waitFor reject for a result that %s', async (_, handler) => {
+  const harness = new LogStoreHarness();
+  const store = await harness.open();
   const queue = new Queue('mail', { store });
   const { id } = await queue.enqueue('send', null);
   const waited = queue.waitFor(id).catch((error: unknown) => error);
-  const told: string[] = [];
-  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock: rig.clock, handler });
-  worker.on('error', ({ during }) => told.push(during));
-  worker.on('completed', () => told.push('completed'));
+  const reported: string[] = [];
+  const worker = new Worker({ store, queue: 'mail', name: 'tester', clock: harness.clock, handler });
+  worker.on('error', ({ during }) => reported.push(during));
+  worker.on('completed', () => reported.push('completed'));
   worker.start();
   await settled();
-  await rig.clock.advance(100);
+  await harness.clock.advance(100);
 
-  expect(told).toEqual(['result', 'completed']);
+  expect(reported).toEqual(['result', 'completed']);
   expect(await waited).toEqual(new ResultLostError(id));
   await worker.close();
-  await rig.close();
+  await harness.close();
 });

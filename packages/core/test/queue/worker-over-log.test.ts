@@ -8,7 +8,7 @@ import { SeededRandom } from '../sim/seeded-random.js';
 import { SimDisk } from '../sim/sim-disk.js';
 import { type FaultPlan, SimFileSystem } from '../sim/sim-file-system.js';
 
-/** Syncs in the background end a turn after they began. */
+/** Finishes background syncs on the next event loop turn. */
 class PromptFileSystem extends SimFileSystem {
   override beginSync(finish: () => void): void {
     super.beginSync(finish);
@@ -19,7 +19,7 @@ class PromptFileSystem extends SimFileSystem {
 const JOBS = 12;
 const RETRY = { kind: 'fixed', baseMs: 50, maxMs: 50, jitter: 'none' } as const;
 
-/** A queue and a worker on the real engine and a simulated disk, of which one step may fail. */
+/** Runs a queue and a worker on the real engine and a simulated disk. `plan` makes one disk operation fail. */
 async function runWith(plan?: FaultPlan) {
   const clock = new VirtualClock();
   const random = new SeededRandom(7);
@@ -46,13 +46,13 @@ async function runWith(plan?: FaultPlan) {
   const errors: unknown[] = [];
   worker.on('error', ({ error }) => errors.push(error));
   worker.start();
-  const answers = Array.from({ length: JOBS }, (_, index) =>
+  const results = Array.from({ length: JOBS }, (_, index) =>
     queue.enqueue(index % 3 === 0 ? 'flaky' : 'send', { index }, { backoff: RETRY, maxAttempts: null }),
   );
-  const settled = Promise.allSettled(answers);
-  // In small steps: a message between client and engine takes a turn, and no time.
+  const settled = Promise.allSettled(results);
+  // Advance in small steps, because each message between client and engine needs an event loop turn.
   for (let step = 0; step < 400; step++) await clock.advance(25);
-  const accepted = (await settled).flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value.id] : []));
+  const accepted = (await settled).flatMap((result) => (result.status === 'fulfilled' ? [result.value.id] : []));
   return { clock, store, queue, worker, runs, errors, accepted, steps: fileSystem.steps - firstStep };
 }
 
@@ -71,7 +71,7 @@ async function expectAllDone({ clock, store, queue, worker, runs, accepted }: Re
 }
 
 describe('a worker over the log store', () => {
-  it('completes every job, once each', async () => {
+  it('completes every job without extra runs', async () => {
     const result = await runWith();
     expect(result.accepted).toHaveLength(JOBS);
     expect(result.errors).toEqual([]);
@@ -79,7 +79,7 @@ describe('a worker over the log store', () => {
     await expectAllDone(result);
   });
 
-  it('aborts a handler whose job was cancelled, at the next extension, and keeps nothing that it answers', async () => {
+  it('aborts the handler of a cancelled job and discards its result', async () => {
     const clock = new VirtualClock();
     const random = new SeededRandom(7);
     const fileSystem = new PromptFileSystem(new SimDisk(), random);
@@ -106,9 +106,9 @@ describe('a worker over the log store', () => {
     await store.close();
   });
 
-  it('whichever step of the disk fails, goes on by itself and completes every job that was accepted', async () => {
-    const { steps, ...whole } = await runWith();
-    await expectAllDone({ ...whole, steps });
+  it('recovers from a failure of any disk operation, and completes every accepted job', async () => {
+    const { steps, ...baseline } = await runWith();
+    await expectAllDone({ ...baseline, steps });
     let failed = 0;
     for (let atStep = 0; atStep < steps; atStep++) {
       const result = await runWith({ atStep, fault: 'EIO' });

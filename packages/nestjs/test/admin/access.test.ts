@@ -38,7 +38,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     await app.close();
   });
 
-  it('is closed for the page, its files and the API without authorize', async () => {
+  it('denies the page, its assets and the API when authorize is not set', async () => {
     const { http, log } = await start({});
     for (const path of EVERYTHING) expect([path, (await http.get(path)).status]).toEqual([path, 403]);
     const page = await http.get('/admin/queues');
@@ -52,7 +52,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     expect(log.lines).toContainEqual(expect.stringContaining('The dashboard at /admin/queues is closed'));
   });
 
-  it('lets a request in as whom authorize says', async () => {
+  it('uses the role and actor that authorize returns', async () => {
     const seen: AdminContext[] = [];
     const { http, log } = await start({
       settings: {
@@ -70,7 +70,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     expect(log.lines).toEqual([]);
   });
 
-  it('lets authorize look at what the guards of the application put on the request', async () => {
+  it("lets authorize read what the application's guards added to the request", async () => {
     interface Staff {
       readonly user?: { readonly email: string };
     }
@@ -93,13 +93,13 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     await http.get('/admin/queues/api/v1/meta').set('X-User', 'mallory@example.org').expect(403);
   });
 
-  it('refuses with 403 everywhere when authorize answers null', async () => {
+  it('returns 403 everywhere when authorize returns null', async () => {
     const { http } = await start({ settings: { authorize: () => null } });
     for (const path of EVERYTHING) expect([path, (await http.get(path)).status]).toEqual([path, 403]);
     expect((await http.get('/admin/queues/api/v1/meta')).body.code).toBe('ACCESS_DENIED');
   });
 
-  it('takes the status of an HttpException of authorize, and tells nothing of any other error', async () => {
+  it('uses the status of an HttpException from authorize, and hides any other error', async () => {
     let thrown: Error = new UnauthorizedException('Sign in first.');
     const { http, log } = await start({
       settings: {
@@ -108,9 +108,9 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
         },
       },
     });
-    const refused = await http.get('/admin/queues/api/v1/meta');
-    expect(refused.status).toBe(401);
-    expect(refused.body).toMatchObject({ code: 'REFUSED_BY_APPLICATION', detail: 'Sign in first.' });
+    const rejected = await http.get('/admin/queues/api/v1/meta');
+    expect(rejected.status).toBe(401);
+    expect(rejected.body).toMatchObject({ code: 'REFUSED_BY_APPLICATION', detail: 'Sign in first.' });
 
     thrown = new Error('password of db is hunter2');
     for (const path of ['/admin/queues/api/v1/meta', '/admin/queues']) {
@@ -120,7 +120,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
       expect(failed.text).not.toContain('admin-access');
     }
     const { requestId } = (await http.get('/admin/queues/api/v1/meta')).body;
-    const line = log.lines.find((told) => told.includes(requestId));
+    const line = log.lines.find((received) => received.includes(requestId));
     expect(line).toMatch(/^error .*hunter2/);
   });
 
@@ -132,13 +132,13 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     { role: 'admin' },
     { role: 'admin', actor: '' },
     { role: 'admin', actor: 'é'.repeat(128) },
-  ])('lets nobody in when authorize answers %j', async (answer) => {
+  ])('returns 500 when authorize returns %j', async (answer) => {
     const { http } = await start({ settings: { authorize: () => answer as AdminIdentity } });
     expect((await http.get('/admin/queues/api/v1/meta')).body).toMatchObject({ status: 500, code: 'INTERNAL' });
     expect((await http.get('/admin/queues')).status).toBe(500);
   });
 
-  it('stands behind the guards of the application, for the page, its files and the API', async () => {
+  it("applies the application's guards to the page, its assets and the API", async () => {
     class Closed implements CanActivate {
       canActivate(context: ExecutionContext): boolean {
         if (context.switchToHttp().getRequest().headers['x-badge'] === '17') return true;
@@ -147,12 +147,12 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     }
     const { http } = await start({ settings: operator, providers: [{ provide: APP_GUARD, useClass: Closed }] });
     for (const path of EVERYTHING) expect([path, (await http.get(path)).status]).toEqual([path, 403]);
-    const refused = await http.get('/admin/queues/api/v1/meta');
-    expect(refused.body).toMatchObject({ code: 'REFUSED_BY_APPLICATION', detail: 'No badge, no entry.' });
+    const rejected = await http.get('/admin/queues/api/v1/meta');
+    expect(rejected.body).toMatchObject({ code: 'REFUSED_BY_APPLICATION', detail: 'No badge, no entry.' });
     expect((await http.get('/admin/queues/api/v1/meta').set('X-Badge', '17')).status).toBe(200);
   });
 
-  it('also stands behind guards that are made for each request', async () => {
+  it('applies request-scoped guards', async () => {
     @Injectable({ scope: Scope.REQUEST })
     class PerRequest implements CanActivate {
       canActivate(context: ExecutionContext): boolean {
@@ -165,7 +165,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     await http.get('/admin/queues/jobs').set('X-Badge', '17').expect(200);
   });
 
-  it('leaves an answer alone that a guard of the application has sent', async () => {
+  it("keeps a response that one of the application's guards has sent", async () => {
     class ToLogin implements CanActivate {
       canActivate(context: ExecutionContext): boolean {
         const response = context.switchToHttp().getResponse();
@@ -179,7 +179,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     expect([answer.status, answer.headers.location]).toEqual([302, '/login']);
   });
 
-  it('opens on this machine in development when told to, and to no one else', async () => {
+  it('allows only direct loopback requests with allowLoopbackInDevelopment', async () => {
     vi.stubEnv('NODE_ENV', 'development');
     const { http, log } = await start({ settings: { allowLoopbackInDevelopment: true } });
     expect((await http.get('/admin/queues')).status).toBe(200);
@@ -192,13 +192,13 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
       ['X-Real-IP', '203.0.113.7'],
       ['Host', 'rebound.example.org'],
     ] as const) {
-      const refused = await http.get('/admin/queues/api/v1/meta').set(name, value);
-      expect([name, refused.body.code]).toEqual([name, 'ACCESS_CLOSED']);
+      const rejected = await http.get('/admin/queues/api/v1/meta').set(name, value);
+      expect([name, rejected.body.code]).toEqual([name, 'ACCESS_CLOSED']);
     }
     expect(log.lines).toContainEqual(expect.stringContaining('open to everyone on this machine'));
   });
 
-  it('stays closed on this machine in production, and says why', async () => {
+  it('denies loopback requests in production, and explains why', async () => {
     vi.stubEnv('NODE_ENV', 'production');
     const { http, log } = await start({ settings: { allowLoopbackInDevelopment: true } });
     for (const path of EVERYTHING) expect([path, (await http.get(path)).status]).toEqual([path, 403]);
@@ -206,13 +206,13 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     expect(log.lines).toContainEqual(expect.stringContaining('NODE_ENV=production'));
   });
 
-  it('asks authorize also where loopback is allowed', async () => {
+  it('calls authorize even when loopback is allowed', async () => {
     vi.stubEnv('NODE_ENV', 'development');
     const { http } = await start({ settings: { allowLoopbackInDevelopment: true, authorize: () => null } });
     expect((await http.get('/admin/queues/api/v1/meta')).body.code).toBe('ACCESS_DENIED');
   });
 
-  it('takes its options from a factory, and two mounts keep to their own', async () => {
+  it('accepts options from a factory, and keeps two mounts separate', async () => {
     const first = HoldfastAdminModule.forRootAsync({
       path: 'first',
       imports: [{ module: class Config {}, providers: [{ provide: 'ACTOR', useValue: 'one' }], exports: ['ACTOR'] }],
@@ -228,7 +228,7 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     expect((await http.get('/second/api/v1/meta')).body).toMatchObject({ role: 'admin', actor: 'two' });
   });
 
-  it.each(['/admin/:id', '/a b', '/a/../b', '/a/*', '/a?b'])('refuses the path %s at once', async (path) => {
+  it.each(['/admin/:id', '/a b', '/a/../b', '/a/*', '/a?b'])('rejects the mount path %s', async (path) => {
     await start({});
     expect(() => HoldfastAdminModule.forRoot({ path })).toThrow(/^path of HoldfastAdminModule is .* but must be/);
   });

@@ -24,10 +24,10 @@ import { faultyStore } from './test-store.js';
 export const PLATFORMS = ['express', 'fastify'] as const;
 export type Platform = (typeof PLATFORMS)[number];
 
-/** What the clock of every application here shows. */
+/** The fixed wall clock time of every test application. */
 export const SERVER_TIME_MS = 1_790_000_000_123;
 
-/** As a build of the dashboard looks, in small. */
+/** A minimal dashboard build. */
 export const BUILT_FILES = new DashboardFiles(
   new Map([
     [
@@ -49,40 +49,40 @@ export interface AdminAppSetup {
   readonly module?: DynamicModule;
   readonly providers?: Provider[];
   readonly controllers?: Type[];
-  /** In place of time that passes by itself. */
+  /** Replaces the real monotonic clock. */
   monotonicMs?(): number;
   configure?(app: INestApplication): void;
 }
 
-export interface RawAnswer {
+export interface RawResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
 
-/** All that a logger was told, as text. */
+/** Collects log lines as text. */
 export class CapturedLog implements LoggerService {
   readonly lines: string[] = [];
 
   log(): void {}
 
-  error(...told: unknown[]): void {
-    this.lines.push(`error ${told.join(' ')}`);
+  error(...received: unknown[]): void {
+    this.lines.push(`error ${received.join(' ')}`);
   }
 
-  warn(...told: unknown[]): void {
-    this.lines.push(`warn ${told.join(' ')}`);
+  warn(...received: unknown[]): void {
+    this.lines.push(`warn ${received.join(' ')}`);
   }
 
-  debug(...told: unknown[]): void {
-    this.lines.push(`debug ${told.join(' ')}`);
+  debug(...received: unknown[]): void {
+    this.lines.push(`debug ${received.join(' ')}`);
   }
 }
 
 export const operator: HoldfastAdminSettings = { authorize: () => ({ role: 'operator', actor: 'olga@example.org' }) };
 export const viewer: HoldfastAdminSettings = { authorize: () => ({ role: 'viewer', actor: 'victor@example.org' }) };
 
-/** An application on a free port of this machine with nothing in it but the dashboard and a store. */
+/** Starts an application with only the admin module and a store, on a free local port. */
 export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {}) {
   const store = setup.store ?? faultyStore().store;
   const admin = setup.module ?? HoldfastAdminModule.forRoot({ path: setup.path ?? '/admin/queues', ...setup.settings });
@@ -109,7 +109,7 @@ export async function startAdminApp(platform: Platform, setup: AdminAppSetup = {
     server: app.getHttpServer() as Server,
     origin: `http://127.0.0.1:${port}`,
     http: supertest(`http://127.0.0.1:${port}`),
-    /** Sends the path byte for byte, without the tidying up that URL classes do. */
+    /** Sends the path byte for byte, without URL normalization. */
     raw: (path: string, headers: Record<string, string> = {}) => rawGet(port, path, headers),
     close: () => app.close(),
   };
@@ -128,16 +128,16 @@ function storeModule(store: JobStore): DynamicModule {
   };
 }
 
-function rawGet(port: number, path: string, headers: Record<string, string>): Promise<RawAnswer> {
+function rawGet(port: number, path: string, headers: Record<string, string>): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
-    const sent = httpRequest({ host: '127.0.0.1', port, path, headers, agent: false }, (answer) => {
+    const sent = httpRequest({ host: '127.0.0.1', port, path, headers, agent: false }, (response) => {
       let text = '';
-      answer.setEncoding('utf8');
-      answer.on('data', (chunk: string) => {
+      response.setEncoding('utf8');
+      response.on('data', (chunk: string) => {
         text += chunk;
       });
-      answer.on('end', () => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, text }));
-      answer.on('error', reject);
+      response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, text }));
+      response.on('error', reject);
     });
     sent.on('error', reject);
     sent.end();

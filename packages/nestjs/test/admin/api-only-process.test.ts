@@ -8,9 +8,9 @@ import { HOLDFAST_STORE } from '../../src/holdfast.tokens.js';
 import { startApp } from '../start-app.js';
 import { operator } from './admin-app.js';
 
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const JOBS = 40;
-/** Longer than the time between two batches. */
+/** Longer than the interval between two batches. */
 const HOOK_MS = 300;
 
 it('runs bulk operations with workers: false, but not during lifecycle hooks', async () => {
@@ -32,7 +32,7 @@ it('runs bulk operations with workers: false, but not during lifecycle hooks', a
   const store = first.app.get<JobStore>(HOLDFAST_STORE);
   await store.enqueue(Array.from({ length: JOBS }, () => ({ queue: 'mail', name: 'send', payload: '{}' })));
   const post = async (path: string, body: object) =>
-    (await supertest(first.app.getHttpServer()).post(`/ops/api/v1/bulk/${path}`).set(OWN).send(body)).body;
+    (await supertest(first.app.getHttpServer()).post(`/ops/api/v1/bulk/${path}`).set(SAME_ORIGIN).send(body)).body;
   const { planId } = await post('plans', { act: { kind: 'cancel' }, selection: { filter: { queue: 'mail' } } });
   await post('operations', { planId, ratePerSecond: 50 });
   await vi.waitFor(async () => expect(await cancelled(store)).toBeGreaterThan(0), 20_000);

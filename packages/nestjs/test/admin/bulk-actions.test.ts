@@ -25,19 +25,19 @@ import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const admin: HoldfastAdminSettings = {
   authorize: () => ({ role: 'admin', actor: 'ada@example.org' }),
   undoWindowMs: 0,
 };
 
-describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
+describe.each(PLATFORMS)('job actions and bulk operations on a log store, on %s', (platform) => {
   let directory: string;
   let store: JobStore;
   let app: AdminApp;
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'holdfast-mend-'));
+    directory = await mkdtemp(join(tmpdir(), 'holdfast-bulk-'));
     store = await openLogStore({ directory });
   });
   afterEach(async () => {
@@ -49,12 +49,12 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
   const start = async (settings: HoldfastAdminSettings) => {
     app = await startAdminApp(platform, { settings, store });
   };
-  const get = async <Answer>(path: string): Promise<Answer> => (await app.http.get(`${API}/${path}`).expect(200)).body;
-  const post = (path: string, body: object = {}) => app.http.post(`${API}/${path}`).set(OWN).send(body);
-  const posted = async <Answer>(path: string, body: object, status = 200): Promise<Answer> => {
-    const answer = await post(path, body);
-    expect([path, answer.status, answer.body]).toEqual([path, status, answer.body]);
-    return answer.body;
+  const get = async <Body>(path: string): Promise<Body> => (await app.http.get(`${API}/${path}`).expect(200)).body;
+  const post = (path: string, body: object = {}) => app.http.post(`${API}/${path}`).set(SAME_ORIGIN).send(body);
+  const posted = async <Body>(path: string, body: object, status = 200): Promise<Body> => {
+    const response = await post(path, body);
+    expect([path, response.status, response.body]).toEqual([path, status, response.body]);
+    return response.body;
   };
 
   async function dead(count: number, message = 'mailbox 1 is full', job: Partial<NewJob> = {}): Promise<string[]> {
@@ -81,7 +81,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
 
   const count = async (state: string) => (await get<JobsResponse>(`jobs?state=${state}`)).total.value;
 
-  it('finds dead jobs by what killed them, and says why a job waits', async () => {
+  it('groups dead jobs by error, and explains why a job is waiting', async () => {
     await start(viewer);
     await dead(2);
     await dead(1, 'mailbox 2 is full');
@@ -111,7 +111,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await app.http.get(`${API}/jobs?payloadPath=to`).expect(400);
   });
 
-  it('makes one copy of a job for one request, however often and however much at once it comes', async () => {
+  it('creates one clone for each request id, even for repeated or concurrent requests', async () => {
     await start({ ...admin, allowClone: true });
     const [id] = await dead(1);
     const clone = async (body: object) => (await posted<CloneResponse>(`jobs/${id}/acts/clone`, body)).id;
@@ -121,7 +121,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(await count('ready')).toBe(1);
     const { entries } = await get<ActivityResponse>('activity');
     expect(entries).toMatchObject([{ act: 'clone', status: 'done', target: { ids: [id] }, cloned: first }]);
-    // Another payload, reason, id or none makes another copy.
+    // A different payload, reason or request id, or no request id, creates another clone.
     await clone({ ...body, payload: '{"to":"z"}' });
     await clone({ ...body, reason: 'anew' });
     await clone({ ...body, requestId: 'r-2' });
@@ -131,7 +131,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect([tooLong.status, tooLong.body.field]).toEqual([400, 'requestId']);
   });
 
-  it('copies a job once more where a request has failed with nothing stored, and not where nobody knows', async () => {
+  it('repeats a clone after a rejected write, but not after an unknown outcome', async () => {
     await start({ ...admin, allowClone: true });
     const [id] = await dead(1);
     const clone = vi.spyOn(store, 'clone');
@@ -147,7 +147,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(await count('ready')).toBe(1);
   });
 
-  it('keeps as many entries of the audit as it says, also where no process lives for a hundred acts', async () => {
+  it('trims the audit trail on the first action after startup', async () => {
     const entry = { atMs: 1, actor: 'ada', role: 'admin', act: 'redrive', target: {}, status: 'done' };
     const old = { queue: 'holdfast.activity', name: 'redrive', payload: JSON.stringify(entry), delayMs: 86_400_000 };
     for (let kept = 0; kept < 10_050; kept += 1005) await store.enqueue(Array.from({ length: 1005 }, () => old));
@@ -159,14 +159,14 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect((await get<ActivityResponse>('activity?limit=1')).entries).toMatchObject([{ target: { ids: [id] } }]);
   });
 
-  it('does an act although what is too old cannot be removed', async () => {
+  it('performs an action even if trimming the audit trail fails', async () => {
     await start(admin);
     const [id] = await dead(1);
     vi.spyOn(store, 'queues').mockRejectedValueOnce(new StoreFailedError('unknown', 'The connection was lost.'));
     await posted(`jobs/${id}/acts/redrive`, {});
   });
 
-  it('does single acts, refuses them in other states, and notes each with actor and reason', async () => {
+  it('performs single actions, rejects them in the wrong state, and records actor and reason', async () => {
     await start(admin);
     const [id] = await dead(1);
     await posted(`jobs/${id}/acts/runNow`, {}, 409);
@@ -199,7 +199,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect((await get<OverviewResponse>('overview')).queues.map(({ name }) => name)).toEqual(['mail', 'mail/ö']);
   });
 
-  it('takes one job, or all that match, to another queue', async () => {
+  it('transfers one job or all matching jobs to another queue', async () => {
     await start(operator);
     const jobs = await store.enqueue(
       [0, 1, 2, 3].map((number) => ({ queue: 'mail', name: 'send', payload: '{}', delayMs: number * 60_000 })),
@@ -235,7 +235,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     ]);
   });
 
-  it('allows an operator no removal, and a viewer nothing but plans', async () => {
+  it('forbids removal for an operator, and everything but plans for a viewer', async () => {
     await start(operator);
     const [id] = await dead(1);
     await posted(`jobs/${id}/acts/remove`, {}, 403);
@@ -251,7 +251,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(await count('dead')).toBe(1);
   });
 
-  it('redrives exactly what was planned, whatever dies meanwhile', async () => {
+  it('redrives exactly the planned jobs, even if more die meanwhile', async () => {
     await start(admin);
     await dead(3);
     await dead(7, 'other', { queue: 'bulk' });
@@ -262,7 +262,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId, ratePerSecond: 1000 }, 202);
     expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 3, done: 3, skipped: {} });
     expect(await count('dead')).toBe(9);
-    // Written right after the end of the operation.
+    // The audit entry is updated just after the operation ends.
     await vi.waitFor(async () =>
       expect((await get<ActivityResponse>('activity')).entries).toMatchObject([
         {
@@ -275,7 +275,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     );
   });
 
-  it('paces, pauses, goes on after a restart of the server, and counts what went elsewhere', async () => {
+  it('throttles, pauses and resumes an operation across a restart, and counts jobs that changed', async () => {
     await start(admin);
     const ids = await dead(30);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
@@ -299,51 +299,51 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(await count('dead')).toBe(0);
   }, 60_000);
 
-  it('lets nobody touch what it keeps for itself', async () => {
+  it("rejects actions on Holdfast's internal queues", async () => {
     await start(admin);
     await posted('queues/pause', { queue: 'mail' });
     const [entry] = (await get<ActivityResponse>('activity')).entries;
     const own = [{ ids: [entry?.id ?? ''] }, { filter: { queue: 'holdfast.activity' } }];
     for (const selection of own) await posted('bulk/plans', { act: { kind: 'remove' }, selection }, 403);
-    // A plan that was never made.
+    // A forged plan.
     const asOf = (await store.plan?.({ all: {} }))?.asOf;
     for (const selection of own) {
       const plan = { target: { act: { kind: 'remove' }, selection }, asOf, planned: 1, expiresAtMs: 8e15 };
       const planId = Buffer.from(JSON.stringify(plan)).toString('base64url');
       await posted('bulk/operations', { planId, reason: 'r' }, 403);
     }
-    // By its name or id it can be looked at.
+    // Internal jobs can still be read by queue name or id.
     expect((await get<JobsResponse>('jobs?queue=holdfast.activity')).rows.map(({ id }) => id)).toEqual([entry?.id]);
     expect((await get<JobResponse>(`jobs/${entry?.id}`)).job).toMatchObject({
       id: entry?.id,
       queue: 'holdfast.activity',
     });
     for (const act of ['remove', 'runNow', 'cancel']) {
-      const refused = await post(`jobs/${entry?.id}/acts/${act}`).expect(403);
-      expect(refused.body).toMatchObject({ code: 'OWN_QUEUE', field: 'id' });
+      const rejected = await post(`jobs/${entry?.id}/acts/${act}`).expect(403);
+      expect(rejected.body).toMatchObject({ code: 'OWN_QUEUE', field: 'id' });
     }
     await posted('queues/pause', { queue: 'holdfast.operation-runs' }, 403);
     expect((await get<ActivityResponse>('activity')).entries).toHaveLength(1);
     expect((await get<JobsResponse>('jobs')).rows).toEqual([]);
   });
 
-  it('begins one operation however often it is asked for under a request id, also at the same time', async () => {
+  it('starts one operation for each request id, even for repeated or concurrent requests', async () => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     const body = { planId, reason: 'old', requestId: 'r-1' };
-    const asked = () => posted<BulkOperationResponse>('bulk/operations', body, 202);
-    const [first, ...others] = await Promise.all([asked(), asked(), asked()]);
+    const send = () => posted<BulkOperationResponse>('bulk/operations', body, 202);
+    const [first, ...others] = await Promise.all([send(), send(), send()]);
     for (const { operation } of others) expect(operation).toEqual(first.operation);
-    const refused = await post('bulk/operations', { ...body, reason: 'another' }).expect(409);
-    expect(refused.body).toMatchObject({ code: 'REQUEST_MISMATCH', field: 'requestId' });
+    const rejected = await post('bulk/operations', { ...body, reason: 'another' }).expect(409);
+    expect(rejected.body).toMatchObject({ code: 'REQUEST_MISMATCH', field: 'requestId' });
 
     await posted(`bulk/operations/${first.operation.id}/abort`, {});
     await app.close();
     await start({ ...admin, undoWindowMs: 3_600_000 });
-    // Late, and at another server: it does not begin again what was taken back.
-    expect((await asked()).operation).toMatchObject({ id: first.operation.id, status: 'aborted' });
+    // A late repeat on another server must not restart the aborted operation.
+    expect((await send()).operation).toMatchObject({ id: first.operation.id, status: 'aborted' });
     const { operations } = await get<BulkOperationsResponse>('bulk/operations');
     expect(operations.map(({ id }) => id)).toEqual([first.operation.id]);
     const { entries } = await get<ActivityResponse>('activity');
@@ -354,7 +354,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect(other.operation.id).not.toBe(first.operation.id);
   });
 
-  it('makes of a repeated request what a server that ended midway has left out', async () => {
+  it('completes a half-created operation when the request is repeated', async () => {
     app = await startAdminApp(platform, { settings: admin, store: losingOnce(store, 'holdfast.operation-runs') });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
@@ -366,10 +366,10 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect((await get<BulkOperationsResponse>('bulk/operations')).operations).toHaveLength(1);
   });
 
-  it('touches no job that comes after its start, such as its own entry of the audit', async () => {
+  it('ignores jobs created after the plan, such as its own audit entry', async () => {
     await start(operator);
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
-    // Ids are counted up, so the next ones can be guessed.
+    // Ids are sequential, so future ones can be guessed.
     const ids = [1, 2, 3].map((number) => job?.id.replace(/-1$/, `-${number}`));
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', { act: { kind: 'cancel' }, selection: { ids } });
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
@@ -378,7 +378,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     expect({ done, skipped }).toEqual({ done: 1, skipped: { missing: 2 } });
   });
 
-  it('does not take back an abort that the runner has yet to see', async () => {
+  it('does not undo an abort that the runner has not seen yet', async () => {
     await start(operator);
     await dead(2);
     const target: BulkTarget = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead' } } };
@@ -392,15 +392,15 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     const { operation } = await posted<BulkOperationResponse>('bulk/operations', { planId }, 202);
     await vi.waitFor(() => expect(step).toHaveBeenCalled(), { timeout: 20_000 });
     const statuses: number[] = [];
-    for (const wish of ['abort', 'abort', 'pause', 'resume']) {
-      statuses.push((await post(`bulk/operations/${operation.id}/${wish}`)).status);
+    for (const command of ['abort', 'abort', 'pause', 'resume']) {
+      statuses.push((await post(`bulk/operations/${operation.id}/${command}`)).status);
     }
     endStep();
     expect((await ended(operation.id)).status).toBe('aborted');
     expect(statuses).toEqual([200, 200, 409, 409]);
   });
 
-  it('leaves every job alone where a removal is aborted in time', async () => {
+  it('removes nothing when a removal is aborted within the undo window', async () => {
     await start({ ...admin, undoWindowMs: 3_600_000 });
     await dead(2);
     const target: BulkTarget = { act: { kind: 'remove' }, selection: { filter: { state: 'dead' } } };
@@ -427,7 +427,7 @@ describe.each(PLATFORMS)('mending jobs of a log store, on %s', (platform) => {
     await posted(`bulk/operations/${operation.id}/resume`, {});
   });
 
-  it('acts on ids, drains a queue, and refuses what is no plan', async () => {
+  it('operates on ids, drains a queue, and rejects invalid plans', async () => {
     await start(admin);
     const ids = await dead(3);
     const byId = await posted<BulkPlanResponse>('bulk/plans', {

@@ -7,8 +7,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
-/** Its worker would extend the lease after 20 minutes: what a handler hears in this test it has not learnt from that. */
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+/** The first renewal would come after 20 minutes, so it cannot be how a handler learns of the cancellation. */
 const LEASE_MS = 3_600_000;
 
 function later<Value>() {
@@ -19,7 +19,7 @@ function later<Value>() {
   return { promise, resolve };
 }
 
-describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard, on %s', (platform) => {
+describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
   let directory: string;
   let store: JobStore;
   let app: AdminApp;
@@ -35,17 +35,17 @@ describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard,
     await rm(directory, { recursive: true, force: true });
   });
 
-  it('is told step by step: asked for, heard, and what the handler did then', async () => {
-    const [began, heard, goOn] = [later<string>(), later<void>(), later<void>()];
+  it("reports the request, the abort and the handler's outcome", async () => {
+    const [began, aborted, proceed] = [later<string>(), later<void>(), later<void>()];
     const worker = startWorker<{ deaf: null }>({
       store,
       queue: 'mail',
       leaseMs: LEASE_MS,
       handlers: {
         deaf: async (job, { signal }) => {
-          signal.addEventListener('abort', () => heard.resolve());
+          signal.addEventListener('abort', () => aborted.resolve());
           began.resolve(job.id);
-          await goOn.promise;
+          await proceed.promise;
           throw new RangeError('password=hunter2 is wrong');
         },
       },
@@ -54,14 +54,14 @@ describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard,
     const id = await began.promise;
     const run = async () => (await app.http.get(`${API}/jobs/${id}`).expect(200)).body.cancelledRun;
     expect(await run()).toBeUndefined();
-    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(OWN).send({}).expect(200);
-    await heard.promise;
+    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
+    await aborted.promise;
     const running = await run();
     expect(running).toEqual({
       ...{ attempt: 1, worker: worker.name, known: true },
       ...{ requestedAtMs: expect.any(Number), heardAtMs: expect.any(Number) },
     });
-    goOn.resolve();
+    proceed.resolve();
     await worker.close();
     expect(await run()).toMatchObject({
       ...running,
@@ -71,44 +71,44 @@ describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard,
     });
   });
 
-  it('is asked for alone where its worker is another process', async () => {
+  it('reports only the request when the worker is in another process', async () => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'far', payload: 'null' }]);
     await store.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, waitMs: 5000, worker: 'elsewhere' });
-    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(OWN).send({}).expect(200);
+    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
     expect((await app.http.get(`${API}/jobs/${job?.id}`).expect(200)).body.cancelledRun).toEqual({
       ...{ attempt: 1, worker: 'elsewhere', requestedAtMs: expect.any(Number), known: false },
     });
   });
 
-  it('is not waited for from a worker that has the name of the one before it', async () => {
+  it('expects no report from a new worker that reuses the name', async () => {
     const [job] = await store.enqueue([{ queue: 'mail', name: 'old', payload: 'null' }]);
     await store.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, waitMs: 5000, worker: 'shop' });
-    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(OWN).send({}).expect(200);
+    await app.http.post(`${API}/jobs/${job?.id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(200);
     const worker = startWorker({ store, queue: 'mail', name: 'shop', handlers: { old: () => null } });
     const { body } = await app.http.get(`${API}/jobs/${job?.id}`).expect(200);
     expect(body.cancelledRun).toMatchObject({ worker: 'shop', known: false });
     await worker.close();
   });
 
-  it('hears it at once, is cancelled and not retried, and cannot be cancelled again', async () => {
-    const [began, heard] = [later<string>(), later<unknown>()];
+  it('aborts the handler immediately, does not retry the job, and rejects a second cancel', async () => {
+    const [began, aborted] = [later<string>(), later<unknown>()];
     const worker = startWorker<{ endless: null }>({
       store,
       queue: 'mail',
       leaseMs: LEASE_MS,
       handlers: {
         endless: (job, { signal }) => {
-          signal.addEventListener('abort', () => heard.resolve(signal.reason));
+          signal.addEventListener('abort', () => aborted.resolve(signal.reason));
           began.resolve(job.id);
-          return heard.promise.then(() => null);
+          return aborted.promise.then(() => null);
         },
       },
     });
     const [job] = await store.enqueue([{ queue: 'mail', name: 'endless', payload: 'null' }]);
     const id = await began.promise;
     expect(id).toBe(job?.id);
-    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(OWN).send({ reason: 'sold out' }).expect(200);
-    expect(await heard.promise).toMatchObject({ reason: 'cancelled' });
+    await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({ reason: 'sold out' }).expect(200);
+    expect(await aborted.promise).toMatchObject({ reason: 'cancelled' });
     await worker.close();
     const { body } = await app.http.get(`${API}/jobs/${id}`).expect(200);
     expect((body as JobResponse).job).toMatchObject({
@@ -118,7 +118,7 @@ describe.each(PLATFORMS)('T18: a running job that is cancelled in the dashboard,
       attemptLog: [{ outcome: 'cancelled' }],
       acts: [{ act: 'cancel', actor: 'olga@example.org', reason: 'sold out' }],
     });
-    const again = await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(OWN).send({}).expect(409);
+    const again = await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(409);
     expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('is cancelled') });
   });
 });

@@ -6,7 +6,7 @@ import { temporaryDirectory } from '../temporary-directory.js';
 import { startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const UNAVAILABLE = { class: 'Error', message: 'HTTP 503 for order 17, token=hunter2\nbody' };
 const NOT_FOUND = { class: 'Error', message: 'HTTP 404 for order 18, token=hunter2' };
 
@@ -23,7 +23,8 @@ async function startWithDead(errors: readonly JobError[]) {
   // biome-ignore lint/suspicious/noThenProperty: a field of the contract.
   await store.fail(jobs.map(({ id, token }, index) => ({ id, token, error: errors[index]!, then: 'dead' })));
   const get = async (path: string) => (await app.http.get(`${API}/${path}`).expect(200)).body;
-  const post = async (path: string, body: object) => (await app.http.post(`${API}/${path}`).set(OWN).send(body)).body;
+  const post = async (path: string, body: object) =>
+    (await app.http.post(`${API}/${path}`).set(SAME_ORIGIN).send(body)).body;
   const operate = async (kind: string, filter: object): Promise<BulkOperation> => {
     const { planId } = await post('bulk/plans', { act: { kind }, selection: { filter } });
     const { id } = (await post('bulk/operations', { planId, reason: 'fixed' })).operation;

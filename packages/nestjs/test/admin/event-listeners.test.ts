@@ -16,7 +16,7 @@ class Gate {
   });
 }
 
-/** As jobs that are worked off before the application ends. */
+/** Delays shutdown, as draining workers do. */
 @Injectable()
 class SlowEnd implements BeforeApplicationShutdown {
   readonly begun = new Gate();
@@ -28,8 +28,8 @@ class SlowEnd implements BeforeApplicationShutdown {
   }
 }
 
-describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
-  it('takes no place for those who left before it was known who they are', async () => {
+describe.each(PLATFORMS)('event stream listeners on %s', (platform) => {
+  it('do not count against the limit if they disconnect during authorization', async () => {
     const known = new Gate();
     const allCame = new Gate();
     const sockets: Socket[] = [];
@@ -48,7 +48,7 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
     for (const leaver of leavers) leaver.on('error', () => {});
     await allCame.opened;
     for (const leaver of leavers) leaver.destroy();
-    // Only once the server has seen that they are gone does it learn who they were.
+    // Authorization finishes only after the server has seen the disconnects.
     await Promise.all(sockets.map((socket) => new Promise((closed) => socket.once('close', closed))));
     known.open();
     const request = get(`${app.origin}${EVENTS}`);
@@ -57,14 +57,14 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
     expect(statusCode).toBe(200);
   });
 
-  it('does not hold up the end of the application when a page comes back meanwhile', async () => {
+  it('do not block shutdown by reconnecting during it', async () => {
     const slow = new SlowEnd();
     const app = await startAdminApp(platform, {
       module: {
         module: class Application {},
         imports: [
           HoldfastAdminModule.forRoot({ path: '/admin/queues', ...viewer }),
-          // Global, as the module with the workers is: Nest ends those last.
+          // Global like the workers' module, because Nest shuts global modules down last.
           { module: class Workers {}, global: true, providers: [{ provide: SlowEnd, useValue: slow }] },
         ],
       },
@@ -77,7 +77,7 @@ describe.each(PLATFORMS)('who listens to events, on %s', (platform) => {
     const [response] = (await once(request, 'response')) as [IncomingMessage];
     response.resume();
     slow.over.open();
-    // The page never leaves by itself: a stream that is left open keeps this from resolving.
+    // The client never disconnects, so this hangs if the server leaves the stream open.
     await expect(closed).resolves.toBeUndefined();
   });
 });

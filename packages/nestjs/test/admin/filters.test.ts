@@ -5,7 +5,7 @@ import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { operator, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 
 async function start(payloads: readonly object[], settings: HoldfastAdminSettings = {}) {
   const store = memoryStore({ clock: new VirtualClock(), random: new SeededRandom(1) });
@@ -19,7 +19,7 @@ async function start(payloads: readonly object[], settings: HoldfastAdminSetting
   const get = (query: Record<string, string | number>) => app.http.get(`${API}/jobs`).query(query);
   const list = async (query: Record<string, string | number>): Promise<JobsResponse> =>
     (await get(query).expect(200)).body;
-  const post = (path: string, body: object) => app.http.post(`${API}/${path}`).set(OWN).send(body);
+  const post = (path: string, body: object) => app.http.post(`${API}/${path}`).set(SAME_ORIGIN).send(body);
   const run = async (planId: string): Promise<BulkOperation> => {
     const { id } = (await post('bulk/operations', { planId, ratePerSecond: 10_000 }).expect(202)).body.operation;
     return vi.waitFor(async () => {
@@ -34,7 +34,7 @@ async function start(payloads: readonly object[], settings: HoldfastAdminSetting
 const idsOf = ({ rows }: JobsResponse) => rows.map(({ id }) => id);
 
 describe('GET jobs', () => {
-  it('reads filters as they are typed, in q and in the other parameters', async () => {
+  it('parses filters leniently, in q and in the other parameters', async () => {
     const { ids, list } = await start([{ orderId: 'o-1' }, { orderId: 'o-2' }]);
     const [first = ''] = ids;
     const typed = await list({ q: "waiting Webhooks fetch-user payload.orderId='o-1'" });
@@ -57,11 +57,11 @@ describe('GET jobs', () => {
     expect((await get(query).expect(400)).body).toMatchObject({ code, detail: expect.stringContaining(detail) });
   });
 
-  it('previews payloads, redacted and cut', async () => {
+  it('previews payloads, redacted and truncated', async () => {
     const { list } = await start([{ password: 'hunter2', note: 'x'.repeat(500) }]);
-    const answer = await list({ preview: 'true' });
-    expect(answer.rows[0]?.payloadPreview).toMatch(/^{"password":"\[redacted\]","note":"x{167}…$/);
-    expect(JSON.stringify(answer)).not.toContain('hunter2');
+    const response = await list({ preview: 'true' });
+    expect(response.rows[0]?.payloadPreview).toMatch(/^{"password":"\[redacted\]","note":"x{167}…$/);
+    expect(JSON.stringify(response)).not.toContain('hunter2');
   });
 });
 
@@ -121,7 +121,7 @@ describe('a text search', () => {
 });
 
 describe('a misspelled queue', () => {
-  it.each(['Webhooks', 'webhooks ', 'webhook'])('%j is not paused, resumed or moved to', async (queue) => {
+  it.each(['Webhooks', 'webhooks ', 'webhook'])('%j is rejected for pause, resume and transfer', async (queue) => {
     const { store, ids, post } = await start([{}]);
     for (const [path, body] of [
       ['queues/pause', { queue }],

@@ -6,44 +6,44 @@ const JSON_BODY = { 'Content-Type': 'application/json' };
 const BROKEN = '{"ids":[';
 const MOUNT = '/admin/queues';
 
-interface Placing {
+interface Routing {
   readonly what: string;
-  /** In front of the mount, as a browser asks. */
-  readonly asked: string;
-  /** In front of the application's own routes. */
-  readonly askedOthers?: string;
+  /** The URL prefix of the dashboard's mount. */
+  readonly prefix: string;
+  /** The URL prefix of the application's own routes. */
+  readonly appPrefix?: string;
   configure(app: INestApplication): void;
 }
 
-const PLACINGS: readonly Placing[] = [
-  { what: 'nothing in front', asked: '', configure: () => {} },
-  { what: 'a global prefix', asked: '/shop', configure: (app) => app.setGlobalPrefix('shop') },
+const ROUTINGS: readonly Routing[] = [
+  { what: 'no prefix', prefix: '', configure: () => {} },
+  { what: 'a global prefix', prefix: '/shop', configure: (app) => app.setGlobalPrefix('shop') },
   {
     what: 'a global prefix with a parameter',
-    asked: '/tenants/blue',
+    prefix: '/tenants/blue',
     configure: (app) => app.setGlobalPrefix('tenants/:tenant'),
   },
   {
     what: 'a global prefix and a version in the path',
-    asked: '/shop',
-    askedOthers: '/shop/v2',
+    prefix: '/shop',
+    appPrefix: '/shop/v2',
     configure: (app) => app.setGlobalPrefix('shop').enableVersioning({ type: VersioningType.URI, defaultVersion: '2' }),
   },
   {
     what: 'a version in a header',
-    asked: '',
+    prefix: '',
     configure: (app) => app.enableVersioning({ type: VersioningType.HEADER, header: 'X-Version' }),
   },
   {
-    what: 'a global prefix that leaves the dashboard out',
-    asked: '',
-    askedOthers: '/shop',
+    what: 'a global prefix that excludes the dashboard',
+    prefix: '',
+    appPrefix: '/shop',
     configure: (app) =>
       app.setGlobalPrefix('shop', { exclude: [{ path: 'admin/queues{/*rest}', method: RequestMethod.ALL }] }),
   },
 ];
 
-/** Of an application that has something else at the end of whose paths the mount's stand. */
+/** Application routes whose paths end like the dashboard's. */
 @Controller('branches/admin/queues/api')
 class Branches {
   @Post('v1/redrives')
@@ -57,33 +57,33 @@ class Branches {
   }
 }
 
-describe.each(PLATFORMS)('a body that %s does not take', (platform) => {
+describe.each(PLATFORMS)('a body that %s cannot parse', (platform) => {
   let app: AdminApp;
   afterEach(() => app.close());
 
-  describe.each(PLACINGS)('with $what', ({ asked, askedOthers = asked, configure }) => {
+  describe.each(ROUTINGS)('with $what', ({ prefix, appPrefix = prefix, configure }) => {
     it.each(['/api/v1/redrives', '/api/v1/jobs/a/acts/redrive', '/api/v1/bulk/plan', '/api/nothing'])(
-      'is a problem at %s of the dashboard',
+      "gets a problem response at the dashboard's %s",
       async (route) => {
         app = await startAdminApp(platform, { settings: operator, controllers: [Branches], configure });
-        const answer = await app.http.post(`${asked}${MOUNT}${route}`).set(JSON_BODY).send(BROKEN);
-        expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
-        expect(answer.body).toMatchObject({ status: 400, code: 'INVALID_REQUEST', field: 'body' });
+        const response = await app.http.post(`${prefix}${MOUNT}${route}`).set(JSON_BODY).send(BROKEN);
+        expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);
+        expect(response.body).toMatchObject({ status: 400, code: 'INVALID_REQUEST', field: 'body' });
       },
     );
 
-    it.each(['/v1/redrives', '/orders'])("is the application's at %s below another path", async (route) => {
+    it.each(['/v1/redrives', '/orders'])('is left to the application at %s under another path', async (route) => {
       app = await startAdminApp(platform, { settings: operator, controllers: [Branches], configure });
-      const place = `${askedOthers}/branches${MOUNT}/api${route}`;
+      const place = `${appPrefix}/branches${MOUNT}/api${route}`;
       await app.http.post(place).set(JSON_BODY).set('X-Version', '1').send('{}').expect(201);
-      const answer = await app.http.post(place).set(JSON_BODY).set('X-Version', '1').send(BROKEN);
-      expect(answer.body).toMatchObject({ statusCode: 400 });
-      expect(answer.body).not.toHaveProperty('code', 'INVALID_REQUEST');
-      expect(answer.headers['content-type']).toMatch(/^application\/json/);
+      const response = await app.http.post(place).set(JSON_BODY).set('X-Version', '1').send(BROKEN);
+      expect(response.body).toMatchObject({ statusCode: 400 });
+      expect(response.body).not.toHaveProperty('code', 'INVALID_REQUEST');
+      expect(response.headers['content-type']).toMatch(/^application\/json/);
     });
   });
 
-  it("is the application's below an api of its own, where the dashboard is mounted at the root", async () => {
+  it('is left to the application under its own /api when the dashboard is mounted at the root', async () => {
     @Controller('api')
     class Orders {
       @Post('orders')

@@ -54,12 +54,12 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     ['cursor', 'cursor='],
     ['cursor', `cursor=${'c'.repeat(1001)}`],
     ['stat', 'stat=dead'],
-  ])('names the parameter %s of ?%s', async (field, query) => {
+  ])('names the invalid parameter %s in ?%s', async (field, query) => {
     const http = await start();
-    const answer = await http.get(`${ROUTE}?${query}`);
-    expect(answer.status).toBe(400);
-    expect(answer.body).toMatchObject({ code: 'INVALID_REQUEST', field, title: 'Bad Request' });
-    expect(answer.body.detail).toMatch(new RegExp(`^${field} `));
+    const response = await http.get(`${ROUTE}?${query}`);
+    expect(response.status).toBe(400);
+    expect(response.body).toMatchObject({ code: 'INVALID_REQUEST', field, title: 'Bad Request' });
+    expect(response.body.detail).toMatch(new RegExp(`^${field} `));
     expect(faults.callsTo('browse')).toEqual([]);
   });
 
@@ -75,11 +75,11 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     expect(body.job.result).toEqual({ encoding: 'base64', text: 'AP8=', bytes: 2, truncated: false });
   });
 
-  it('answers 404 for a job that the store does not know', async () => {
+  it('returns 404 for an unknown job', async () => {
     const http = await start();
-    const answer = await http.get(`${ROUTE}/abcde-9`);
-    expect(answer.status).toBe(404);
-    expect(answer.body).toMatchObject({ code: 'JOB_NOT_FOUND', title: 'Not Found' });
+    const response = await http.get(`${ROUTE}/abcde-9`);
+    expect(response.status).toBe(404);
+    expect(response.body).toMatchObject({ code: 'JOB_NOT_FOUND', title: 'Not Found' });
   });
 
   it.each([
@@ -98,7 +98,7 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     '<script>',
     "';--",
     '\u0000',
-  ])('takes the id %j as it is', async (id) => {
+  ])('passes the id %j to the store unchanged', async (id) => {
     const job = await faults.inner.job(await addDeadJob(faults.inner));
     faults.override('job', async () => ({ ...job!, id }));
     await start();
@@ -109,29 +109,29 @@ describe.each(PLATFORMS)('GET jobs on %s', (platform) => {
     expect(faults.callsTo('job')).toEqual([[id]]);
   });
 
-  // Fastify refuses such a path before it looks for a route, and asks nobody.
+  // Fastify rejects such a path before routing, without calling any handler.
   if (platform === 'express') {
-    it('answers a path that cannot be decoded with a problem', async () => {
+    it('returns a problem response for a path that cannot be decoded', async () => {
       await start();
-      const answer = await app.raw(`${ROUTE}/%ff`);
-      expect(answer.headers['content-type']).toContain('application/problem+json');
-      expect(JSON.parse(answer.text)).toMatchObject({ status: 400, code: 'INVALID_REQUEST', field: 'path' });
+      const response = await app.raw(`${ROUTE}/%ff`);
+      expect(response.headers['content-type']).toContain('application/problem+json');
+      expect(JSON.parse(response.text)).toMatchObject({ status: 400, code: 'INVALID_REQUEST', field: 'path' });
     });
   }
 
   it.each(['/..', '/%2e%2e', '/../../../../etc/passwd', '/%', '/%ff', '/%00', `/${'a'.repeat(5000)}`])(
-    'answers the hostile path jobs%s with an error and no HTML',
+    'returns a JSON error for the malformed path jobs%s',
     async (path) => {
       await start();
-      const answer = await app.raw(`${ROUTE}${path}`);
-      expect(answer.status).toBeGreaterThanOrEqual(400);
-      expect(answer.status).toBeLessThan(500);
-      expect(answer.headers['content-type']).toMatch(/json/);
-      expect(answer.text).not.toContain('root:');
+      const response = await app.raw(`${ROUTE}${path}`);
+      expect(response.status).toBeGreaterThanOrEqual(400);
+      expect(response.status).toBeLessThan(500);
+      expect(response.headers['content-type']).toMatch(/json/);
+      expect(response.text).not.toContain('root:');
     },
   );
 
-  it('shows what redact gives, and nothing when it throws', async () => {
+  it('shows the result of redact, and nothing if it throws', async () => {
     const id = await addDeadJob(faults.inner, { payload: '{"card":"4111"}' });
     let broken = false;
     const http = await start({

@@ -14,7 +14,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const PAYLOAD = JSON.stringify({ to: 'é@example.org', body: 'x'.repeat(70_000) });
 
 describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
@@ -33,9 +33,9 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     await rm(directory, { recursive: true, force: true });
   });
 
-  const get = async <Answer>(path: string): Promise<Answer> => (await app.http.get(`${API}/${path}`).expect(200)).body;
+  const get = async <Body>(path: string): Promise<Body> => (await app.http.get(`${API}/${path}`).expect(200)).body;
 
-  /** Lets one job fail for good. */
+  /** Enqueues a job and fails its only attempt. */
   async function killOne(queue: string): Promise<string> {
     const [enqueued] = await store.enqueue([{ queue, name: 'send', payload: PAYLOAD, maxAttempts: 1 }]);
     const [leased] = await store.claim({ queues: [queue], limit: 1, leaseMs: 30_000, waitMs: 5000, worker: 'w1' });
@@ -67,7 +67,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     ]);
 
     const body = { ids: [id, 'zzzzz-1'], reason: 'mailbox is back' };
-    const redriven = await app.http.post(`${API}/redrives`).set(OWN).send(body).expect(200);
+    const redriven = await app.http.post(`${API}/redrives`).set(SAME_ORIGIN).send(body).expect(200);
     expect(redriven.body.outcome).toEqual({ matched: 2, done: 1, skipped: { missing: 1 } });
     const after = await get<JobResponse>(`jobs/${id}`);
     expect(after.job).toMatchObject({ state: 'ready', attempts: 0 });
@@ -85,7 +85,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     const [mail, bulk] = [await killOne('mail'), await killOne('bulk')];
     const redriven = await app.http
       .post(`${API}/redrives`)
-      .set(OWN)
+      .set(SAME_ORIGIN)
       .send({ allDead: { queue: 'mail' } })
       .expect(200);
     expect(redriven.body.outcome).toEqual({ matched: 1, done: 1, skipped: {} });
@@ -93,7 +93,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     expect((await get<JobResponse>(`jobs/${bulk}`)).job.state).toBe('dead');
   });
 
-  it('pages through jobs, and refuses a cursor that is none', async () => {
+  it('pages through jobs, and rejects an invalid cursor', async () => {
     await store.enqueue(Array.from({ length: 5 }, (_, n) => ({ queue: 'mail', name: `n${n}`, payload: '{}' })));
     const seen: string[] = [];
     let cursor: string | undefined;
@@ -105,11 +105,11 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
       cursor = page.next;
     } while (cursor !== undefined);
     expect(seen).toEqual(['n4', 'n3', 'n2', 'n1', 'n0']);
-    const answer = await app.http.get(`${API}/jobs?cursor=nonsense`).expect(400);
-    expect(answer.body.code).toBe('CURSOR_INVALID');
+    const response = await app.http.get(`${API}/jobs?cursor=nonsense`).expect(400);
+    expect(response.body.code).toBe('CURSOR_INVALID');
   });
 
-  it('shows where the jobs are kept', async () => {
+  it('shows the storage report', async () => {
     await killOne('mail');
     const { report, metrics, health } = await get<StorageResponse>('storage');
     expect(health.status).toBe('open');
@@ -118,17 +118,17 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     expect(metrics.totals).toMatchObject({ enqueued: 1, claimed: 1, failed: 1, dead: 1 });
   });
 
-  it('knows no job of a foreign or hostile id', async () => {
+  it('returns 404 for a foreign or malformed id', async () => {
     for (const id of ['..a', 'a/b', '\u202e', '%', 'zzzzz-1', "' or 1=1", '__proto__']) {
-      const answer = await app.raw(`${API}/jobs/${encodeURIComponent(id)}`);
-      expect([id, answer.status, JSON.parse(answer.text).code]).toEqual([id, 404, 'JOB_NOT_FOUND']);
+      const response = await app.raw(`${API}/jobs/${encodeURIComponent(id)}`);
+      expect([id, response.status, JSON.parse(response.text).code]).toEqual([id, 404, 'JOB_NOT_FOUND']);
     }
   });
 
-  it('answers 503 when the store is closed, and still says who is asking', async () => {
+  it('returns 503 when the store is closed, but still serves meta', async () => {
     await store.close();
-    const answer = await app.http.get(`${API}/overview`).expect(503);
-    expect(answer.body.code).toBe('STORE_CLOSED');
+    const response = await app.http.get(`${API}/overview`).expect(503);
+    expect(response.body.code).toBe('STORE_CLOSED');
     await app.http.get(`${API}/meta`).expect(200);
   });
 });

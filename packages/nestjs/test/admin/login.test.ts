@@ -47,7 +47,7 @@ describe.each(PLATFORMS)('the built-in login on %s', (platform) => {
     expect((await login(decomposed).expect(200)).body).toMatchObject({ actor: 'zoë', role: 'viewer' });
   });
 
-  it('responds alike to a wrong name and a wrong password, and logs neither', async () => {
+  it('responds identically to a wrong name and a wrong password, and logs neither', async () => {
     const { login, log } = await start(platform);
     for (const credentials of ['ada:', 'ada:correct hors', 'zoë:correct horse', 'nobody:correct horse', ':']) {
       expect((await login(credentials).expect(401)).body.detail).toBe('The user name or password is incorrect.');
@@ -56,7 +56,7 @@ describe.each(PLATFORMS)('the built-in login on %s', (platform) => {
     expect(log.lines.join()).not.toMatch(/correct hors|nobody/);
   });
 
-  it('throttles after ten failures, whatever succeeded between them, and recovers', async () => {
+  it('throttles after ten failures even with successes between them, and recovers', async () => {
     const { login, fail, clock } = await start(platform);
     await fail(9);
     await login(ADA).expect(200);
@@ -78,7 +78,7 @@ describe.each(PLATFORMS)('the built-in login on %s', (platform) => {
     await login(ADA, from(otherClient)).expect(200);
   });
 
-  it('bounds guesses from changing forwarded addresses, while a returning browser keeps working', async () => {
+  it('limits guesses from changing forwarded addresses, while a returning browser keeps working', async () => {
     const { http, login, fail, cookieOf } = await start(platform);
     const [adas, zoes] = [await cookieOf(ADA), await cookieOf('zoë:pässword:with:colons')];
     await fail(100, (attempt) => from(`192.0.2.${attempt}`));

@@ -94,7 +94,7 @@ async function samplesFor({ store, post }: App): Promise<Record<string, Sample[]
   };
 }
 
-/** Why a value does not fit a schema. Stricter than the document: a field that it does not list is an error too. */
+/** Validates a value against a schema. Stricter than the document: undocumented fields are errors too. */
 function mismatches({ components }: Document, schema: object, value: unknown): unknown[] {
   const text = JSON.stringify({ ...schema, $defs: components.schemas }).replaceAll('#/components/schemas/', '#/$defs/');
   const closed = JSON.parse(text, (_, part) =>

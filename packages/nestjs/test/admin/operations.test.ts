@@ -9,11 +9,11 @@ import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
 import { startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const JOB = { queue: 'mail', name: 'send', payload: '{"diagnosis":"flu"}' };
 
-/** A removal waits for an hour here. */
-async function rigOf(more: HoldfastAdminSettings = {}) {
+/** Starts the admin API with an undo window of one hour. */
+async function createHarness(more: HoldfastAdminSettings = {}) {
   const directory = await mkdtemp(join(tmpdir(), 'holdfast-operations-'));
   const store = await openLogStore({ directory });
   const person = { role: 'admin' as const, actor: 'ada' };
@@ -25,7 +25,8 @@ async function rigOf(more: HoldfastAdminSettings = {}) {
     await rm(directory, { recursive: true, force: true });
   });
   const get = async (path: string) => (await app.http.get(`${API}/${path}`)).body;
-  const post = async (path: string, body = {}) => (await app.http.post(`${API}/${path}`).set(OWN).send(body)).body;
+  const post = async (path: string, body = {}) =>
+    (await app.http.post(`${API}/${path}`).set(SAME_ORIGIN).send(body)).body;
   const ids = (await store.enqueue([JOB, JOB])).map(({ id }) => id);
   const plan = async (kind: string, named = ids): Promise<string> =>
     (await post('bulk/plans', { act: { kind }, selection: { ids: named } })).planId;
@@ -40,11 +41,11 @@ async function rigOf(more: HoldfastAdminSettings = {}) {
   return { store, person, ids, get, post, plan, begin, done };
 }
 
-it('notes who pauses, resumes and aborts an operation, but nothing that it refuses', async () => {
-  const { person, get, post, plan, begin } = await rigOf();
+it('records who pauses, resumes and aborts an operation, but not rejected requests', async () => {
+  const { person, get, post, plan, begin } = await createHarness();
   const operation = await begin(await plan('remove'));
   person.actor = 'bob';
-  for (const wish of ['pause', 'resume', 'abort', 'resume']) await post(`bulk/operations/${operation}/${wish}`);
+  for (const command of ['pause', 'resume', 'abort', 'resume']) await post(`bulk/operations/${operation}/${command}`);
   const byBob = { actor: 'bob', role: 'admin', status: 'done', target: { operation } };
   expect((await get('activity')).entries).toMatchObject([
     { act: 'bulk abort', ...byBob },
@@ -54,15 +55,15 @@ it('notes who pauses, resumes and aborts an operation, but nothing that it refus
   ]);
 });
 
-it('keeps to an abort that comes while a resume is under way', async () => {
-  const { store, get, post, plan, begin } = await rigOf();
+it('honours an abort that arrives during a resume', async () => {
+  const { store, get, post, plan, begin } = await createHarness();
   const operation = `bulk/operations/${await begin(await plan('remove'))}`;
   const enqueue = store.enqueue.bind(store);
   let aborted: Promise<unknown> | undefined;
-  // The resume has seen that nobody aborted, and now its entry of the audit takes long.
+  // Delays the resume's audit entry, after it has checked for an abort.
   vi.spyOn(store, 'enqueue').mockImplementationOnce(async (jobs) => {
     aborted = post(`${operation}/abort`);
-    // An abort that waits for its turn gives no sign of it.
+    // An abort that is waiting for the resume cannot be observed, hence the timeout.
     await Promise.race([aborted, delay(200)]);
     return enqueue(jobs);
   });
@@ -71,8 +72,8 @@ it('keeps to an abort that comes while a resume is under way', async () => {
   expect((await get(operation)).operation.status).toBe('aborted');
 });
 
-it('works off an operation on a store that refuses whatever it merges with jobs of the application', async () => {
-  const { store, get, plan, begin, done } = await rigOf();
+it('runs an operation on a full store that rejects enqueues without a request id', async () => {
+  const { store, get, plan, begin, done } = await createHarness();
   const enqueue = store.enqueue.bind(store);
   vi.spyOn(store, 'enqueue').mockImplementation((jobs, options) =>
     options?.requestId === undefined ? Promise.reject(new StoreFullError('data/queue', 0)) : enqueue(jobs, options),
@@ -81,43 +82,43 @@ it('works off an operation on a store that refuses whatever it merges with jobs 
   expect((await get('activity')).entries).toMatchObject([{ act: 'bulk cancel' }]);
 });
 
-it('says what is left to do where a store has no room even for the operation that would remove its jobs', async () => {
-  const { store, post, plan } = await rigOf();
+it('explains what to do when the store is too full to start a removal', async () => {
+  const { store, post, plan } = await createHarness();
   const planId = await plan('remove');
   vi.spyOn(store, 'enqueue').mockRejectedValue(new StoreFullError('data/queue', 4711));
-  const refused = await post('bulk/operations', { planId, reason: 'full' });
-  expect(refused).toMatchObject({ status: 507, code: 'STORE_FULL' });
-  expect(refused.detail).toMatch(/^The disk of data\/queue has too little room.*Enlarge the disk/);
+  const rejected = await post('bulk/operations', { planId, reason: 'full' });
+  expect(rejected).toMatchObject({ status: 507, code: 'STORE_FULL' });
+  expect(rejected.detail).toMatch(/^The disk of data\/queue has too little room.*Enlarge the disk/);
 });
 
-it('redrives nothing of what Holdfast keeps for itself', async () => {
-  const { post, plan, begin } = await rigOf();
-  const refused = { status: 403, code: 'OWN_QUEUE' };
-  expect(await post('redrives', { allDead: { queue: 'holdfast.activity' } })).toMatchObject(refused);
-  expect(await post('redrives', { ids: [await begin(await plan('remove'))] })).toMatchObject(refused);
+it('does not redrive internal jobs', async () => {
+  const { post, plan, begin } = await createHarness();
+  const rejected = { status: 403, code: 'OWN_QUEUE' };
+  expect(await post('redrives', { allDead: { queue: 'holdfast.activity' } })).toMatchObject(rejected);
+  expect(await post('redrives', { ids: [await begin(await plan('remove'))] })).toMatchObject(rejected);
 });
 
-it('leaves a job alone that a plan names, but that has begun to run since', async () => {
-  const { store, plan, begin, done } = await rigOf();
+it('skips a planned job that has started running since', async () => {
+  const { store, plan, begin, done } = await createHarness();
   const planId = await plan('cancel');
   await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'w' });
   expect(await done(await begin(planId))).toMatchObject({ planned: 2, done: 1, skipped: { leased: 1 } });
 });
 
-it('counts a job once that a plan names twice, also in two steps', async () => {
-  const { ids, plan, begin, done } = await rigOf();
+it('counts a job once if a plan lists it twice, even across batches', async () => {
+  const { ids, plan, begin, done } = await createHarness();
   const operation = await done(await begin(await plan('cancel', [...ids, ...ids]), 10));
   expect([operation.planned, operation.done, operation.skipped]).toEqual([2, 2, {}]);
 });
 
-it('lists an operation that is not over, however many have come after it', async () => {
-  const { person, get, plan, begin, done } = await rigOf();
+it('lists an unfinished operation however many came after it', async () => {
+  const { person, get, plan, begin, done } = await createHarness();
   const waiting = await begin(await plan('remove'));
   const planId = await plan('cancel');
   await done(await begin(planId));
   const later: string[] = [];
   while (later.length < 100) {
-    // One person may not ask for so many at once.
+    // A new actor each time, to avoid the rate limit.
     person.actor = `person ${later.length}`;
     later.unshift(await begin(planId));
   }
@@ -125,11 +126,11 @@ it('lists an operation that is not over, however many have come after it', async
   expect(operations.map(({ id }) => id)).toEqual([...later, waiting]);
 }, 60_000);
 
-it('searches no payload where a function decides what is shown of it', async () => {
-  const { get, post } = await rigOf({ redact: (job) => ({ ...job, payload: '{}' }) });
-  const refused = { status: 400, code: 'FIELD_REDACTED' };
-  expect(await get('jobs?payloadPath=diagnosis&payloadValue=flu')).toMatchObject(refused);
+it('rejects payload searches when a redact function is set', async () => {
+  const { get, post } = await createHarness({ redact: (job) => ({ ...job, payload: '{}' }) });
+  const rejected = { status: 400, code: 'FIELD_REDACTED' };
+  expect(await get('jobs?payloadPath=diagnosis&payloadValue=flu')).toMatchObject(rejected);
   const selection = { filter: { payload: { path: 'diagnosis', value: 'flu' } } };
-  expect(await post('bulk/plans', { act: { kind: 'cancel' }, selection })).toMatchObject(refused);
+  expect(await post('bulk/plans', { act: { kind: 'cancel' }, selection })).toMatchObject(rejected);
   expect((await get('jobs?name=send')).rows).toHaveLength(2);
 });

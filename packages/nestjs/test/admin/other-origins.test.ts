@@ -13,7 +13,7 @@ describe.each(PLATFORMS)('an application that allows every origin, on %s', (plat
     return app;
   }
 
-  it('lets no page of another origin read the API', async () => {
+  it('blocks cross-origin reads of the API', async () => {
     const app = await start();
     const foreign: Record<string, string>[] = [
       { Origin: 'https://evil.example', 'Sec-Fetch-Site': 'cross-site' },
@@ -29,14 +29,14 @@ describe.each(PLATFORMS)('an application that allows every origin, on %s', (plat
     }
   });
 
-  it('names the header that a proxy has to pass on, where only that could tell the origin', async () => {
+  it('mentions the Host header only when the origin check depended on it', async () => {
     const app = await start();
-    const asked = () => app.http.get(`${MOUNT}/api/v1/jobs`).set('Origin', 'http://shop.example');
-    expect((await asked()).body.detail).toContain('must pass Host on unchanged');
-    expect((await asked().set('Sec-Fetch-Site', 'cross-site')).body.detail).not.toContain('Host');
+    const send = () => app.http.get(`${MOUNT}/api/v1/jobs`).set('Origin', 'http://shop.example');
+    expect((await send()).body.detail).toContain('must pass Host on unchanged');
+    expect((await send().set('Sec-Fetch-Site', 'cross-site')).body.detail).not.toContain('Host');
   });
 
-  it('still answers scripts, links from elsewhere, and its own page behind a proxy', async () => {
+  it('still serves scripts, links from other sites, and its own page behind a proxy', async () => {
     const app = await start();
     const jobs = `${MOUNT}/api/v1/jobs`;
     const proxied = { Origin: 'http://shop.example' };

@@ -5,31 +5,31 @@ import { SNAPSHOT_MAX_AGE_MS } from '../../src/admin/queues/queue-snapshots.js';
 import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const HOUR_MS = 3_600_000;
-/** More than are listed of one kind, and of all together. */
+/** Exceeds both the limit for one kind and the overall limit. */
 const NEW_ERRORS = 210;
-/** As many errors as a page of them has, each with more jobs than the one that is new. */
+/** Enough to fill a page of error groups, each with more jobs than the new error. */
 const OLD_ERRORS = 60;
 
-describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
+describe.each(PLATFORMS)('the overview and attention routes on %s', (platform) => {
   let app: AdminApp;
   let clock: VirtualClock;
   let store: ReturnType<typeof memoryStore>;
-  let looks: number;
+  let queries: number;
   let nowMs: number;
   beforeEach(async () => {
     clock = new VirtualClock({ wallMs: SERVER_TIME_MS - HOUR_MS });
     store = memoryStore({ clock, random: new SeededRandom(1) });
-    looks = 0;
-    const look = store.queues.bind(store);
+    queries = 0;
+    const original = store.queues.bind(store);
     store.queues = (names) => {
-      if (names === undefined) looks++;
-      return look(names);
+      if (names === undefined) queries++;
+      return original(names);
     };
     nowMs = 1000;
     app = await startAdminApp(platform, { settings: operator, store, monotonicMs: () => nowMs });
-    looks = 0;
+    queries = 0;
   });
   afterEach(() => app.close());
 
@@ -38,30 +38,30 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
   const enqueue = (job: Partial<NewJob> = {}) =>
     store.enqueue([{ queue: 'mail', name: 'send', payload: '{}', ...job }]);
 
-  async function die(errorClass: string): Promise<void> {
+  async function addDead(errorClass: string): Promise<void> {
     await enqueue({ maxAttempts: 1 });
     const [leased] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 30_000, worker: 'w' });
     // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited.
     await store.fail([{ ...leased!, error: { class: errorClass, message: 'gone' }, then: 'dead' }]);
   }
 
-  it('is one look for all who ask at about the same time, and a new one after an act', async () => {
+  it('share one store query between concurrent requests, and refresh it after an action', async () => {
     await enqueue();
-    const answers = await Promise.all([overview(), overview(), overview(), attention(), overview()]);
+    const responses = await Promise.all([overview(), overview(), overview(), attention(), overview()]);
     await overview();
-    expect(looks).toBe(1);
-    expect(answers[0]).toEqual({
+    expect(queries).toBe(1);
+    expect(responses[0]).toEqual({
       serverTimeMs: SERVER_TIME_MS,
       health: { status: 'open', reopened: 0 },
       queues: [expect.objectContaining({ name: 'mail', counts: expect.objectContaining({ ready: 1 }) })],
       totals: expect.objectContaining({ retrying: 0 }),
     });
-    await app.http.post(`${API}/queues/pause`).set(OWN).send({ queue: 'mail' }).expect(200);
+    await app.http.post(`${API}/queues/pause`).set(SAME_ORIGIN).send({ queue: 'mail' }).expect(200);
     expect((await overview()).queues[0]?.paused).toMatchObject({ actor: 'olga@example.org' });
-    expect(looks).toBe(2);
+    expect(queries).toBe(2);
   });
 
-  it('is not shared for longer than a moment', async () => {
+  it('refresh the snapshot when it reaches its maximum age', async () => {
     const names = async () => (await overview()).queues.map(({ name }) => name);
     expect(await names()).toEqual([]);
     await enqueue();
@@ -69,20 +69,20 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
     expect(await names()).toEqual([]);
     nowMs += 1;
     expect(await names()).toEqual(['mail']);
-    expect(looks).toBe(2);
+    expect(queries).toBe(2);
   });
 
-  it('is shared for longer with what needs attention, so that dashboards that listen cost no further looks', async () => {
+  it('accept an older snapshot for attention, so that open dashboards cause no extra queries', async () => {
     await overview();
     nowMs += 1499;
     await attention();
-    expect(looks).toBe(1);
+    expect(queries).toBe(1);
     nowMs += 1;
     await attention();
-    expect(looks).toBe(2);
+    expect(queries).toBe(2);
   });
 
-  it('is not what a store said that did not answer', async () => {
+  it('do not cache a failed query', async () => {
     const { queues } = store;
     store.queues = () => Promise.reject(new Error('lost'));
     await app.http.get(`${API}/overview`).expect(500);
@@ -91,13 +91,13 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
     expect((await overview()).queues).toHaveLength(1);
   });
 
-  it('finds a new error however few jobs it has, among more errors than a page has', async () => {
+  it('find a new error with few jobs among more than a page of errors', async () => {
     for (let number = 0; number < OLD_ERRORS; number++) {
-      await die(`Old${number}`);
-      await die(`Old${number}`);
+      await addDead(`Old${number}`);
+      await addDead(`Old${number}`);
     }
     clock.setWall(HOUR_MS);
-    await die('NewError');
+    await addDead('NewError');
     const { items, total } = await attention();
     expect(items).toEqual([
       {
@@ -121,9 +121,9 @@ describe.each(PLATFORMS)('what dashboards share on %s', (platform) => {
     await app.http.get(`${API}/dead/groups?firstDeadFromMs=soon`).expect(400);
   });
 
-  it('names of a large incident not new errors alone', async () => {
+  it('list other kinds of item even when there are many new errors', async () => {
     clock.setWall(HOUR_MS);
-    for (let number = 0; number < NEW_ERRORS; number++) await die(`New${number}`);
+    for (let number = 0; number < NEW_ERRORS; number++) await addDead(`New${number}`);
     const workers = Array.from({ length: NEW_ERRORS }, (_, number) => ({
       ...{
         name: `silent-${number}`,

@@ -20,7 +20,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
 import { faultyStore } from './test-store.js';
 
-describe.each(PLATFORMS)('problems on %s', (platform) => {
+describe.each(PLATFORMS)('error responses on %s', (platform) => {
   let app: AdminApp;
   let faults: FaultInjector;
   beforeEach(() => {
@@ -29,20 +29,20 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
   afterEach(() => app.close());
 
   it.each([
-    [503, new StoreFailedError('unknown', 'The disk refused fdatasync.')],
-    [503, new LogCorruptError('0000000001.segment', 512, 'a frame is not whole')],
+    [503, new StoreFailedError('unknown', 'fdatasync failed.')],
+    [503, new LogCorruptError('0000000001.segment', 512, 'a frame is incomplete')],
     [400, new CursorInvalidError()],
     [400, new InvalidArgumentError('limit', 0, 'at least 1')],
-  ])('answers %i for what the store throws: %s', async (status, failure) => {
+  ])('returns %i when the store throws %s', async (status, failure) => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     faults.fail('browse', failure);
-    const answer = await app.http.get('/admin/queues/api/v1/jobs');
-    expect(answer.status).toBe(status);
-    expect(answer.body).toMatchObject({ status, code: failure.code, detail: failure.message });
-    expect(Object.keys(answer.body).sort()).toEqual(['code', 'detail', 'requestId', 'status', 'title', 'type']);
+    const response = await app.http.get('/admin/queues/api/v1/jobs');
+    expect(response.status).toBe(status);
+    expect(response.body).toMatchObject({ status, code: failure.code, detail: failure.message });
+    expect(Object.keys(response.body).sort()).toEqual(['code', 'detail', 'requestId', 'status', 'title', 'type']);
   });
 
-  it('answers 503 and the current health while the store has failed, and meta still', async () => {
+  it('returns 503 for store routes while the store has failed, but still serves meta and the page', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const failure = new StoreFailedError('rejected', 'The engine is gone.');
     faults.fail(['queues', 'browse', 'storage', 'metrics'], failure);
@@ -53,26 +53,26 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     await app.http.get('/admin/queues').expect(200);
   });
 
-  it('tells nothing of an unexpected error; its id leads to the cause in the log', async () => {
+  it('hides an unexpected error, and logs it with the request id', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     faults.fail('queues', new TypeError('cannot read /srv/secret.key', { cause: new Error('the deeper reason') }));
-    const answer = await app.http.get('/admin/queues/api/v1/overview?token=t0p');
-    expect(answer.status).toBe(500);
-    expect(answer.text).not.toMatch(/secret|deeper|\.ts|at /);
-    const line = app.log.lines.find((told) => told.includes(answer.body.requestId));
+    const response = await app.http.get('/admin/queues/api/v1/overview?token=t0p');
+    expect(response.status).toBe(500);
+    expect(response.text).not.toMatch(/secret|deeper|\.ts|at /);
+    const line = app.log.lines.find((received) => received.includes(response.body.requestId));
     expect(line).toMatch(
       /^error GET "\/admin\/queues\/api\/v1\/overview": 500 INTERNAL[\s\S]*secret\.key[\s\S]*the deeper reason/,
     );
     expect(line).not.toContain('t0p');
   });
 
-  it('lets no request write a line of its own into the log', async () => {
+  it('prevents log injection through the request', async () => {
     app = await startAdminApp(platform, { settings: viewer });
     await app.http.get('/admin/queues/api/v1/jobs?x%0Aforged%1B=1').expect(400);
     expect(app.log.lines.at(-1)).toContain('x forged  is not known');
   });
 
-  it('tells nothing of an error of Holdfast to somebody whom authorize has not let in', async () => {
+  it('hides a Holdfast error from a caller who is not authorized yet', async () => {
     const authorize = () => Promise.reject(new StoreClosedError());
     app = await startAdminApp(platform, { settings: { authorize } });
     const { body } = await app.http.get('/admin/queues/api/v1/jobs');
@@ -80,7 +80,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     expect(app.log.lines.at(-1)).toContain('The store is closed');
   });
 
-  it('uses the id that a logger gave the request, but no mere counter', async () => {
+  it("reuses a logger's request id unless it is a counter or unsafe", async () => {
     let id: unknown = 'c0ffee00-7';
     class Logging implements NestInterceptor {
       intercept(context: ExecutionContext, next: CallHandler) {
@@ -104,15 +104,15 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     '/api/v2/jobs',
     '/api/v1/jobs/1/payload/raw',
     '/api/index.html',
-  ])('answers 404 as JSON for %s, whatever the client accepts', async (path) => {
+  ])('returns 404 as JSON for %s, whatever the client accepts', async (path) => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
-    const answer = await app.http.get(`/admin/queues${path}`).set('Accept', 'text/html');
-    expect(answer.status).toBe(404);
-    expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
-    expect(answer.body.code).toBe('ROUTE_NOT_FOUND');
+    const response = await app.http.get(`/admin/queues${path}`).set('Accept', 'text/html');
+    expect(response.status).toBe(404);
+    expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);
+    expect(response.body.code).toBe('ROUTE_NOT_FOUND');
   });
 
-  it('answers 404 for a method that a route does not have', async () => {
+  it('returns 404 for a method that the route does not support', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const own = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
     expect((await app.http.get('/admin/queues/api/v1/redrives')).body.code).toBe('ROUTE_NOT_FOUND');
@@ -121,7 +121,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     );
   });
 
-  it('protects every answer of the API', async () => {
+  it('sets security headers on every API response', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     for (const path of ['meta', 'jobs', 'jobs/none', 'nothing']) {
       const { headers } = await app.http.get(`/admin/queues/api/v1/${path}`);
@@ -141,7 +141,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     expect((await app.http.get('/admin/queues/api/v1/meta')).body.environment).toEqual(environment);
   });
 
-  it('lets interceptors of the application run, but not change its answers', async () => {
+  it("runs the application's interceptors but does not let them change responses", async () => {
     const seen: string[] = [];
     class Envelope implements NestInterceptor {
       intercept(context: ExecutionContext, next: CallHandler) {
@@ -156,7 +156,7 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     expect(seen).toEqual(['MetaController', 'StaticApp']);
   });
 
-  it('leaves errors of the rest of the application to the application', async () => {
+  it("does not handle errors from the application's own routes", async () => {
     @Controller('orders')
     class Orders {
       @Get()
@@ -166,15 +166,15 @@ describe.each(PLATFORMS)('problems on %s', (platform) => {
     }
     const admin = { module: class Host {}, controllers: [Orders], imports: [] };
     app = await startAdminApp(platform, { module: admin, store: faults.store });
-    const answer = await app.http.get('/orders');
-    expect(answer.body).toEqual({ statusCode: 500, message: 'Internal server error' });
+    const response = await app.http.get('/orders');
+    expect(response.body).toEqual({ statusCode: 500, message: 'Internal server error' });
   });
 
   it.each([
     { type: VersioningType.URI, defaultVersion: '7' } as const,
     { type: VersioningType.HEADER, header: 'X-Version', defaultVersion: '7' } as const,
     { type: VersioningType.MEDIA_TYPE, key: 'v=', defaultVersion: '7' } as const,
-  ])('stays at its path in an application that versions its routes: %j', async (versioning) => {
+  ])('keeps its path when the application versions its routes: %j', async (versioning) => {
     app = await startAdminApp(platform, { settings: viewer, configure: (nest) => nest.enableVersioning(versioning) });
     await app.http.get('/admin/queues/api/v1/meta').expect(200);
     await app.http.get('/admin/queues/jobs/1').expect(200);

@@ -6,11 +6,11 @@ import { type AdminApp, PLATFORMS, startAdminApp } from './admin-app.js';
 import { addDeadJob, faultyStore } from './test-store.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const BECAUSE = 'Process 4711 has it open.';
 const admin = { authorize: () => ({ role: 'admin' as const, actor: 'ada@example.org' }), allowClone: true };
 
-describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) => {
+describe.each(PLATFORMS)('a read-only store on %s', (platform) => {
   let app: AdminApp;
   let id: string;
   let faults: FaultInjector;
@@ -22,7 +22,7 @@ describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) 
   });
   afterEach(() => app.close());
 
-  it('says so, and why', async () => {
+  it('reports that it is read-only, with the reason and the snapshot time', async () => {
     const meta: MetaResponse = (await app.http.get(`${API}/meta`).expect(200)).body;
     expect(meta).toMatchObject({ role: 'admin', readOnly: { because: BECAUSE } });
     faults.override('health', (proceed) => ({ ...proceed(), asOfMs: 42 }));
@@ -30,16 +30,16 @@ describe.each(PLATFORMS)('over a store that only shows jobs, on %s', (platform) 
     expect(overview.health.asOfMs).toBe(42);
   });
 
-  it('refuses every act before it is looked at, whatever the role', async () => {
-    const acts = API_ROUTES.filter(({ role }) => role !== 'viewer');
-    expect(acts.length).toBeGreaterThan(10);
-    for (const { path } of acts) {
-      const answer = await app.http
+  it('rejects every action before reading anything, whatever the role', async () => {
+    const actions = API_ROUTES.filter(({ role }) => role !== 'viewer');
+    expect(actions.length).toBeGreaterThan(10);
+    for (const { path } of actions) {
+      const response = await app.http
         .post(`${API}/${path.replace(':id', id)}`)
-        .set(OWN)
+        .set(SAME_ORIGIN)
         .send('{}');
-      expect([path, answer.status, answer.body.code]).toEqual([path, 403, 'STORE_READ_ONLY']);
-      expect(answer.body.detail).toContain(BECAUSE);
+      expect([path, response.status, response.body.code]).toEqual([path, 403, 'STORE_READ_ONLY']);
+      expect(response.body.detail).toContain(BECAUSE);
     }
     expect([faults.callsTo('redrive'), faults.callsTo('enqueue'), faults.callsTo('job')]).toEqual([[], [], []]);
   });

@@ -6,7 +6,7 @@ import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp, view
 import { addDeadJob, faultyStore } from './test-store.js';
 
 const ROUTE = '/admin/queues/api/v1/redrives';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const BODY = { ids: ['abcde-1', 'abcde-2'], reason: '  mailbox is back ' };
 
 describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
@@ -17,26 +17,26 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
   });
   afterEach(() => app.close());
 
-  it('hands ids, actor and reason to the store', async () => {
+  it('passes ids, actor and reason to the store', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const ids = [await addDeadJob(faults.inner), await addDeadJob(faults.inner)];
 
-    const answer = await app.http
+    const response = await app.http
       .post(ROUTE)
-      .set(OWN)
+      .set(SAME_ORIGIN)
       .send({ ...BODY, ids });
 
-    expect(answer.status).toBe(200);
-    expect(answer.body).toEqual({ serverTimeMs: SERVER_TIME_MS, outcome: { matched: 2, done: 2, skipped: {} } });
+    expect(response.status).toBe(200);
+    expect(response.body).toEqual({ serverTimeMs: SERVER_TIME_MS, outcome: { matched: 2, done: 2, skipped: {} } });
     expect(faults.callsTo('redrive')).toEqual([[{ ids }, { actor: 'olga@example.org', reason: 'mailbox is back' }]]);
   });
 
-  it('redrives all dead jobs, or those of a queue, without a reason where none was given', async () => {
+  it('redrives all dead jobs or those of one queue, and omits a blank reason', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    await app.http.post(ROUTE).set(OWN).send({ allDead: {} }).expect(200);
+    await app.http.post(ROUTE).set(SAME_ORIGIN).send({ allDead: {} }).expect(200);
     await app.http
       .post(ROUTE)
-      .set(OWN)
+      .set(SAME_ORIGIN)
       .send({ allDead: { queue: 'mail' }, reason: ' ' })
       .expect(200);
     const by = { actor: 'olga@example.org' };
@@ -46,11 +46,11 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     ]);
   });
 
-  it('refuses a viewer, whatever the dashboard shows', async () => {
+  it('rejects a viewer', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
-    const answer = await app.http.post(ROUTE).set(OWN).send(BODY);
-    expect(answer.status).toBe(403);
-    expect(answer.body).toMatchObject({
+    const response = await app.http.post(ROUTE).set(SAME_ORIGIN).send(BODY);
+    expect(response.status).toBe(403);
+    expect(response.body).toMatchObject({
       code: 'ROLE_TOO_LOW',
       detail: expect.stringContaining('needs the role operator'),
     });
@@ -58,54 +58,54 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     expect(app.log.lines).toContainEqual(expect.stringMatching(/^warn POST .*ROLE_TOO_LOW/));
   });
 
-  it('refuses everyone while it is closed', async () => {
+  it('rejects everyone when access is not configured', async () => {
     app = await startAdminApp(platform, { store: faults.store });
-    await app.http.post(ROUTE).set(OWN).send(BODY).expect(403);
+    await app.http.post(ROUTE).set(SAME_ORIGIN).send(BODY).expect(403);
     expect(faults.callsTo('redrive')).toEqual([]);
   });
 
   it.each([
     ['another site', { 'Sec-Fetch-Site': 'cross-site' }],
-    ['a sister domain', { 'Sec-Fetch-Site': 'same-site' }],
-    ['no page at all', { 'Sec-Fetch-Site': 'none' }],
-    ['another site that claims an own Origin', { 'Sec-Fetch-Site': 'cross-site', Origin: 'own' }],
+    ['a sibling subdomain', { 'Sec-Fetch-Site': 'same-site' }],
+    ['a direct navigation', { 'Sec-Fetch-Site': 'none' }],
+    ['another site that sends a matching Origin', { 'Sec-Fetch-Site': 'cross-site', Origin: 'own' }],
     ['a request without Origin and Sec-Fetch-Site', { 'Sec-Fetch-Site': undefined }],
     ['a foreign Origin', { 'Sec-Fetch-Site': undefined, Origin: 'https://evil.example' }],
     ['an Origin of another port', { 'Sec-Fetch-Site': undefined, Origin: 'http://127.0.0.1:1' }],
     ['an opaque Origin', { 'Sec-Fetch-Site': undefined, Origin: 'null' }],
-    ['a missing header of our own', { 'X-Holdfast-Request': undefined }],
-    ['a wrong header of our own', { 'X-Holdfast-Request': 'true' }],
-  ])('refuses %s', async (_what, changes) => {
+    ['a missing X-Holdfast-Request header', { 'X-Holdfast-Request': undefined }],
+    ['a wrong X-Holdfast-Request header', { 'X-Holdfast-Request': 'true' }],
+  ])('rejects %s', async (_what, changes) => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    const headers = Object.entries({ ...OWN, ...changes }).filter(([, value]) => value !== undefined);
+    const headers = Object.entries({ ...SAME_ORIGIN, ...changes }).filter(([, value]) => value !== undefined);
     const request = app.http.post(ROUTE);
     for (const [name, value] of headers) request.set(name, value === 'own' ? app.origin : String(value));
-    const answer = await request.send(JSON.stringify(BODY));
-    expect(answer.status).toBe(403);
-    expect(answer.body.code).toBe('CROSS_SITE_REQUEST');
+    const response = await request.send(JSON.stringify(BODY));
+    expect(response.status).toBe(403);
+    expect(response.body.code).toBe('CROSS_SITE_REQUEST');
     expect(faults.callsTo('redrive')).toEqual([]);
   });
 
-  it('tells a script which header it lacks, and does not blame a proxy', async () => {
+  it('names the header that a script is missing', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
-    const answer = await app.http.post(ROUTE).set(headers).send(BODY).expect(403);
-    expect(answer.body.detail).toContain('Sec-Fetch-Site: same-origin');
+    const { 'Sec-Fetch-Site': _site, ...headers } = SAME_ORIGIN;
+    const response = await app.http.post(ROUTE).set(headers).send(BODY).expect(403);
+    expect(response.body.detail).toContain('Sec-Fetch-Site: same-origin');
   });
 
-  it('accepts the own Origin where the browser sends no Sec-Fetch-Site', async () => {
+  it('accepts a matching Origin when the browser sends no Sec-Fetch-Site', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    const { 'Sec-Fetch-Site': _site, ...headers } = OWN;
+    const { 'Sec-Fetch-Site': _site, ...headers } = SAME_ORIGIN;
     await app.http.post(ROUTE).set(headers).set('Origin', app.origin).send(BODY).expect(200);
     expect(faults.callsTo('redrive')).toHaveLength(1);
   });
 
   it.each(['text/plain', 'application/x-www-form-urlencoded', 'application/jsonp', 'text/json'])(
-    'refuses the content type %s, which a form or a script of another site could send',
+    'rejects the content type %s, which another site could send',
     async (type) => {
       app = await startAdminApp(platform, { settings: operator, store: faults.store });
-      const answer = await app.http.post(ROUTE).set(OWN).set('Content-Type', type).send(JSON.stringify(BODY));
-      expect(answer.status).toBe(415);
+      const response = await app.http.post(ROUTE).set(SAME_ORIGIN).set('Content-Type', type).send(JSON.stringify(BODY));
+      expect(response.status).toBe(415);
       expect(faults.callsTo('redrive')).toEqual([]);
     },
   );
@@ -126,21 +126,21 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     ['reason', { ids: ['a'], reason: 7 }],
     ['actor', { ids: ['a'], actor: 'somebody else' }],
     ['body', []],
-  ])('names the field %s of a bad body', async (field, body) => {
+  ])('names the invalid field %s of a body', async (field, body) => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    const answer = await app.http.post(ROUTE).set(OWN).send(body);
-    expect(answer.status).toBe(400);
-    expect(answer.body).toMatchObject({ code: 'INVALID_REQUEST', field });
-    expect(answer.body.detail).toMatch(new RegExp(`^${field} .*Nothing was changed\\.$`));
+    const response = await app.http.post(ROUTE).set(SAME_ORIGIN).send(body);
+    expect(response.status).toBe(400);
+    expect(response.body).toMatchObject({ code: 'INVALID_REQUEST', field });
+    expect(response.body.detail).toMatch(new RegExp(`^${field} .*Nothing was changed\\.$`));
     expect(faults.callsTo('redrive')).toEqual([]);
   });
 
-  it('takes 1,000 ids and 500 characters of reason', async () => {
+  it('accepts 1,000 ids and a reason of 500 characters', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
     const ids = Array.from({ length: 1000 }, (_, index) => `abcde-${index}`);
     await app.http
       .post(ROUTE)
-      .set(OWN)
+      .set(SAME_ORIGIN)
       .send({ ids, reason: 'x'.repeat(500) })
       .expect(200);
     expect(faults.callsTo('redrive')).toHaveLength(1);
@@ -149,7 +149,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
   it.each([
     [400, 'INVALID_REQUEST', '{"ids":['],
     [413, 'BODY_TOO_LARGE', JSON.stringify({ ids: ['a'], reason: 'x'.repeat(2 ** 20) })],
-  ])('answers %i %s as a problem for a body that the framework does not take', async (status, code, body) => {
+  ])('returns the problem %i %s for a body that the parser rejects', async (status, code, body) => {
     @Controller('orders')
     class Orders {
       @Post()
@@ -164,39 +164,36 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
       configure: (nest) => nest.setGlobalPrefix('shop'),
     });
     for (const route of [ROUTE, '/admin/queues/api/v1/jobs/a/acts/redrive/', '/admin/queues/api/nothing']) {
-      const answer = await app.http.post(`/shop${route}`).set(OWN).send(body);
-      expect([route, answer.status]).toEqual([route, status]);
-      expect(answer.headers['content-type']).toMatch(/^application\/problem\+json/);
-      expect(answer.headers['cache-control']).toBe('no-store');
-      expect(answer.body).toMatchObject({ type: 'about:blank', status, code, title: STATUS_CODES[status] });
-      expect(app.log.lines.filter((line) => line.includes(answer.body.requestId))).toHaveLength(1);
+      const response = await app.http.post(`/shop${route}`).set(SAME_ORIGIN).send(body);
+      expect([route, response.status]).toEqual([route, status]);
+      expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);
+      expect(response.headers['cache-control']).toBe('no-store');
+      expect(response.body).toMatchObject({ type: 'about:blank', status, code, title: STATUS_CODES[status] });
+      expect(app.log.lines.filter((line) => line.includes(response.body.requestId))).toHaveLength(1);
     }
     expect(faults.callsTo('redrive')).toEqual([]);
-    const others = await app.http.post('/shop/orders').set(OWN).send(body);
+    const others = await app.http.post('/shop/orders').set(SAME_ORIGIN).send(body);
     expect(others.body).toMatchObject({ statusCode: status });
     expect(others.body).not.toHaveProperty('code');
   });
 
-  it.each([400, 413, 415])(
-    "leaves an error of the application's own, of status %i, to the application",
-    async (status) => {
-      app = await startAdminApp(platform, {
-        settings: operator,
-        store: faults.store,
-        configure: (nest) => beforeEachRequest(nest, new HttpException('no tenant', status)),
-      });
-      const answer = await app.http
-        .post(ROUTE)
-        .set(OWN)
-        .send({ ids: ['a'] })
-        .expect(status);
-      expect(answer.body).toEqual({ statusCode: status, message: 'no tenant' });
-      expect(faults.callsTo('redrive')).toEqual([]);
-    },
-  );
+  it.each([400, 413, 415])("does not handle a %i error from the application's own middleware", async (status) => {
+    app = await startAdminApp(platform, {
+      settings: operator,
+      store: faults.store,
+      configure: (nest) => beforeEachRequest(nest, new HttpException('no tenant', status)),
+    });
+    const response = await app.http
+      .post(ROUTE)
+      .set(SAME_ORIGIN)
+      .send({ ids: ['a'] })
+      .expect(status);
+    expect(response.body).toEqual({ statusCode: status, message: 'no tenant' });
+    expect(faults.callsTo('redrive')).toEqual([]);
+  });
 });
 
-/** As an application does it that looks at each request itself: with a hook of Fastify, or a middleware of Express. */
+/** Makes every request fail in a Fastify hook or an Express middleware. */
 function beforeEachRequest(nest: INestApplication, thrown: Error): void {
   const adapter = nest.getHttpAdapter();
   if (adapter.getType() === 'fastify') {

@@ -10,7 +10,7 @@ import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './adm
 import { addDeadJob, addRunningJob, faultyStore } from './test-store.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const SECRET = 'hunter2';
 
 describe.each(PLATFORMS)('the admin API on %s', (platform) => {
@@ -21,7 +21,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
   });
   afterEach(() => app.close());
 
-  it('shows no secret of a job, wherever it stands', async () => {
+  it('redacts secrets in every field of a job', async () => {
     app = await startAdminApp(platform, { settings: { ...viewer, redactPaths: ['user.email'] }, store: faults.store });
     const { id, deadId } = await addJobsWithSecrets(faults.inner);
     expect((await app.http.get(`${API}/jobs/${deadId}`).expect(200)).text).not.toContain(SECRET);
@@ -43,30 +43,30 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     expect(leases.map(({ progress }) => progress)).toEqual(['{"token":"[redacted]","done":0.5}']);
   });
 
-  it('does not search what it does not show', async () => {
+  it('rejects searches in redacted fields', async () => {
     app = await startAdminApp(platform, {
       settings: { ...operator, redactPaths: ['user.email'] },
       store: faults.store,
     });
     for (const path of ['user.email', 'user.email.0', 'a.password.b', 'token']) {
-      const answer = await app.http.get(`${API}/jobs?payloadPath=${path}&payloadValue=x`);
-      expect([path, answer.status, answer.body.code]).toEqual([path, 400, 'FIELD_REDACTED']);
+      const response = await app.http.get(`${API}/jobs?payloadPath=${path}&payloadValue=x`);
+      expect([path, response.status, response.body.code]).toEqual([path, 400, 'FIELD_REDACTED']);
       const filter = { payload: { path, value: 'x' } };
       const plan = await app.http
         .post(`${API}/bulk/plans`)
-        .set(OWN)
+        .set(SAME_ORIGIN)
         .send({ act: { kind: 'redrive' }, selection: { filter } });
       expect(plan.body.code).toBe('FIELD_REDACTED');
       const target = { act: { kind: 'redrive' }, selection: { filter } };
       const madeUp = JSON.stringify({ target, asOf: '1', planned: 1, expiresAtMs: 8e15 });
       const planId = Buffer.from(madeUp).toString('base64url');
-      const operation = await app.http.post(`${API}/bulk/operations`).set(OWN).send({ planId });
+      const operation = await app.http.post(`${API}/bulk/operations`).set(SAME_ORIGIN).send({ planId });
       expect(operation.body.code).toBe('FIELD_REDACTED');
     }
     expect(faults.callsTo('browse')).toEqual([]);
   });
 
-  it('hands a search to the store as it was asked', async () => {
+  it('passes search parameters to the store unchanged', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const query =
       'state=dead&id=ab&errorClass=E&errorText=t&errorFingerprint=1-0&attemptsMin=2&enqueuedFromMs=1&updatedBeforeMs=9&payloadPath=a.b&payloadValue=&scanMax=7&limit=3';
@@ -79,20 +79,20 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     expect(faults.callsTo('browse')).toEqual([[filter, { limit: 3, scanMax: 7 }]]);
   });
 
-  it('stops who asks too much, and says when to come back', async () => {
+  it('rate-limits actions and sends Retry-After', async () => {
     app = await startAdminApp(platform, { settings: operator, store: faults.store });
-    const answers = await Promise.all(
-      Array.from({ length: 90 }, () => app.http.post(`${API}/queues/resume`).set(OWN).send({})),
+    const responses = await Promise.all(
+      Array.from({ length: 90 }, () => app.http.post(`${API}/queues/resume`).set(SAME_ORIGIN).send({})),
     );
-    const refused = answers.filter(({ status }) => status === 429);
-    expect(refused.length).toBeGreaterThan(0);
-    expect(answers.filter(({ status }) => status === 400).length).toBeGreaterThanOrEqual(60);
-    expect(refused[0]?.body).toMatchObject({ code: 'TOO_MANY_REQUESTS', retryAfterMs: expect.any(Number) });
-    expect(Number(refused[0]?.headers['retry-after'])).toBeGreaterThan(0);
+    const rejected = responses.filter(({ status }) => status === 429);
+    expect(rejected.length).toBeGreaterThan(0);
+    expect(responses.filter(({ status }) => status === 400).length).toBeGreaterThanOrEqual(60);
+    expect(rejected[0]?.body).toMatchObject({ code: 'TOO_MANY_REQUESTS', retryAfterMs: expect.any(Number) });
+    expect(Number(rejected[0]?.headers['retry-after'])).toBeGreaterThan(0);
     await app.http.get(`${API}/meta`).expect(200);
   });
 
-  it('has a document of exactly its routes, with the schemas that it checks with', async () => {
+  it('serves an OpenAPI document with exactly its routes and request schemas', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const { body } = await app.http.get(`${API}/openapi.json`).expect(200);
     const documented = API_ROUTES.map(({ path }) => path).sort();
@@ -106,7 +106,7 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     expect(schema).toMatchObject({ type: 'object', required: ['queue'], additionalProperties: false });
   });
 
-  it('tells what changes as server-sent events, and what was missed', async () => {
+  it('streams changes as server-sent events, and replays missed ones', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const first = await listen(`${app.origin}${API}/events`);
     expect(first.response.headers).toMatchObject({
@@ -129,13 +129,13 @@ describe.each(PLATFORMS)('the admin API on %s', (platform) => {
     stranger.end();
   });
 
-  it('ends the answer to who asks for the headers of the events alone', async () => {
+  it('ends the response to a HEAD request for the event stream', async () => {
     app = await startAdminApp(platform, { settings: viewer, store: faults.store });
     const { headers } = await app.http.head(`${API}/events`).expect(200);
     expect(headers['content-type']).toBe('text/event-stream; charset=utf-8');
   });
 
-  it('lets nobody listen who may not look', async () => {
+  it('requires authorization for events and the OpenAPI document', async () => {
     app = await startAdminApp(platform, { store: faults.store });
     await app.http.get(`${API}/events`).expect(403);
     await app.http.get(`${API}/openapi.json`).expect(403);
@@ -173,7 +173,7 @@ async function addJobsWithSecrets(store: JobStore): Promise<{ id: string; deadId
   return { id, deadId: await addDeadJob(store, {}, { class: 'Error', message }) };
 }
 
-interface Told {
+interface ServerEvent {
   readonly event: string;
   readonly id: string;
   readonly data: unknown;
@@ -183,7 +183,7 @@ async function listen(url: string, lastEventId?: string) {
   const request = get(url, { headers: lastEventId === undefined ? {} : { 'Last-Event-ID': lastEventId } });
   const [response] = (await once(request, 'response')) as [IncomingMessage];
   response.setEncoding('utf8');
-  const told: Told[] = [];
+  const received: ServerEvent[] = [];
   let text = '';
   let wake: () => void = () => {};
   response.on('data', (chunk: string) => {
@@ -197,7 +197,7 @@ async function listen(url: string, lastEventId?: string) {
       );
       text = text.slice(end + 2);
       if (!fields.has('event')) continue;
-      told.push({
+      received.push({
         event: fields.get('event') ?? '',
         id: fields.get('id') ?? '',
         data: JSON.parse(fields.get('data') ?? 'null'),
@@ -205,9 +205,9 @@ async function listen(url: string, lastEventId?: string) {
     }
     wake();
   });
-  const next = async (event: string): Promise<Told> => {
+  const next = async (event: string): Promise<ServerEvent> => {
     for (;;) {
-      const found = told.find((one) => one.event === event);
+      const found = received.find((one) => one.event === event);
       if (found !== undefined) return found;
       await new Promise<void>((resolve) => {
         wake = resolve;

@@ -5,19 +5,21 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
 
 const API = '/admin/queues/api/v1';
-const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
+const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const STREAM = `GET ${API}/events HTTP/1.1\r\nHost: here\r\n\r\n`;
 const HALF_SENT = [
   `POST ${API}/queues/pause HTTP/1.1`,
-  ...Object.entries({ ...OWN, Host: 'here', 'Content-Length': 100 }).map(([name, value]) => `${name}: ${value}`),
+  ...Object.entries({ ...SAME_ORIGIN, Host: 'here', 'Content-Length': 100 }).map(
+    ([name, value]) => `${name}: ${value}`,
+  ),
   '',
   '{"queue":"mail"}',
 ].join('\r\n');
-/** More than the system keeps for a socket, so that the rest stays in the process. */
+/** Larger than the kernel's socket buffer, so that the rest stays in the process. */
 const BACKLOG = Buffer.alloc(32 * 1024 * 1024, ':');
 const WITHIN = { timeout: 20_000, interval: 20 };
 
-/** A client that sends this, and then neither sends nor reads. */
+/** Connects a client that sends `text` and then neither sends nor reads. */
 async function stall(app: AdminApp, text: string) {
   const client = connect(Number(new URL(app.origin).port), '127.0.0.1').pause();
   onTestFinished(() => void client.destroy());
@@ -26,7 +28,7 @@ async function stall(app: AdminApp, text: string) {
   return { client, response: response as ServerResponse };
 }
 
-/** A stream that has not been read for long. */
+/** Opens an event stream with a large unread backlog. */
 async function clog(app: AdminApp): Promise<ServerResponse> {
   const { response } = await stall(app, STREAM);
   await vi.waitUntil(() => response.headersSent, WITHIN);
@@ -34,14 +36,14 @@ async function clog(app: AdminApp): Promise<ServerResponse> {
   return response;
 }
 
-describe.each(PLATFORMS)('a client that stalls, on %s', (platform) => {
+describe.each(PLATFORMS)('a stalled client on %s', (platform) => {
   async function start(settings = operator): Promise<AdminApp> {
     const app = await startAdminApp(platform, { settings });
     onTestFinished(() => app.close());
     return app;
   }
 
-  it('holds up nobody else, and loses a stream that it does not read', async () => {
+  it('does not block others, and its unread stream is closed', async () => {
     const app = await start();
     await stall(app, HALF_SENT);
     const stream = await clog(app);
@@ -49,7 +51,7 @@ describe.each(PLATFORMS)('a client that stalls, on %s', (platform) => {
     await vi.waitUntil(() => stream.destroyed, WITHIN);
   });
 
-  it('is no failure of the server when it leaves in the middle of a body', async () => {
+  it('is not logged as a server error when it disconnects in the middle of a body', async () => {
     const app = await start();
     const { client } = await stall(app, HALF_SENT);
     client.destroy();
@@ -57,19 +59,19 @@ describe.each(PLATFORMS)('a client that stalls, on %s', (platform) => {
     expect(app.log.lines).toEqual([expect.stringMatching(/^warn POST .*400 INVALID_REQUEST/)]);
   });
 
-  it('does not keep the application from ending by a stream that it does not read', async () => {
+  it('does not block shutdown with an unread stream', async () => {
     const app = await start();
     await clog(app);
     await app.close();
   });
 
-  it('does not keep the application from ending by half a body, and an act that has begun is answered', async () => {
+  it('does not block shutdown with an incomplete body, while a complete request still gets its response', async () => {
     const admissions: (() => void)[] = [];
     const admitted = () => new Promise<void>((resolve) => admissions.push(resolve));
     const app = await start({ authorize: () => admitted().then(() => ({ role: 'operator', actor: 'olga' })) });
-    const whole = app.http
+    const complete = app.http
       .post(`${API}/redrives`)
-      .set(OWN)
+      .set(SAME_ORIGIN)
       .send({ allDead: {} })
       .then(({ status }) => status);
     await vi.waitUntil(() => admissions.length > 0, WITHIN);
@@ -77,7 +79,7 @@ describe.each(PLATFORMS)('a client that stalls, on %s', (platform) => {
     const closed = app.close();
     await once(response, 'close');
     for (const admit of admissions) admit();
-    expect(await whole).toBe(200);
+    expect(await complete).toBe(200);
     await closed;
   });
 });

@@ -29,18 +29,18 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     '/deep/er/than/that/',
     '/.well-known/x',
     '/apiary',
-  ])('answers index.html for the deep link %j, whatever the client accepts', async (path) => {
+  ])('serves index.html for the deep link %j, whatever the client accepts', async (path) => {
     const http = await start();
     for (const accept of ['text/html', '*/*', 'application/json']) {
-      const answer = await http.get(`/admin/queues${path}`).set('Accept', accept);
-      expect(answer.status).toBe(200);
-      expect(answer.headers['content-type']).toMatch(/^text\/html/);
-      expect(base(answer.text)).toBe('/admin/queues/');
-      expect(answer.text.indexOf('<base')).toBeLessThan(answer.text.indexOf('src="./assets'));
+      const response = await http.get(`/admin/queues${path}`).set('Accept', accept);
+      expect(response.status).toBe(200);
+      expect(response.headers['content-type']).toMatch(/^text\/html/);
+      expect(base(response.text)).toBe('/admin/queues/');
+      expect(response.text.indexOf('<base')).toBeLessThan(response.text.indexOf('src="./assets'));
     }
   });
 
-  it('has its base under the global prefix, also where a route is excluded from it', async () => {
+  it('includes the global prefix in its base URL unless the dashboard is excluded from it', async () => {
     const http = await start({ configure: (nest) => nest.setGlobalPrefix('api/internal') });
     expect(base((await http.get('/api/internal/admin/queues/jobs/1').expect(200)).text)).toBe(
       '/api/internal/admin/queues/',
@@ -59,7 +59,7 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     ['/ops', '/ops/admin/queues/'],
     ['/ops/', '/ops/admin/queues/'],
     ['/a.b/c~d', '/a.b/c~d/admin/queues/'],
-  ])('puts the forwarded prefix %s before its mount', async (prefix, expected) => {
+  ])('prepends the forwarded prefix %s to its base URL', async (prefix, expected) => {
     const http = await start();
     expect(base((await http.get('/admin/queues/jobs').set('X-Forwarded-Prefix', prefix)).text)).toBe(expected);
   });
@@ -85,15 +85,15 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     '/%22%3E%3Cscript%3E/admin/queues',
     '/"><script>/admin/queues',
     '/\\evil.example/admin/queues',
-  ])('keeps its base on this origin below a prefix with a parameter: %s', async (path) => {
+  ])('keeps its base URL on this origin under a prefix with a parameter: %s', async (path) => {
     await start({ configure: (nest) => nest.setGlobalPrefix(':tenant') });
-    const answer = await app.raw(path);
-    expect(answer.status).toBe(200);
-    expect(base(answer.text)).toMatch(/^\/[%\w.]+\/admin\/queues\/$/);
-    expect(answer.text).not.toContain('<script>/');
+    const response = await app.raw(path);
+    expect(response.status).toBe(200);
+    expect(base(response.text)).toMatch(/^\/[%\w.]+\/admin\/queues\/$/);
+    expect(response.text).not.toContain('<script>/');
   });
 
-  it('writes a prefix with an ampersand as text', async () => {
+  it('escapes an ampersand in the prefix', async () => {
     await start({ configure: (nest) => nest.setGlobalPrefix(':tenant') });
     expect(base((await app.raw("/a&quot;b'c/admin/queues")).text)).toBe('/a&amp;quot;b&#39;c/admin/queues/');
   });
@@ -106,7 +106,7 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     await http.get('/api/v1/meta').expect(200);
   });
 
-  it('carries a config that cannot end its element', async () => {
+  it('escapes its config so that it cannot close the script element', async () => {
     const label = '</script><script>alert(1)</script><!-- & \u2028';
     const http = await start({ settings: { ...viewer, environment: { label, tone: 'caution' } } });
     const { text } = await http.get('/admin/queues');
@@ -118,7 +118,7 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     expect(version).toMatch(/^\d+\.\d+\.\d+/);
   });
 
-  it('is never cached or framed, and takes scripts and styles from its own files only', async () => {
+  it('forbids caching and framing, and allows only its own scripts and styles', async () => {
     const http = await start();
     const { headers } = await http.get('/admin/queues');
     expect(headers).toMatchObject({
@@ -133,7 +133,7 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     expect(policy).not.toMatch(/unsafe|nonce|\*/);
   });
 
-  it('sends files with their type, for good where the name carries a hash', async () => {
+  it('serves assets with their content type, as immutable if the name has a hash', async () => {
     const http = await start();
     const script = await http.get(SCRIPT).expect(200);
     expect(script.text).toBe('console.log("dashboard");');
@@ -171,15 +171,15 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
     '/../../../etc/passwd',
     '/..%5c..%5cpackage.json',
     '/constructor',
-  ])('gives no file for %s', async (path) => {
+  ])('serves no file for %s', async (path) => {
     await start();
-    const answer = await app.raw(`/admin/queues${path}`);
-    expect(answer.text).not.toMatch(/root:|"name"|console\.log/);
-    if (path.startsWith('/assets')) expect(answer.status).toBe(404);
-    else if (answer.status === 200) expect(base(answer.text)).toBe('/admin/queues/');
+    const response = await app.raw(`/admin/queues${path}`);
+    expect(response.text).not.toMatch(/root:|"name"|console\.log/);
+    if (path.startsWith('/assets')) expect(response.status).toBe(404);
+    else if (response.status === 200) expect(base(response.text)).toBe('/admin/queues/');
   });
 
-  it('says plainly that it is not built, while the API works', async () => {
+  it('explains that the dashboard is not built, while the API still works', async () => {
     const http = await start({ files: new DashboardFiles(new Map()) });
     const page = await http.get('/admin/queues').expect(503);
     expect(page.text).toContain('The dashboard is not built');
@@ -190,8 +190,8 @@ describe.each(PLATFORMS)('the page on %s', (platform) => {
   });
 });
 
-describe('the files of the dashboard', () => {
-  it('are read once, from regular files of one folder only', async () => {
+describe("the dashboard's files", () => {
+  it('are read once, and only regular files inside the folder', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'holdfast-dashboard-'));
     try {
       await mkdir(join(folder, 'dist', 'assets'), { recursive: true });
@@ -210,7 +210,7 @@ describe('the files of the dashboard', () => {
     }
   });
 
-  it('are an empty set where nothing was built', async () => {
+  it('are empty when nothing was built', async () => {
     expect((await DashboardFiles.read(join(tmpdir(), 'holdfast-no-such-folder'))).index).toBeUndefined();
   });
 });

@@ -43,8 +43,8 @@ function findInList(list: readonly unknown[], level: number): JsonProblem | unde
 }
 
 function findInObject(value: object, level: number): JsonProblem | undefined {
-  const unfit = describeUnfitClass(value);
-  if (unfit !== undefined) return { path: '', problem: unfit };
+  const problem = describeUnsupportedClass(value);
+  if (problem !== undefined) return { path: '', problem: problem };
   const record = value as Record<string, unknown>;
   for (const key in record) {
     const part = record[key];
@@ -59,7 +59,7 @@ function findInObject(value: object, level: number): JsonProblem | undefined {
  * Returns `undefined` for a plain object from any realm: a literal, a result of `JSON.parse`, or one without a
  * prototype.
  */
-function describeUnfitClass(value: object): string | undefined {
+function describeUnsupportedClass(value: object): string | undefined {
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) return undefined;
   if (Object.getPrototypeOf(prototype) === null) return undefined;

@@ -10,7 +10,7 @@ class Money {
   }
 }
 
-/** -0 is the one number that comes back as another. */
+/** -0 is the only number that changes in a round trip. */
 function withPlainZero(value: unknown): unknown {
   if (value === 0) return 0;
   if (Array.isArray(value)) return value.map(withPlainZero);
@@ -24,8 +24,8 @@ function contains(itself: Record<string, unknown>): Record<string, unknown> {
   return itself;
 }
 
-describe('jsonCodec refuses what JSON would change, naming where', () => {
-  const refused: [string, unknown, string, RegExp][] = [
+describe('jsonCodec rejects, with its path,', () => {
+  const rejected: [string, unknown, string, RegExp][] = [
     ['undefined alone', undefined, 'payload', /undefined/],
     ['undefined in a list', { items: [1, undefined] }, 'payload.items[1]', /undefined/],
     ['a hole in a list', new Array(2), 'payload[0]', /undefined/],
@@ -42,23 +42,23 @@ describe('jsonCodec refuses what JSON would change, naming where', () => {
     ['a class instance', { price: new Money(5) }, 'payload.price', /Money/],
     ['an Error', { error: new RangeError('x') }, 'payload.error', /RangeError/],
     ['a boxed string', [new String('x')], 'payload[0]', /String/],
-    ['a plain object that says how it is written', { toJSON: () => 1 }, 'payload.toJSON', /function/],
-    ['an object on another object', Object.create({ inherited: 1 }), 'payload', /instance/],
+    ['a plain object with toJSON', { toJSON: () => 1 }, 'payload.toJSON', /function/],
+    ['an object with inherited properties', Object.create({ inherited: 1 }), 'payload', /instance/],
   ];
 
-  it.each(refused)('%s', (_, value, path, problem) => {
+  it.each(rejected)('%s', (_, value, path, problem) => {
     const encode = () => jsonCodec.encode(value, 'payload');
     expect(encode).toThrow(PayloadNotJsonError);
     expect(encode).toThrow(expect.objectContaining({ path, message: expect.stringMatching(problem) }));
   });
 
-  it('a value that contains itself', () => {
-    expect(() => jsonCodec.encode(contains({}), 'payload')).toThrow(/contains itself/);
+  it('a circular value', () => {
+    expect(() => jsonCodec.encode(contains({}), 'payload')).toThrow(/is circular/);
   });
 });
 
 describe('jsonCodec keeps', () => {
-  it('every JSON value, and texts that are no valid Unicode', () => {
+  it('every JSON value, and strings with lone surrogates', () => {
     fc.assert(
       fc.property(fc.jsonValue({ stringUnit: 'binary' }), (value) => {
         expect(jsonCodec.decode(jsonCodec.encode(value, 'payload'))).toEqual(withPlainZero(value));
@@ -72,11 +72,11 @@ describe('jsonCodec keeps', () => {
     expect(jsonCodec.decode(jsonCodec.encode([shared, shared], 'payload'))).toEqual([{ a: 1 }, { a: 1 }]);
   });
 
-  it('all but undefined properties, which are absent afterwards', () => {
+  it('everything except undefined properties', () => {
     expect(jsonCodec.decode(jsonCodec.encode({ a: undefined, b: null }, 'payload'))).toEqual({ b: null });
   });
 
-  it('text that arrives as bytes, and refuses bytes that are no text', () => {
+  it('text that is stored as bytes, but rejects invalid UTF-8', () => {
     expect(jsonCodec.decode(new TextEncoder().encode('{"ä":1}'))).toEqual({ ä: 1 });
     expect(() => jsonCodec.decode(new Uint8Array([0x22, 0xff, 0x22]))).toThrow(TypeError);
   });

@@ -16,15 +16,15 @@ describe('richCodec', () => {
     ['BigInt', 12345678901234567890n],
     ['maps and sets', new Map<unknown, unknown>([[{ key: 1 }, new Set(['a', 2n])]])],
     ['bytes', { bytes: new Uint8Array([0, 255, 7]), words: new Float64Array([1.5, Number.NaN]) }],
-    ['undefined and strange numbers', [undefined, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]],
-    ['a hole-free list of nothing', []],
-    ['expressions and addresses', { pattern: /a+/giu, page: new URL('https://example.org/x?y=1') }],
-    ['a property that is called __proto__ in JSON only', JSON.parse('{"constructor":1,"toString":2}')],
-  ])('brings %s back as they were', (_, value) => {
+    ['undefined and non-finite numbers', [undefined, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]],
+    ['an empty array', []],
+    ['regular expressions and URLs', { pattern: /a+/giu, page: new URL('https://example.org/x?y=1') }],
+    ['properties that shadow those of Object.prototype', JSON.parse('{"constructor":1,"toString":2}')],
+  ])('round-trips %s', (_, value) => {
     expect(roundTrip(value)).toEqual(value);
   });
 
-  it('tells 0 from -0, and keeps what occurs twice or contains itself', () => {
+  it('preserves -0 and repeated or circular references', () => {
     expect(Object.is(roundTrip(-0), -0)).toBe(true);
     const shared = { a: 1 };
     const [one, other] = roundTrip([shared, shared]) as object[];
@@ -33,7 +33,7 @@ describe('richCodec', () => {
     expect(back.self).toBe(back);
   });
 
-  it('brings a Buffer back as Uint8Array', () => {
+  it('decodes a Buffer as a Uint8Array', () => {
     expect(roundTrip(Buffer.from('hi'))).toEqual(new Uint8Array([104, 105]));
   });
 
@@ -42,19 +42,19 @@ describe('richCodec', () => {
     ['a symbol', { tag: Symbol('x') }, 'payload.tag'],
     ['an instance of a class', { order: new (class Order {})() }, 'payload.order'],
     ['a promise', Promise.resolve(1), 'payload'],
-  ])('refuses %s and names its path', (_, value, path) => {
+  ])('rejects %s and names its path', (_, value, path) => {
     expect(() => richCodec.encode(value, 'payload')).toThrow(PayloadUnsupportedError);
     expect(() => richCodec.encode(value, 'payload')).toThrow(expect.objectContaining({ path }));
   });
 
   it.each(['{"a":1}', 'nonsense', '[[99]]', new Uint8Array([0xff])])(
-    'refuses to read what it did not write: %s',
+    'rejects a payload that it did not write: %s',
     (payload) => {
       expect(() => richCodec.decode(payload)).toThrow();
     },
   );
 
-  it('makes no prototype of what it reads', () => {
+  it('prevents prototype pollution', () => {
     const decode = () => richCodec.decode('[{"__proto__":1},{"polluted":2},true]');
     expect(decode).toThrow();
     expect(({} as { polluted?: boolean }).polluted).toBeUndefined();

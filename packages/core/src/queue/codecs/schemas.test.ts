@@ -27,13 +27,13 @@ const VALIBOT = {
 describe.each([
   ['zod', ZOD],
   ['valibot', VALIBOT],
-])('a schema of %s', (_, schemas) => {
-  it('refuses a payload before anything is stored, with every issue and its path', async () => {
+])('a %s schema', (_, schemas) => {
+  it('rejects an invalid payload before storing anything, with the path of each issue', async () => {
     const queue = new Queue('mail', { store, schemas });
     const wrong: object = { orderId: 7, copies: 0 };
-    const refused = queue.enqueue('send', wrong as { orderId: string });
-    await expect(refused).rejects.toThrow(InvalidPayloadError);
-    await expect(refused).rejects.toMatchObject({
+    const rejected = queue.enqueue('send', wrong as { orderId: string });
+    await expect(rejected).rejects.toThrow(InvalidPayloadError);
+    await expect(rejected).rejects.toMatchObject({
       code: 'INVALID_PAYLOAD',
       outcome: 'rejected',
       jobName: 'send',
@@ -47,7 +47,7 @@ describe.each([
     expect(await harness.jobs()).toEqual([]);
   });
 
-  it('has payloads stored as they were when the call was made, whatever becomes of the object later', async () => {
+  it('stores the payload as it was at the call, even if the caller changes it afterwards', async () => {
     const queue = new Queue('mail', { store, schemas });
     const payload = { orderId: 'o-1' };
     const calls: Promise<unknown>[] = [queue.enqueue('send', payload)];
@@ -58,7 +58,7 @@ describe.each([
     expect(harness.submitted.map((job) => job.payload)).toEqual(['{"orderId":"o-1"}', '{"orderId":"o-2"}']);
   });
 
-  it('gives the handler what it makes of the payload, which is stored as it was given', async () => {
+  it("stores the original payload and passes the schema's output to the handler", async () => {
     const queue = new Queue('mail', { store, schemas });
     const seen: unknown[] = [];
     const worker = new Worker({
@@ -77,7 +77,7 @@ describe.each([
     expect(seen).toEqual([{ orderId: 'o-1', copies: 1 }]);
   });
 
-  it('makes a job whose payload no longer fits dead at once, with the reason', async () => {
+  it('makes a job with an invalid payload dead without retries', async () => {
     await store.enqueue([{ queue: 'mail', name: 'send', payload: '{"order":"o-1"}' }]);
     const handler = () => expect.unreachable();
     new Worker({ store, queue: 'mail', name: 'tester', clock, schemas, handler }).start();
@@ -88,7 +88,7 @@ describe.each([
   });
 });
 
-it('checks what needs a promise, and fails attempt or call when the schema itself fails', async () => {
+it('supports async schemas, and fails the call or the attempt when one throws', async () => {
   let broken = false;
   const validate = async (value: unknown) => {
     await settled();
@@ -111,14 +111,14 @@ it('checks what needs a promise, and fails attempt or call when the schema itsel
   expect(await harness.job(1)).toMatchObject({ state: 'scheduled', attempts: 1 });
 });
 
-it('leaves names without a schema alone, also those that every object has', async () => {
+it('does not validate names without a schema, including names on Object.prototype', async () => {
   const queue = new Queue<Record<string, unknown>>('mail', { store, schemas: { send: z.string() } });
   await queue.enqueue('constructor', { any: 'thing' });
   expect(await harness.jobs()).toHaveLength(1);
 });
 
 it.each([{ type: 'string' }, null, 'string', { '~standard': { version: 1 } }])(
-  'refuses %j for a schema where queue and worker are made',
+  'rejects %j as a schema in both constructors',
   (none) => {
     const schemas = { send: none } as never;
     const problem = /^schemas\.send is .*, but must be a schema .*Standard Schema/;
@@ -128,13 +128,13 @@ it.each([{ type: 'string' }, null, 'string', { '~standard': { version: 1 } }])(
   },
 );
 
-it('takes a function for a schema, as that of arktype is one', async () => {
+it('accepts a schema that is a function, as in ArkType', async () => {
   const schema = Object.assign(() => undefined, { '~standard': z.string()['~standard'] });
   await new Queue('mail', { store, schemas: { send: schema } }).enqueue('send', 'a');
   expect(await harness.jobs()).toHaveLength(1);
 });
 
-it('types jobs by their schemas, where queue and handlers are apart', () => {
+it('infers input and output types from schemas', () => {
   const schemas = { send: z.object({ at: z.coerce.date<string>() }), wake: z.number() };
   expectTypeOf<InputsOf<typeof schemas>>().toEqualTypeOf<{ send: { at: string }; wake: number }>();
   expectTypeOf<OutputsOf<typeof schemas>>().toEqualTypeOf<{ send: { at: Date }; wake: number }>();
@@ -143,14 +143,14 @@ it('types jobs by their schemas, where queue and handlers are apart', () => {
   void (() => queue.enqueue('sned', { at: '' }));
 });
 
-it('types what is enqueued by what the schemas take', () => {
+it("types enqueue by the schema's input", () => {
   const queue = new Queue('mail', { store, schemas: { send: z.object({ at: z.coerce.date<string>() }) } });
   expectTypeOf(queue.enqueue<'send'>)
     .parameter(1)
     .toEqualTypeOf<{ at: string }>();
 });
 
-it('starts no handler when the attempt was given up while the payload was checked', async () => {
+it('does not start the handler if the attempt timed out during validation', async () => {
   const checks: ((value: { value: unknown }) => void)[] = [];
   const validate = () => new Promise<{ value: unknown }>((resolve) => checks.push(resolve));
   const schemas = { send: { '~standard': { version: 1, vendor: 'test', validate } } } as const;

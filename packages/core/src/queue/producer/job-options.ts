@@ -104,12 +104,12 @@ export const ENTRY_KEYS: ReadonlySet<string> = new Set(['name', 'payload']);
  * tomorrow, and `runAt`, which reaches the store as `runAtMs`.
  * @throws InvalidJobError naming the option
  */
-export function checkJobOptions(options: JobOptions, index: number, beside: ReadonlySet<string>): void {
+export function checkJobOptions(options: JobOptions, index: number, extraKeys: ReadonlySet<string>): void {
   if (typeof options !== 'object' || options === null) {
     throw new InvalidJobError(index, 'options', `is ${String(options)}, but must be an object`);
   }
   for (const name in options) {
-    if (beside.has(name) || Object.hasOwn(OPTIONS, name)) continue;
+    if (extraKeys.has(name) || Object.hasOwn(OPTIONS, name)) continue;
     throw new InvalidJobError(
       index,
       `option ${name}`,

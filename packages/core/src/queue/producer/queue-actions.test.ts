@@ -10,7 +10,7 @@ let store: ReturnType<typeof memoryStore>;
 let queue: Queue;
 let ready: string;
 let scheduled: string;
-/** In another queue, where nothing may happen. */
+/** Jobs of another queue, which must not be affected. */
 let others: string[];
 
 beforeEach(async () => {
@@ -30,7 +30,7 @@ async function stateOf(id: string) {
   return (await store.job(id))?.state;
 }
 
-it('cancels by id, or all of its own that wait', async () => {
+it('cancels jobs by id, or all of its own waiting jobs', async () => {
   expect(await queue.cancel([ready], BY)).toEqual(ONE);
   expect(await queue.cancel('allReady', BY)).toEqual(NONE);
   expect(await queue.cancel('allScheduled', BY)).toEqual(ONE);
@@ -39,7 +39,7 @@ it('cancels by id, or all of its own that wait', async () => {
   expect((await queue.job(ready))?.acts).toMatchObject([{ act: 'cancel', ...BY }]);
 });
 
-it('runs jobs now, and gives them another priority', async () => {
+it('reprioritises jobs, transfers them and runs them now', async () => {
   expect(await queue.reprioritise('allScheduled', 7, BY)).toEqual(ONE);
   expect(await queue.reprioritise([ready], 9, BY)).toEqual(ONE);
   expect(await queue.transfer([ready], 'elsewhere', BY)).toEqual(ONE);
@@ -51,7 +51,7 @@ it('runs jobs now, and gives them another priority', async () => {
   expect(await stateOf(others[1]!)).toBe('scheduled');
 });
 
-it('forgets jobs by id, or all of its own that are dead', async () => {
+it('removes jobs by id, or all of its own dead jobs', async () => {
   const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 1000, worker: 'w' });
   const error = { class: 'E', message: 'm' };
   // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
@@ -61,7 +61,7 @@ it('forgets jobs by id, or all of its own that are dead', async () => {
   expect([await queue.job(ready), await queue.job(scheduled)]).toEqual([undefined, undefined]);
 });
 
-it('is paused and resumed, alone', async () => {
+it('pauses and resumes without affecting other queues', async () => {
   const claim = () => store.claim({ queues: ['mail', 'print'], limit: 9, leaseMs: 1000, worker: 'w' });
   expect(await queue.pause(BY, { forMs: 1000 })).toMatchObject({ ...BY, untilMs: expect.any(Number) });
   expect((await claim()).map(({ id }) => id)).toEqual([others[0]]);
@@ -70,21 +70,21 @@ it('is paused and resumed, alone', async () => {
   expect((await claim()).map(({ id }) => id)).toEqual([ready]);
 });
 
-it('takes no other text for all scheduled jobs, such as an id without its list', async () => {
-  // What a program without types can pass.
+it('rejects a bare id instead of treating it as all scheduled jobs', async () => {
+  // As a JavaScript caller might pass it.
   const id = ready as 'allScheduled';
-  const acts = [
+  const actions = [
     () => queue.cancel(id, BY),
     () => queue.runNow(id, BY),
     () => queue.reprioritise(id, 7, BY),
     () => queue.transfer(id, 'print', BY),
   ];
-  for (const act of acts) await expect(act()).rejects.toThrow('must be an array');
+  for (const action of actions) await expect(action()).rejects.toThrow('must be an array');
   expect(await queue.job(scheduled)).toMatchObject({ state: 'scheduled', priority: 0 });
 });
 
 it.each<object>([{ delayMs: 60_000 }, { requestID: 'once' }])(
-  'refuses %j as the options of a bulk',
+  'rejects %j as the options of enqueueMany',
   async (options) => {
     await expect(queue.enqueueMany([{ name: 'send', payload: 5 }], options)).rejects.toThrow(
       'one of requestId, transaction',
@@ -103,7 +103,7 @@ it('records the application as the actor when none is given', async () => {
   expect(await queue.resume()).toBe(true);
 });
 
-it('takes the length of a pause in either argument', async () => {
+it('accepts the pause duration in either argument', async () => {
   for (const pause of [await queue.pause({ forMs: 500 }), await queue.pause(BY, { forMs: 500 })]) {
     expect(pause.untilMs).toBe(pause.sinceMs + 500);
   }

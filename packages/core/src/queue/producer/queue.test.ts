@@ -20,34 +20,34 @@ beforeEach(() => {
   queue = new Queue('receipts', { store, defaults: { maxAttempts: 8, priority: 3 } });
 });
 
-it('stores the payload as JSON, with the defaults of the queue under the options of the job', async () => {
-  const answer = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
-  expect(answer).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
+it("stores the payload as JSON, and lets job options override the queue's defaults", async () => {
+  const result = await queue.enqueue('send', { orderId: 'o-1' }, { maxAttempts: null, delayMs: 5 });
+  expect(result).toEqual({ id: await harness.id(0), state: 'scheduled', outcome: 'created' });
   const stored = { queue: 'receipts', name: 'send', payload: '{"orderId":"o-1"}' };
   expect(harness.submitted[0]).toEqual({ ...stored, maxAttempts: null, priority: 3, delayMs: 5 });
 });
 
-it('takes an undefined option for one that was not given', async () => {
+it('treats an undefined option as absent', async () => {
   const options = JSON.parse('{}');
   options.maxAttempts = undefined;
   await queue.enqueue('send', { orderId: 'o-1' }, options);
   expect(harness.submitted[0]?.maxAttempts).toBe(8);
 });
 
-it('hands every option of a job to the store', async () => {
+it('passes every job option to the store', async () => {
   const backoff = { kind: 'fixed', baseMs: 10 } as const;
-  const beside = {
+  const extras = {
     timeoutMs: 70,
     headers: { trace: 'a' },
     dedupe: { key: 'o-1', onConflict: 'replace', forMs: 5 },
   } as const;
-  const options = { priority: 3, delayMs: 50, expiresInMs: 60_000, maxAttempts: 7, backoff, ...beside };
+  const options = { priority: 3, delayMs: 50, expiresInMs: 60_000, maxAttempts: 7, backoff, ...extras };
   await queue.enqueue('send', { orderId: 'o-1' }, options);
   await queue.enqueue('send', { orderId: 'o-2' }, { runAtMs: 5 });
   expect(harness.submitted).toMatchObject([options, { runAtMs: 5 }]);
 });
 
-it('tells the store the request of a call, and the job nothing of it', async () => {
+it('passes requestId as an option of the call, not of the job', async () => {
   const watched = new Queue('receipts', { store });
   await watched.enqueue('send', { orderId: 'o-1' }, { requestId: 'one', priority: 2 });
   await watched.enqueue('send', { orderId: 'o-2' }, JSON.parse('{ "priority": 1 }'));
@@ -64,7 +64,7 @@ it('tells the store the request of a call, and the job nothing of it', async () 
   ]);
 });
 
-it('takes options from wherever an object has them: from its prototype, from a getter', async () => {
+it('reads inherited options and getters', async () => {
   class Urgent {
     get priority() {
       return 1;
@@ -79,38 +79,38 @@ it('takes options from wherever an object has them: from its prototype, from a g
   ]);
 });
 
-it.each([null, 'soon', 5])('refuses options that are no object: %o', async (options) => {
+it.each([null, 'soon', 5])('rejects options that are not an object: %o', async (options) => {
   const untyped = options as unknown as object;
   await expect(queue.enqueue('send', { orderId: 'o-1' }, untyped)).rejects.toMatchObject({ code: 'INVALID_JOB' });
 });
 
-it('refuses an option that it does not know, and stores nothing', async () => {
+it('rejects an unknown option and stores nothing', async () => {
   const misspelled: object = { delay: 1000 };
   await expect(queue.enqueue('send', { orderId: 'o-1' }, misspelled)).rejects.toThrow(
-    /Job 0 .* option delay is not known; there are priority, delayMs/,
+    /Job 0 .* option delay is unknown; the valid options are priority, delayMs/,
   );
   const many = [
     { name: 'send' as const, payload: { orderId: 'o-1' } },
     { name: 'send' as const, payload: { orderId: 'o-2' }, attempts: 3 },
   ];
-  await expect(queue.enqueueMany(many)).rejects.toThrow(/Job 1 .* option attempts is not known/);
+  await expect(queue.enqueueMany(many)).rejects.toThrow(/Job 1 .* option attempts is unknown/);
   expect(await harness.jobs()).toEqual([]);
 });
 
-it('refuses defaults with which no job could be stored, when it is made', () => {
+it('rejects invalid defaults in the constructor', () => {
   const made = (defaults: object) => () => new Queue('receipts', { store, defaults });
   expect(made({ maxAttempts: 0 })).toThrow(/^The defaults of the queue "receipts" are invalid: maxAttempts is 0/);
   expect(made({ backoff: { kind: 'linear', baseMs: 1 } })).toThrow(InvalidDefaultsError);
-  expect(made({ attempts: 3 })).toThrow(/attempts is not known; there are priority, maxAttempts, backoff/);
+  expect(made({ attempts: 3 })).toThrow(/attempts is unknown; the valid options are priority, maxAttempts, backoff/);
   expect(made({ backoff: { kind: 'fixed', baseMs: 200 }, maxAttempts: null, priority: 7 })).not.toThrow();
 });
 
-it('stores many at once, in one call and in order', async () => {
-  const answers = await queue.enqueueMany([
+it('stores several jobs in one call, in order', async () => {
+  const results = await queue.enqueueMany([
     { name: 'send', payload: { orderId: 'o-1' } },
     { name: 'void', payload: { orderId: 'o-2' }, priority: 0 },
   ]);
-  expect(answers.map(({ id }) => id)).toEqual([await harness.id(0), await harness.id(1)]);
+  expect(results.map(({ id }) => id)).toEqual([await harness.id(0), await harness.id(1)]);
   expect(harness.batchSizes('enqueue')).toEqual([2]);
   expect(harness.submitted.map((job) => [job.name, job.priority])).toEqual([
     ['send', 3],
@@ -119,7 +119,7 @@ it('stores many at once, in one call and in order', async () => {
   expect(await queue.enqueueMany([])).toEqual([]);
 });
 
-it('names the job and the path of what is not JSON, and stores nothing', async () => {
+it('names the job and the path of a value that is not JSON, and stores nothing', async () => {
   const loose = new Queue('receipts', { store });
   const call = loose.enqueueMany([
     { name: 'send', payload: {} },
@@ -130,21 +130,21 @@ it('names the job and the path of what is not JSON, and stores nothing', async (
   expect(await harness.jobs()).toEqual([]);
 });
 
-it('counts its own jobs, also when there never was one', async () => {
+it('counts only its own jobs, and returns zeros for an empty queue', async () => {
   expect(await queue.counts()).toMatchObject({ ready: 0, leased: 0, dead: 0 });
   await queue.enqueue('send', { orderId: 'o-1' });
   await new Queue('other', { store }).enqueue('send', null);
   expect(await queue.counts()).toMatchObject({ ready: 1, leased: 0 });
 });
 
-it('finds its own jobs by id, with the payload as a value', async () => {
+it('finds its own jobs by id and decodes their payloads', async () => {
   const { id } = await queue.enqueue('send', { orderId: 'o-1' });
   expect(await queue.job(id)).toMatchObject({ id, state: 'ready', payload: { orderId: 'o-1' } });
   expect(await new Queue('other', { store }).job(id)).toBeUndefined();
   expect(await queue.job('unknown-99')).toBeUndefined();
 });
 
-it('redrives dead jobs of its own, by id or all', async () => {
+it('redrives dead jobs by id or all at once', async () => {
   await queue.enqueueMany(['o-1', 'o-2'].map((orderId) => ({ name: 'send', payload: { orderId } })));
   await store.claim({ queues: ['receipts'], limit: 2, leaseMs: 1000, worker: 'w' });
   await harness.endLeases('dead');
@@ -153,7 +153,7 @@ it('redrives dead jobs of its own, by id or all', async () => {
   expect(await queue.counts()).toMatchObject({ ready: 2, dead: 0 });
 });
 
-it('knows the payload of each job name at compile time', async () => {
+it('types the payload by job name', async () => {
   expectTypeOf(queue.enqueue<'send'>)
     .parameter(1)
     .toEqualTypeOf<{ orderId: string }>();
@@ -173,12 +173,12 @@ it.each([
   [{ schemas: 5 }, /^schemas is 5, but must be an object/],
   [{ schemas: [] }, /^schemas is .*Array/],
   [{ defaults: 5 }, /defaults of the queue "mail" are invalid: they must be an object/],
-  [{ defaults: [] }, /they must be an object with some of priority/],
-])('refuses %o where the queue is made, before a payload meets it', (options, message) => {
+  [{ defaults: [] }, /they must be an object with any of priority/],
+])('rejects %o in the constructor', (options, message) => {
   expect(() => new Queue('mail', { store, ...(options as object) })).toThrow(message);
 });
 
-it('refuses a name that no store could keep', () => {
+it('rejects an invalid queue name', () => {
   for (const name of ['', 'x'.repeat(101), '\ud800', undefined, 5]) {
     expect(() => new Queue(name as string, { store })).toThrow(/^queue name is .* must be a string of 1 to 100 bytes/);
   }

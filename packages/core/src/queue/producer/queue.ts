@@ -93,6 +93,9 @@ export function checkQueue(
  * @typeParam Jobs Maps job names to payload types, such as `{ send: Receipt }`. `Record<string, Receipt>` allows any
  *   name.
  * @typeParam Transaction The type of the `transaction` option, for stores that support it.
+ * @example
+ * const mail = new Queue<{ send: { to: string } }>('mail', { store });
+ * await mail.enqueue('send', { to: 'ada@example.org' }, { delayMs: 60_000 });
  */
 export class Queue<Jobs extends object = JobMap, Transaction = never> {
   readonly name: string;

@@ -53,7 +53,7 @@ describe('a negative delay means now', () => {
 });
 
 describe('runAt', () => {
-  it('takes a Date or epoch milliseconds', async () => {
+  it('accepts a Date or epoch milliseconds', async () => {
     const runAtMs = clock.now() + 60_000;
     for (const runAt of [new Date(runAtMs), runAtMs]) {
       const { id } = await queue.enqueue('send', {}, { runAt });

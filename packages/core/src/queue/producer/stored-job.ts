@@ -17,7 +17,7 @@ export interface StoredJob<T = unknown> extends Omit<JobDetail, 'payload' | 'res
 /** @throws the codec's error if it cannot decode the payload or result */
 export function toStoredJob<T>(detail: JobDetail, codec: PayloadCodec): StoredJob<T> {
   const { payload, result, progress, ...rest } = detail;
-  const told = progress === undefined ? {} : { progress: parseWithTypes(progress) };
-  const stored = { ...rest, ...told, payload: codec.decode(payload) as T };
+  const reported = progress === undefined ? {} : { progress: parseWithTypes(progress) };
+  const stored = { ...rest, ...reported, payload: codec.decode(payload) as T };
   return result === undefined ? stored : { ...stored, result: codec.decode(result) };
 }

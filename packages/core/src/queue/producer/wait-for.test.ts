@@ -17,7 +17,7 @@ beforeEach(() => {
   queue = new Queue('mail', { store });
 });
 
-/** Handlers that end when the test says how. */
+/** Starts a worker whose `send` handler runs until the test calls `open`. */
 function work() {
   const worker = new Worker({
     ...{ store, queue: 'mail', name: 'tester', clock },
@@ -29,7 +29,7 @@ function work() {
   return worker.start();
 }
 
-/** How a promise stands. */
+/** Records how a promise settles. */
 function watch(promise: Promise<unknown>): { value?: unknown; error?: unknown } {
   const end: { value?: unknown; error?: unknown } = {};
   promise.then(
@@ -44,7 +44,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     if (method === 'events') Object.assign(store, { waitForEnd: undefined });
   });
 
-  it('refuses an option that it does not know, rather than wait without the limit that was meant', async () => {
+  it('rejects an unknown option instead of waiting without the intended limit', async () => {
     const { id } = await queue.enqueue('send', {});
     // @ts-expect-error: as JavaScript may call it
     const end = watch(queue.waitFor(id, { timeoutMs: 100 }));
@@ -55,23 +55,20 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
   it.each([
     { losses: 3, end: { value: 'sent' } },
     { losses: 4, end: { error: expect.any(StoreFailedError) } },
-  ])(
-    'looks again where the store was lost while it looked, but not for ever: $losses times',
-    async ({ losses, end }) => {
-      work();
-      const { id } = await queue.enqueue('send', 1);
-      const name = method === 'events' ? 'job' : 'waitForEnd';
-      const call = vi.spyOn(store, name);
-      for (let loss = 0; loss < losses; loss++) call.mockRejectedValueOnce(new StoreFailedError('rejected', 'Lost.'));
-      const waiting = watch(queue.waitFor(id));
-      await settled();
-      open('sent');
-      await settled();
-      expect(waiting).toEqual(end);
-    },
-  );
+  ])('retries a limited number of store failures: $losses', async ({ losses, end }) => {
+    work();
+    const { id } = await queue.enqueue('send', 1);
+    const name = method === 'events' ? 'job' : 'waitForEnd';
+    const call = vi.spyOn(store, name);
+    for (let loss = 0; loss < losses; loss++) call.mockRejectedValueOnce(new StoreFailedError('rejected', 'Lost.'));
+    const waiting = watch(queue.waitFor(id));
+    await settled();
+    open('sent');
+    await settled();
+    expect(waiting).toEqual(end);
+  });
 
-  it('advises no redrive of a cancelled job, which would be skipped', async () => {
+  it('does not suggest redriving a cancelled job, which would be skipped', async () => {
     const { id } = await queue.enqueue('send', 1);
     await queue.cancel([id], BY);
     expect(await queue.redrive([id], BY)).toMatchObject({ done: 0 });
@@ -80,13 +77,13 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     );
   });
 
-  it('names a transfer among the reasons why the queue does not know a job', async () => {
+  it('mentions a transfer as a reason for an unknown job', async () => {
     const { id } = await queue.enqueue('send', 1);
     await queue.transfer([id], 'post', BY);
     await expect(queue.waitFor(id)).rejects.toThrow('was transferred or removed');
   });
 
-  it('answers the result once the job is completed, and at once when it is', async () => {
+  it('returns the result on completion, or immediately if the job has completed', async () => {
     work();
     const { id } = await queue.enqueue('send', 1);
     const first = watch(queue.waitFor(id));
@@ -99,7 +96,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(await queue.waitFor(id)).toEqual({ sent: true });
   });
 
-  it('waits over retries, and tells the last error of a job that is dead', async () => {
+  it('waits through retries, and rejects with the last error of a dead job', async () => {
     work();
     const backoff = { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' } as const;
     const { id } = await queue.enqueue('fail', 1, { maxAttempts: 3, backoff });
@@ -111,22 +108,25 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(wait.error).toMatchObject({ state: 'dead', lastError: { class: 'TypeError', message: 'no route' } });
   });
 
-  it.each(['cancel', 'remove'] as const)('ends when somebody would %s the job', async (act) => {
+  it.each(['cancel', 'remove'] as const)('rejects after a call to %s the job', async (action) => {
     const { id } = await queue.enqueue('send', 1);
     const wait = watch(queue.waitFor(id));
     await settled();
-    await queue[act]([id], BY);
+    await queue[action]([id], BY);
     await clock.advance(50);
-    expect(wait.error).toMatchObject({ code: 'JOB_NOT_COMPLETED', state: act === 'cancel' ? 'cancelled' : 'missing' });
+    expect(wait.error).toMatchObject({
+      code: 'JOB_NOT_COMPLETED',
+      state: action === 'cancel' ? 'cancelled' : 'missing',
+    });
   });
 
-  it('knows no job of another queue', async () => {
+  it('does not find a job of another queue', async () => {
     const { id } = await new Queue('print', { store }).enqueue('send', 1);
     await expect(queue.waitFor(id)).rejects.toMatchObject({ state: 'missing' });
     await expect(queue.waitFor('nonsense')).rejects.toThrow(JobNotCompletedError);
   });
 
-  it('ends with its signal, and leaves nothing behind', async () => {
+  it('rejects when the signal is aborted, and leaves no timer', async () => {
     const { id } = await queue.enqueue('send', 1);
     const given = new AbortController();
     const wait = watch(queue.waitFor(id, { signal: given.signal }));
@@ -139,7 +139,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(clock.timers).toBe(0);
   });
 
-  it('ends with its signal also while the store does not answer', async () => {
+  it('rejects when the signal is aborted, even while the store hangs', async () => {
     const { id } = await queue.enqueue('send', 1);
     const silent = Object.assign(Object.create(store), {
       waitForEnd: undefined,
@@ -154,7 +154,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(wait.error).toMatchObject({ message: 'enough' });
   });
 
-  it('does not read the payload, which a job may be dead for', async () => {
+  it('does not decode the payload, which may be why the job is dead', async () => {
     work();
     const [job] = await store.enqueue([{ queue: 'mail', name: 'send', payload: 'no JSON' }]);
     const wait = watch(queue.waitFor(job!.id));
@@ -162,7 +162,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(wait.error).toMatchObject({ code: 'JOB_NOT_COMPLETED', state: 'dead', lastError: { class: 'SyntaxError' } });
   });
 
-  it('ends when the store is closed', async () => {
+  it('rejects when the store closes', async () => {
     const { id } = await queue.enqueue('send', 1);
     const wait = watch(queue.waitFor(id));
     await settled();
@@ -171,11 +171,11 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     expect(wait.error).toBeInstanceOf(StoreClosedError);
   });
 
-  it('misses no end that falls between its first look and its wait, nor one in a gap', async () => {
-    let tell: (event: Partial<StoreEvent> | undefined) => void = () => {};
+  it('misses no end between the first read and the wait, or in an event gap', async () => {
+    let emit: (event: Partial<StoreEvent> | undefined) => void = () => {};
     const events = async function* () {
       for (;;) {
-        const event = await new Promise<Partial<StoreEvent> | undefined>((resolve) => (tell = resolve));
+        const event = await new Promise<Partial<StoreEvent> | undefined>((resolve) => (emit = resolve));
         if (event === undefined) return;
         yield event as StoreEvent;
       }
@@ -187,8 +187,8 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
         waitForEnd: undefined,
         job: async (id: string) => {
           const job = await store.job(id);
-          // It ends after it was read, and before the reader knows.
-          if (jobs++ === 0) tell({ kind: 'completed', id });
+          // The job ends after the read but before its result arrives.
+          if (jobs++ === 0) emit({ kind: 'completed', id });
           await settled();
           return job;
         },
@@ -200,7 +200,7 @@ describe.each(['waitForEnd', 'events'])('waitFor on a store with %s', (method) =
     await settled();
     expect(jobs).toBe(2);
     await queue.cancel([id], BY);
-    tell({ kind: 'gap' });
+    emit({ kind: 'gap' });
     await settled();
     await settled();
     expect(wait.error).toMatchObject({ state: 'cancelled' });

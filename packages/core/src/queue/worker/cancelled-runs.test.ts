@@ -28,7 +28,7 @@ async function end(worker: Worker): Promise<void> {
   await closed;
 }
 
-/** A job that runs and is cancelled, and how its handler is ended. */
+/** Starts a job and cancels it. `run` lets the test finish its handler. */
 async function cancelledJob(options: Partial<WorkerOptions> = {}) {
   const run: { context?: JobContext; resolve: (value?: unknown) => void; reject: (reason: unknown) => void } = {
     resolve: () => {},
@@ -46,8 +46,8 @@ async function cancelledJob(options: Partial<WorkerOptions> = {}) {
   return { run, worker, known };
 }
 
-describe('what became of the handler of a cancelled job', () => {
-  it('is known while it goes on, and when it stops because of its signal', async () => {
+describe('the handler of a cancelled job', () => {
+  it('is tracked while it runs and when it stops on its signal', async () => {
     const heardAtMs = clock.now();
     const { run, worker, known } = await cancelledJob();
     await clock.advance(400);
@@ -58,7 +58,7 @@ describe('what became of the handler of a cancelled job', () => {
     await end(worker);
   });
 
-  it('tells one that returns from one that throws something else', async () => {
+  it('is recorded as returned or failed', async () => {
     const returned = await cancelledJob();
     returned.run.resolve({ sent: true });
     await settled();
@@ -72,7 +72,7 @@ describe('what became of the handler of a cancelled job', () => {
     await end(failed.worker);
   });
 
-  it('is known also of one that its time limit has given up', async () => {
+  it('is still tracked after its attempt has timed out', async () => {
     const { run, worker, known } = await cancelledJob({ timeoutMs: 5000 });
     await clock.advance(6000);
     expect(known()).not.toHaveProperty('ended');
@@ -82,7 +82,7 @@ describe('what became of the handler of a cancelled job', () => {
     await end(worker);
   });
 
-  it('is known also of one that cancels its own job before its first pause', async () => {
+  it('is tracked when it cancels its own job before its first await', async () => {
     const heardAtMs = clock.now();
     const worker = startWorker(({ id }) => {
       void queue.cancel([id], BY);
@@ -94,7 +94,7 @@ describe('what became of the handler of a cancelled job', () => {
     await end(worker);
   });
 
-  it('has no time of hearing where the handler had ended before its worker heard', async () => {
+  it('has no abort time if it finished before the worker learned of the cancellation', async () => {
     Object.assign(store, { onLeasesCancelled: undefined });
     const { run, worker, known } = await cancelledJob();
     expect(known()).toBeUndefined();
@@ -104,13 +104,13 @@ describe('what became of the handler of a cancelled job', () => {
     await end(worker);
   });
 
-  it('is nothing where no handler ran, or where it cancelled its job itself', async () => {
+  it('has no record if it never ran', async () => {
     const { id } = await queue.enqueue('send', 1, { delayMs: 1000 });
     await queue.cancel([id], BY);
     expect(cancelledRunsOf(store).of(id)).toBeUndefined();
   });
 
-  it('is to be told by a worker that began before the attempt and is not closed', async () => {
+  it('is reported only by an open worker that started before the attempt', async () => {
     const knows = (startedAtMs: number, worker = 'tester') =>
       cancelledRunsOf(store).knows({ worker, startedAtMs, endedAtMs: startedAtMs + 500 });
     const beforeMs = clock.now();
@@ -126,7 +126,7 @@ describe('what became of the handler of a cancelled job', () => {
     expect(knows(clock.now())).toBe(false);
   });
 
-  it('is remembered of the last thousand that ended', async () => {
+  it('is remembered if it is among the last 1,000 that finished', async () => {
     const stops: Handler = (_, { signal }) =>
       new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
     const worker = startWorker(stops, { concurrency: 501 });
@@ -141,7 +141,7 @@ describe('what became of the handler of a cancelled job', () => {
     }
     const known = ids.filter((id) => cancelledRunsOf(store).of(id)?.ended === 'stopped');
     expect(known).toEqual(ids.slice(2));
-    // Nothing more will be told of those that were forgotten.
+    // Evicted attempts are no longer known.
     const attempt = { worker: worker.name, startedAtMs: clock.now() };
     expect(cancelledRunsOf(store).knows({ ...attempt, endedAtMs: clock.now() })).toBe(false);
     expect(cancelledRunsOf(store).knows({ ...attempt, endedAtMs: clock.now() + 1 })).toBe(true);

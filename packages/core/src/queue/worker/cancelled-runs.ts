@@ -18,13 +18,13 @@ export class CancelledRuns {
   readonly #running = new Map<JobId, HandlerAfterCancel>();
   readonly #ended = new Map<JobId, EndedAfterCancel>();
   /** The end time of the most recently evicted entry. */
-  #forgottenToMs = Number.NEGATIVE_INFINITY;
+  #evictedUntilMs = Number.NEGATIVE_INFINITY;
 
   /**
    * Registers a worker, which reports on all attempts that start from now on.
    * @returns a function that unregisters it
    */
-  expect(name: string, clock: Clock): () => void {
+  register(name: string, clock: Clock): () => void {
     const worker = { name, sinceMs: clock.now() };
     this.#workers.add(worker);
     return () => this.#workers.delete(worker);
@@ -35,7 +35,7 @@ export class CancelledRuns {
    * reuse it after a restart.
    */
   knows({ worker, startedAtMs, endedAtMs = startedAtMs }: AttemptOfWorker): boolean {
-    if (endedAtMs <= this.#forgottenToMs) return false;
+    if (endedAtMs <= this.#evictedUntilMs) return false;
     return [...this.#workers].some(({ name, sinceMs }) => name === worker && sinceMs <= startedAtMs);
   }
 
@@ -44,21 +44,21 @@ export class CancelledRuns {
   }
 
   /** Records that the handler's signal was just aborted. */
-  heard(run: RunningJob, clock: Clock): void {
+  recordAbort(run: RunningJob, clock: Clock): void {
     const { id, attempt } = run.leased;
-    const heard = { attempt, heardAtMs: clock.now() };
-    this.#running.set(id, heard);
-    void this.#untilEnded(run, heard, clock);
+    const aborted = { attempt, heardAtMs: clock.now() };
+    this.#running.set(id, aborted);
+    void this.#untilEnded(run, aborted, clock);
   }
 
-  async #untilEnded(run: RunningJob, heard: HandlerAfterCancel, clock: Clock): Promise<void> {
+  async #untilEnded(run: RunningJob, aborted: HandlerAfterCancel, clock: Clock): Promise<void> {
     // `run.work` is not set yet if the handler cancelled its own job before its first `await`.
     await undefined;
     const outcome = await run.work;
     if (outcome === undefined) return;
     const { id } = run.leased;
     this.#running.delete(id);
-    this.#end(id, { ...heard, ...endOf(run, outcome, clock.now()) });
+    this.#end(id, { ...aborted, ...endOf(run, outcome, clock.now()) });
   }
 
   /** Records a handler that finished before its worker learned of the cancellation. */
@@ -75,7 +75,7 @@ export class CancelledRuns {
     if (this.#ended.size <= ENDED_KEPT) return;
     for (const [oldest, { endedAtMs }] of this.#ended) {
       this.#ended.delete(oldest);
-      this.#forgottenToMs = endedAtMs;
+      this.#evictedUntilMs = endedAtMs;
       return;
     }
   }

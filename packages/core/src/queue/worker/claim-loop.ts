@@ -29,8 +29,8 @@ export function claimUntilStopped(parts: ClaimLoopParts): Promise<void> {
 class ClaimLoop {
   readonly #parts: ClaimLoopParts;
   /** The sum of the limits of the pending claims. */
-  #asked = 0;
-  #claimingBeside: Promise<void> | undefined;
+  #requested = 0;
+  #secondClaim: Promise<void> | undefined;
 
   constructor(parts: ClaimLoopParts) {
     this.#parts = parts;
@@ -40,7 +40,7 @@ class ClaimLoop {
     try {
       await this.#claimUntilStopped();
     } finally {
-      await this.#claimingBeside;
+      await this.#secondClaim;
     }
   }
 
@@ -48,19 +48,19 @@ class ClaimLoop {
     const { plan, slots, stopped, onError } = this.#parts;
     let failures = 0;
     while (!stopped.aborted) {
-      const limit = this.#room();
+      const limit = this.#claimLimit();
       if (limit <= 0) {
         await slots.changed();
         continue;
       }
       try {
-        const askedAtMs = plan.clock.monotonicMs();
+        const requestedAtMs = plan.clock.monotonicMs();
         const count = await this.#claim(limit, CLAIM_WAIT_MS);
         // An empty result that came early counts as a failure, so that a store that does not long-poll cannot cause a
         // busy loop.
-        const isAnswer = count > 0 || plan.clock.monotonicMs() - askedAtMs > CLAIM_WAIT_MS / 2;
-        failures = isAnswer ? 0 : failures + 1;
-        if (count === limit && this.#half <= limit) this.#claimBeside();
+        const isNormal = count > 0 || plan.clock.monotonicMs() - requestedAtMs > CLAIM_WAIT_MS / 2;
+        failures = isNormal ? 0 : failures + 1;
+        if (count === limit && this.#half <= limit) this.#startSecondClaim();
       } catch (error) {
         onError(error);
         if (error instanceof StoreClosedError) return;
@@ -70,11 +70,11 @@ class ClaimLoop {
     }
   }
 
-  #claimBeside(): void {
+  #startSecondClaim(): void {
     const { plan, slots, stopped } = this.#parts;
     if (!plan.parallelClaims || stopped.aborted) return;
-    this.#claimingBeside ??= this.#claimWhileJobsWait().finally(() => {
-      this.#claimingBeside = undefined;
+    this.#secondClaim ??= this.#claimWhileJobsWait().finally(() => {
+      this.#secondClaim = undefined;
       // The slots that the second claim reserved but did not fill are free again.
       slots.wake();
     });
@@ -84,7 +84,7 @@ class ClaimLoop {
     const { slots, stopped, onError } = this.#parts;
     try {
       while (!stopped.aborted) {
-        const limit = this.#room();
+        const limit = this.#claimLimit();
         if (limit <= 0) await slots.changed();
         else if ((await this.#claim(limit, 0)) < limit) return;
       }
@@ -97,10 +97,10 @@ class ClaimLoop {
     return Math.ceil(this.#parts.plan.concurrency / 2);
   }
 
-  #room(): number {
+  #claimLimit(): number {
     const { plan, slots } = this.#parts;
-    const free = slots.free - this.#asked;
-    const wanted = this.#claimingBeside === undefined ? free : Math.min(free, this.#half);
+    const free = slots.free - this.#requested;
+    const wanted = this.#secondClaim === undefined ? free : Math.min(free, this.#half);
     return Math.min(wanted, plan.store.capabilities.claimJobsMax);
   }
 
@@ -108,7 +108,7 @@ class ClaimLoop {
   async #claim(limit: number, waitMs: number): Promise<number> {
     const { plan, begin, release, stopped } = this.#parts;
     const { store, queues, names, leaseMs, name, concurrency } = plan;
-    this.#asked += limit;
+    this.#requested += limit;
     let jobs: readonly LeasedJob[];
     try {
       jobs = await store.claim({
@@ -122,7 +122,7 @@ class ClaimLoop {
         ...(names === undefined ? {} : { names }),
       });
     } finally {
-      this.#asked -= limit;
+      this.#requested -= limit;
     }
     if (stopped.aborted) await release(jobs);
     else for (const job of jobs) begin(job);

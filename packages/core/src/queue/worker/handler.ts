@@ -11,6 +11,7 @@ export interface Job<T = unknown> {
   readonly priority: number;
   /** The number of this attempt, starting at 1. */
   readonly attempt: number;
+  /** `null` means that the job is retried without limit. */
   readonly maxAttempts: number | null;
   readonly enqueuedAtMs: number;
   /** The job's own time limit for each attempt, in milliseconds. */

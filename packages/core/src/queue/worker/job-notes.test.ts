@@ -9,16 +9,16 @@ import { Worker } from './worker.js';
 let clock: VirtualClock;
 let store: MemoryStore;
 let queue: Queue;
-/** The number of items of each call. */
+/** The number of items in each `note` call. */
 let calls: number[];
-let told: unknown[];
+let reported: unknown[];
 
 beforeEach(() => {
   clock = new VirtualClock();
   store = memoryStore({ clock, random: new SeededRandom(1) });
   queue = new Queue('mail', { store });
   calls = [];
-  told = [];
+  reported = [];
   const note = store.note.bind(store);
   store.note = (items) => {
     calls.push(items.length);
@@ -28,12 +28,12 @@ beforeEach(() => {
 
 function startWorker(handler: Handler): Worker {
   const worker = new Worker({ store, queue: 'mail', handler, name: 'tester', clock, graceMs: 0 });
-  worker.on('progress', ({ progress }) => told.push(progress));
-  worker.on('error', ({ error, during }) => told.push([during, error]));
+  worker.on('progress', ({ progress }) => reported.push(progress));
+  worker.on('error', ({ error, during }) => reported.push([during, error]));
   return worker.start();
 }
 
-/** A handler whose context is given to the test, and which ends when the test says so. */
+/** A handler that exposes its context and runs until the test ends it. */
 function held() {
   const contexts: JobContext[] = [];
   const ends: (() => void)[] = [];
@@ -53,7 +53,7 @@ async function begun(count = 1) {
   return { worker, contexts, ends, ids: jobs.map(({ id }) => id), context: contexts[0]!, id: jobs[0]!.id };
 }
 
-/** Handlers that are held are aborted, and their jobs handed back. */
+/** Closes the worker, which aborts the running handlers and releases their jobs. */
 async function end(worker: Worker) {
   const closed = worker.close();
   await clock.advance(1000);
@@ -65,8 +65,8 @@ async function attemptOf(id: string) {
   return { progress, lines: lines?.map(({ text }) => text), droppedLines };
 }
 
-describe('what a handler tells', () => {
-  it('is seen a quarter of a second later, in one call for all jobs', async () => {
+describe('progress and log lines', () => {
+  it('are stored after 250 ms, in one call for all jobs', async () => {
     const { contexts, ids, worker } = await begun(3);
     for (const [index, { progress, log }] of bound(contexts).entries()) {
       progress(0.1);
@@ -82,13 +82,13 @@ describe('what a handler tells', () => {
       expect((await queue.job(id))?.progress).toEqual({ done: index });
       expect((await attemptOf(id)).lines).toEqual(['first', 'second']);
     }
-    expect(told).toEqual([{ done: 0 }, { done: 1 }, { done: 2 }]);
+    expect(reported).toEqual([{ done: 0 }, { done: 1 }, { done: 2 }]);
     await clock.advance(10 * NOTE_EVERY_MS);
     expect(calls).toEqual([3]);
     await end(worker);
   });
 
-  it('leaves no timer behind', async () => {
+  it('leave no timer behind', async () => {
     const { contexts, ends, worker } = await begun(2);
     for (const { log } of contexts) log('here');
     ends[0]!();
@@ -97,7 +97,7 @@ describe('what a handler tells', () => {
     expect(clock.timers).toBe(0);
   });
 
-  it('of a job that was cancelled is not brought to the store after the worker has closed', async () => {
+  it('of a cancelled job are not sent after the worker has closed', async () => {
     const { context, ends, id, worker } = await begun();
     context.log('here');
     await store.cancel({ ids: [id] }, { actor: 'olga' });
@@ -107,10 +107,10 @@ describe('what a handler tells', () => {
     await worker.close();
     await store.close();
     await clock.advance(NOTE_EVERY_MS);
-    expect([calls, told]).toEqual([[], []]);
+    expect([calls, reported]).toEqual([[], []]);
   });
 
-  it('costs a job that tells nothing no call', async () => {
+  it('cost no call when a handler reports nothing', async () => {
     const { ends, worker } = await begun();
     ends[0]!();
     await settled();
@@ -118,7 +118,7 @@ describe('what a handler tells', () => {
     expect(calls).toEqual([]);
   });
 
-  it('is kept when the handler ends at once, before the end of its lease', async () => {
+  it('are stored before the ack when the handler finishes immediately', async () => {
     const { id } = await queue.enqueue('send', 1);
     const worker = startWorker((_, { log, progress }) => {
       log('only');
@@ -130,7 +130,7 @@ describe('what a handler tells', () => {
     await end(worker);
   });
 
-  it('is kept when the handler throws, and of one that is handed back', async () => {
+  it('are stored when the handler throws or the job is released', async () => {
     const { id } = await queue.enqueue('send', 1);
     const worker = startWorker((_, { log, attempt, signal }) => {
       log(`attempt ${attempt}`);
@@ -146,7 +146,7 @@ describe('what a handler tells', () => {
     ]);
   });
 
-  it('is bounded: the last hundred lines, long ones cut, the others counted', async () => {
+  it('are limited to the last 100 lines, with long lines truncated and dropped ones counted', async () => {
     const { context, id, worker } = await begun();
     for (let line = 0; line < 1000; line++) context.log(`line ${line}`);
     context.log('long '.repeat(1000));
@@ -159,7 +159,7 @@ describe('what a handler tells', () => {
     await end(worker);
   });
 
-  it('keeps the last progress where a value cannot be stored, and reports the first such value', async () => {
+  it('keep the last valid progress, and the first invalid value is reported', async () => {
     const { context, id, worker } = await begun();
     context.progress(0.5);
     for (const value of [0 / 0, undefined, 'x'.repeat(1023), new Map(), { toJSON: () => JSON.parse('{') }]) {
@@ -167,11 +167,11 @@ describe('what a handler tells', () => {
     }
     await clock.advance(NOTE_EVERY_MS);
     expect(await attemptOf(id)).toEqual({ progress: '0.5' });
-    expect(told).toEqual([['note', expect.any(InvalidArgumentError)], 0.5]);
+    expect(reported).toEqual([['note', expect.any(InvalidArgumentError)], 0.5]);
     await end(worker);
   });
 
-  it('accepts dates and NaN within progress, and any value as a log line', async () => {
+  it('accept dates and NaN inside progress, and any value as a log line', async () => {
     const { context, id, worker } = await begun();
     context.progress({ since: new Date(5), share: 0 / 0 });
     for (const line of [Object.create(null), { rows: 3 }, new RangeError('late')]) context.log(line);
@@ -181,7 +181,7 @@ describe('what a handler tells', () => {
     await end(worker);
   });
 
-  it('is not kept once the attempt is over', async () => {
+  it('are ignored after the attempt has ended', async () => {
     const { context, ends, id, worker } = await begun();
     ends[0]!();
     await settled();
@@ -193,7 +193,7 @@ describe('what a handler tells', () => {
     await end(worker);
   });
 
-  it('aborts the handler whose lease is over, by its answer', async () => {
+  it('abort the handler when the store responds that its lease has ended', async () => {
     const { contexts, ids, worker } = await begun(2);
     const [first, second] = contexts as [JobContext, JobContext];
     await store.cancel({ ids: [ids[0]!] }, { actor: 'olga' });
@@ -204,32 +204,32 @@ describe('what a handler tells', () => {
     await end(worker);
   });
 
-  it('is lost where the store fails, which is told, and the job goes on', async () => {
+  it('are dropped with an error event when the store fails, and the job continues', async () => {
     const { context, ends, id, worker } = await begun();
     const failure = new StoreFailedError('unknown', 'gone');
     store.note = () => Promise.reject(failure);
     context.log('lost');
     await clock.advance(NOTE_EVERY_MS);
-    expect(told).toEqual([['note', failure]]);
+    expect(reported).toEqual([['note', failure]]);
     ends[0]!();
     await settled();
     expect((await queue.job(id))?.state).toBe('completed');
     await end(worker);
   });
 
-  it('is told by events alone where a store keeps no notes', async () => {
+  it('only cause events when the store does not support notes', async () => {
     const { context, id, worker } = await begun();
     Object.assign(store, { note: undefined });
     context.progress(0.5);
     context.log('nowhere');
     await clock.advance(NOTE_EVERY_MS);
-    expect(told).toEqual([0.5]);
+    expect(reported).toEqual([0.5]);
     expect(await attemptOf(id)).toEqual({});
     await end(worker);
   });
 });
 
-/** Handlers may take the calls out of their context. */
+/** Destructures the methods, as handlers may. */
 function bound(contexts: readonly JobContext[]): Pick<JobContext, 'progress' | 'log'>[] {
   return contexts.map(({ progress, log }) => ({ progress, log }));
 }

@@ -22,7 +22,7 @@ export interface JobNotesOptions {
   readonly clock: Clock;
   readonly events: Emitter<WorkerEvents>;
   /** Called when the store reports that the lease has ended. */
-  readonly onLost: (run: RunningJob, answer: SettleResult) => void;
+  readonly onLost: (run: RunningJob, result: SettleResult) => void;
   readonly onError: (error: unknown, job?: LeasedJob) => void;
 }
 
@@ -119,24 +119,24 @@ export class JobNotes {
   }
 
   #send(runs: readonly RunningJob[]): Promise<void> {
-    const told = runs.flatMap((run) => {
+    const batch = runs.flatMap((run) => {
       const pending = this.#pending.get(run);
       this.#pending.delete(run);
       return pending === undefined ? [] : [{ run, pending }];
     });
     const before = this.#sent;
-    if (told.length > 0) this.#sent = this.#tell(told).then(() => before);
+    if (batch.length > 0) this.#sent = this.#tell(batch).then(() => before);
     if (this.#pending.size === 0) this.#clearTimer();
     return this.#sent;
   }
 
-  async #tell(told: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
+  async #tell(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
     const { store, events, onLost, onError } = this.#options;
     try {
-      const answers = await store.note?.(told.map(({ run, pending }) => toItem(run, pending)));
-      for (const [index, { run, pending }] of told.entries()) {
-        const answer = answers?.[index] ?? 'ok';
-        if (answer !== 'ok') onLost(run, answer);
+      const results = await store.note?.(batch.map(({ run, pending }) => toItem(run, pending)));
+      for (const [index, { run, pending }] of batch.entries()) {
+        const result = results?.[index] ?? 'ok';
+        if (result !== 'ok') onLost(run, result);
         else if (pending.progress !== undefined) {
           events.emit('progress', { job: run.leased, progress: pending.progress.value });
         }

@@ -37,7 +37,7 @@ async function run(handler: Handler): Promise<void> {
   await settled();
 }
 
-/** Runs a handler that waits for its signal. @returns why it was aborted, once it is */
+/** Runs a handler that waits for its signal. Returns an array that receives the abort reason. */
 async function runUntilAborted(leaseMs: number): Promise<string[]> {
   const reasons: string[] = [];
   await run(async (_, { extend, signal }) => {
@@ -49,14 +49,14 @@ async function runUntilAborted(leaseMs: number): Promise<string[]> {
 }
 
 describe('a lease', () => {
-  it('is kept while the end of its attempt waits to be written', async () => {
+  it('is renewed while the ack is pending', async () => {
     harness.delay('ack', 2 * LEASE_MS, clock);
     await run(() => undefined);
     await clock.advance(3 * LEASE_MS);
     expect(await harness.jobs()).toMatchObject([{ state: 'completed', attempts: 1 }]);
   });
 
-  it('that a handler has made long is still known to be lost within a third of the usual one', async () => {
+  it('that a handler extended is still detected as lost within one renewal interval', async () => {
     const reasons = await runUntilAborted(3_600_000);
     await harness.endLeases('ready');
     await harness.inner.claim({ queues: ['mail'], limit: 1, leaseMs: LEASE_MS, worker: 'another' });
@@ -64,7 +64,7 @@ describe('a lease', () => {
     expect(reasons).toEqual(['leaseLost']);
   });
 
-  it('is lost with a store that is closed, which is said once', async () => {
+  it('is lost when the store closes, which is reported once', async () => {
     const reasons = await runUntilAborted(LEASE_MS);
     harness.fail('extend', new StoreClosedError());
     await clock.advance((2 * LEASE_MS) / 3);

@@ -32,7 +32,7 @@ export class LeaseRenewer {
   #timerSet = false;
   #stopped = false;
   /** The pending periodic renewal. */
-  #underWay: Promise<void> | undefined;
+  #renewal: Promise<void> | undefined;
   /** A renewal came due while the previous one was still pending. */
   #missed = false;
   #stop: (() => void) | undefined;
@@ -60,7 +60,7 @@ export class LeaseRenewer {
     if (leaseMs > this.#options.leaseMs) {
       run.keepUntil(this.#options.clock.monotonicMs() + leaseMs);
       // The last write wins, so a periodic renewal that is already pending could overwrite the longer lease.
-      await this.#underWay;
+      await this.#renewal;
     }
     if (run.working) await this.#extendNow([run]);
   }
@@ -69,8 +69,8 @@ export class LeaseRenewer {
    * Aborts a run whose lease has ended.
    * @param result The store's response, if there was one.
    */
-  lost(run: RunningJob, answer: SettleResult | undefined): void {
-    const why = answer === 'cancelled' ? 'cancelled' : 'leaseLost';
+  lost(run: RunningJob, result: SettleResult | undefined): void {
+    const why = result === 'cancelled' ? 'cancelled' : 'leaseLost';
     if (run.loseLease(why)) this.#options.onLost(run, why);
   }
 
@@ -103,7 +103,7 @@ export class LeaseRenewer {
     // Never overlap renewals. If the previous one is late only because this process was blocked, its response is about
     // to arrive, and the leases must then be renewed at once, before the engine learns that the process is responsive
     // again.
-    if (this.#underWay !== undefined) this.#missed = true;
+    if (this.#renewal !== undefined) this.#missed = true;
     else this.#extendAll();
   }
 
@@ -111,10 +111,10 @@ export class LeaseRenewer {
   #extendAll(): void {
     const holders = this.#holders();
     if (holders.length === 0) return;
-    this.#underWay = this.#extendNow(holders)
+    this.#renewal = this.#extendNow(holders)
       .catch(this.#options.onError)
       .finally(() => {
-        this.#underWay = undefined;
+        this.#renewal = undefined;
         const missed = this.#missed;
         this.#missed = false;
         if (missed) this.#extendAll();
@@ -123,20 +123,20 @@ export class LeaseRenewer {
 
   async #extendNow(runs: readonly RunningJob[]): Promise<void> {
     const { store, clock } = this.#options;
-    const askedAtMs = clock.monotonicMs();
+    const requestedAtMs = clock.monotonicMs();
     const items = runs.map((run) => {
       const { id, token } = run.leased;
-      return { id, token, leaseMs: this.#lastingMs(run, askedAtMs) };
+      return { id, token, leaseMs: this.#requiredLeaseMs(run, requestedAtMs) };
     });
-    let answers: SettleResult[];
+    let results: SettleResult[];
     try {
-      answers = await store.extend(items);
+      results = await store.extend(items);
     } catch (error) {
       if (error instanceof StoreClosedError) for (const run of runs) this.lost(run, undefined);
-      else if (this.#isCutOff(error)) this.#loseOverdue(runs);
+      else if (this.#isUnreachable(error)) this.#loseOverdue(runs);
       throw error;
     }
-    for (const [index, run] of runs.entries()) this.#note(run, answers[index], askedAtMs + items[index]!.leaseMs);
+    for (const [index, run] of runs.entries()) this.#note(run, results[index], requestedAtMs + items[index]!.leaseMs);
   }
 
   /**
@@ -144,7 +144,7 @@ export class LeaseRenewer {
    * unknown outcome may have extended it, and a healthy database may have timed out on a lock held by the handler's own
    * transaction.
    */
-  #isCutOff(error: unknown): boolean {
+  #isUnreachable(error: unknown): boolean {
     const isRejected = error instanceof StoreFailedError && error.outcome === 'rejected';
     return isRejected && this.#options.store.health?.().status !== 'open';
   }
@@ -158,13 +158,13 @@ export class LeaseRenewer {
   /**
    * The duration to request. It covers what the handler asked for, because a store would also accept a shorter lease.
    */
-  #lastingMs({ keptUntilMs }: RunningJob, nowMs: number): number {
+  #requiredLeaseMs({ keptUntilMs }: RunningJob, nowMs: number): number {
     return Math.min(Math.max(this.#options.leaseMs, keptUntilMs - nowMs), LIMITS.leaseMsMax);
   }
 
-  #note(run: RunningJob, answer: SettleResult | undefined, endsAtMs: number): void {
-    if (answer === 'ok') run.leaseEndsAtMs = endsAtMs;
-    else this.lost(run, answer);
+  #note(run: RunningJob, result: SettleResult | undefined, endsAtMs: number): void {
+    if (result === 'ok') run.leaseEndsAtMs = endsAtMs;
+    else this.lost(run, result);
   }
 
   /**

@@ -11,24 +11,24 @@ const WEBHOOK = { kind: 'named', name: 'webhook', baseMs: 1000, jitter: 'none' }
 let clock: VirtualClock;
 let store: MemoryStore;
 let queue: Queue;
-let told: unknown[];
+let reported: unknown[];
 
 beforeEach(() => {
   clock = new VirtualClock();
   store = memoryStore({ clock, random: new SeededRandom(1) });
   queue = new Queue('mail', { store, defaults: { backoff: WEBHOOK, maxAttempts: null } });
-  told = [];
+  reported = [];
 });
 
 const failing: Handler = () => {
   throw new RangeError('503');
 };
 
-/** The wait after the first attempt of a job. */
+/** Runs one attempt and returns the delay before the next. */
 async function waitWith(backoffs: Backoffs | undefined, handler = failing, options = {}) {
   const { id } = await queue.enqueue('send', 1, options);
   const worker = new Worker({ store, queue: 'mail', handler, name: 'tester', clock, ...(backoffs && { backoffs }) });
-  worker.on('error', ({ error, during }) => told.push([during, error]));
+  worker.on('error', ({ error, during }) => reported.push([during, error]));
   worker.start();
   await settled();
   const closed = worker.close();
@@ -38,19 +38,19 @@ async function waitWith(backoffs: Backoffs | undefined, handler = failing, optio
   return { state, waitMs: runAtMs - updatedAtMs, lastError };
 }
 
-describe('a backoff by name', () => {
-  it('is asked with the attempt, the error and the job', async () => {
-    const asked: unknown[] = [];
+describe('a named backoff', () => {
+  it('is called with the attempt, the error and the job', async () => {
+    const calls: unknown[] = [];
     const webhook = (attempt: number, error: unknown, job: { readonly name: string }) => {
-      asked.push([attempt, (error as JobError).message, job.name]);
+      calls.push([attempt, (error as JobError).message, job.name]);
       return 4711.2;
     };
     expect(await waitWith({ webhook })).toMatchObject({ state: 'scheduled', waitMs: 4712 });
-    expect(asked).toEqual([[1, '503', 'send']]);
-    expect(told).toEqual([]);
+    expect(calls).toEqual([[1, '503', 'send']]);
+    expect(reported).toEqual([]);
   });
 
-  it('says nothing where the handler says more', async () => {
+  it('is ignored after RetryAfter and after the last attempt', async () => {
     const handler = () => {
       throw new RetryAfter(5);
     };
@@ -59,31 +59,31 @@ describe('a backoff by name', () => {
   });
 
   it.each<[string, Backoffs | undefined, string]>([
-    ['is not known', undefined, '"webhook", but must be a name in the option `backoffs`'],
-    ['is known by other names only', { mail: () => 1, toString: () => 2 }, 'one of mail, toString'],
-    ['is the name of something that every object has', {}, 'a name in the option'],
-    ['gives a text', { webhook: () => 'soon' as never }, 'a wait of'],
-    ['gives no wait', { webhook: () => Number.NaN }, 'a wait of 0 to'],
-    ['gives an endless wait', { webhook: () => Number.POSITIVE_INFINITY }, 'a wait of 0 to'],
-  ])('that %s is told, and the job waits as an exponential one', async (_, backoffs, message) => {
+    ['is not registered', undefined, '"webhook", but must be a name in the worker\'s `backoffs`'],
+    ['is not among the registered names', { mail: () => 1, toString: () => 2 }, 'one of mail, toString'],
+    ['is missing from an empty object', {}, "a name in the worker's"],
+    ['returns a string', { webhook: () => 'soon' as never }, 'a delay from'],
+    ['returns NaN', { webhook: () => Number.NaN }, 'a delay from 0 to'],
+    ['returns Infinity', { webhook: () => Number.POSITIVE_INFINITY }, 'a delay from 0 to'],
+  ])('that %s causes an error event and falls back to exponential backoff', async (_, backoffs, message) => {
     const { waitMs, lastError } = await waitWith(backoffs);
     expect(waitMs).toBe(1000);
     expect(lastError).toEqual({ class: 'RangeError', message: '503' });
-    expect(told).toEqual([['backoff', expect.any(InvalidArgumentError)]]);
-    expect(String(told)).toContain(message);
+    expect(reported).toEqual([['backoff', expect.any(InvalidArgumentError)]]);
+    expect(String(reported)).toContain(message);
   });
 
-  it('whose function throws is told with what it threw', async () => {
+  it('that throws causes an error event and falls back to exponential backoff', async () => {
     const broken = new Error('no table');
     const webhook = () => {
       throw broken;
     };
     expect((await waitWith({ webhook })).waitMs).toBe(1000);
-    expect(told).toEqual([['backoff', broken]]);
+    expect(reported).toEqual([['backoff', broken]]);
   });
 
-  it('that is no function is refused by the worker', () => {
-    const backoffs = { webhook: 5 } as unknown as Backoffs; // wrong on purpose
+  it('that is not a function is rejected by the worker', () => {
+    const backoffs = { webhook: 5 } as unknown as Backoffs; // deliberately invalid
     expect(() => new Worker({ store, queue: 'mail', handler: failing, name: 'tester', clock, backoffs })).toThrow(
       'backoffs.webhook is 5, but must be a function',
     );

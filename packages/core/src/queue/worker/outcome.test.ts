@@ -5,41 +5,41 @@ import { describe, expect, it } from 'vitest';
 import { toJobError } from '../errors/job-error.js';
 import { type Outcome, outcomeOfThrow } from './outcome.js';
 
-const refuse = (): never => {
-  throw new Error('not to be read');
+const throwOnRead = (): never => {
+  throw new Error('unreadable');
 };
 const errorWith = (descriptors: PropertyDescriptorMap): Error => Object.defineProperties(new Error('x'), descriptors);
 const revoked = Proxy.revocable({}, {});
 revoked.revoke();
 const noText: unknown = Object.create(null);
 
-/** By what is wrong with it. */
+/** Thrown values, labelled by the part that cannot be read. */
 const UNREADABLE: [string, unknown][] = [
-  ['message', errorWith({ message: { get: refuse } })],
-  ['name', errorWith({ name: { get: refuse } })],
-  ['stack', errorWith({ stack: { get: refuse } })],
-  ['cause', errorWith({ cause: { get: refuse } })],
+  ['message', errorWith({ message: { get: throwOnRead } })],
+  ['name', errorWith({ name: { get: throwOnRead } })],
+  ['stack', errorWith({ stack: { get: throwOnRead } })],
+  ['cause', errorWith({ cause: { get: throwOnRead } })],
   ['constructor', errorWith({ constructor: { value: undefined } })],
-  ['a class without a text for a name', errorWith({ constructor: { value: { name: Symbol('name') } } })],
+  ['a symbol as the class name', errorWith({ constructor: { value: { name: Symbol('name') } } })],
   ['a symbol for a message', errorWith({ message: { value: Symbol('message') } })],
-  ['no text for a message', errorWith({ message: { value: noText } })],
-  ['no text for a stack', errorWith({ stack: { value: noText } })],
-  ['a cause without a prototype', errorWith({ cause: { value: new Proxy({}, { getPrototypeOf: refuse }) } })],
-  ['all of it', new Proxy(new Error('x'), { get: refuse, getPrototypeOf: refuse })],
+  ['a message without toString', errorWith({ message: { value: noText } })],
+  ['a stack without toString', errorWith({ stack: { value: noText } })],
+  ['a cause without a prototype', errorWith({ cause: { value: new Proxy({}, { getPrototypeOf: throwOnRead }) } })],
+  ['every property', new Proxy(new Error('x'), { get: throwOnRead, getPrototypeOf: throwOnRead })],
   ['a revoked proxy', revoked.proxy],
-  ['JSON that is nothing', { toJSON: () => undefined }],
+  ['toJSON that returns undefined', { toJSON: () => undefined }],
   [
-    'neither JSON nor a text',
+    'neither toJSON nor toString works',
     {
-      toJSON: refuse,
+      toJSON: throwOnRead,
       get [Symbol.toStringTag]() {
-        return refuse();
+        return throwOnRead();
       },
     },
   ],
 ];
 
-/** Of an attempt of job-1 that may take a second. */
+/** The outcome of an attempt of job-1 with a time limit of one second. */
 function endOf(thrown: unknown, aborted?: JobAbortedError): Outcome {
   return outcomeOfThrow(thrown, aborted, { job: { id: 'job-1' } as LeasedJob, timeoutMs: 1000 });
 }
@@ -53,7 +53,7 @@ describe('outcomeOfThrow', () => {
     expect(endOf(new UnrecoverableError('x'))).toMatchObject({ kind: 'failed', next: 'dead' });
   });
 
-  it('takes an UnrecoverableError by its name: that of another queue, or ours loaded twice', () => {
+  it('recognises an UnrecoverableError from another library or package copy by its name', () => {
     class Foreign extends Error {
       override readonly name = 'UnrecoverableError';
     }
@@ -66,7 +66,7 @@ describe('outcomeOfThrow', () => {
   });
 
   it.each([shutdown, new Error('x', { cause: shutdown }), abortError])(
-    'hands back what stopped for a shutdown: %s',
+    'releases a job that stopped for a shutdown: %s',
     (thrown) => {
       expect(endOf(thrown, shutdown)).toEqual({ kind: 'released' });
     },
@@ -75,36 +75,33 @@ describe('outcomeOfThrow', () => {
   it.each([
     ['axios', Object.assign(new Error('canceled'), { name: 'CanceledError', code: 'ERR_CANCELED' })],
     ['a client that wraps it', new Error('no rates', { cause: abortError })],
-    ['two that wrap it', new Error('no price', { cause: new Error('no rates', { cause: shutdown }) })],
+    ['two wrapping errors', new Error('no price', { cause: new Error('no rates', { cause: shutdown }) })],
     ['Node under Jest', runInNewContext("Object.assign(new Error('aborted'), { name: 'AbortError' })")],
-  ])('knows an abort as it is told by %s, and only after one', (_, thrown) => {
+  ])('recognises an abort error from %s, but only after an abort', (_, thrown) => {
     expect(endOf(thrown, shutdown)).toEqual({ kind: 'released' });
     expect(endOf(thrown)).toMatchObject({ kind: 'failed', next: 'backoff' });
   });
 
-  it('leaves the last word to a handler that wraps an abort in an answer of its own', () => {
+  it('respects an UnrecoverableError that wraps the abort', () => {
     const thrown = new UnrecoverableError('may be paid already', { cause: shutdown });
     expect(endOf(thrown, shutdown)).toMatchObject({ kind: 'failed', next: 'dead' });
   });
 
-  it.each([JobTimeoutError, Error])(
-    'ends what stopped for its time limit as timed out, and nothing else: %s',
-    (asked) => {
-      const timeout = new JobAbortedError('job-1', 'timeout');
-      const thrown = asked === Error ? new Error('disk full') : timeout;
-      expect(endOf(thrown, timeout)).toMatchObject({ kind: 'failed', thrown: expect.any(asked), next: 'backoff' });
-      expect(endOf(new Error('x'), timeout)).not.toMatchObject({ thrown: expect.any(JobTimeoutError) });
-    },
-  );
+  it.each([JobTimeoutError, Error])('reports a timeout only if the abort caused the error: %s', (calls) => {
+    const timeout = new JobAbortedError('job-1', 'timeout');
+    const thrown = calls === Error ? new Error('disk full') : timeout;
+    expect(endOf(thrown, timeout)).toMatchObject({ kind: 'failed', thrown: expect.any(calls), next: 'backoff' });
+    expect(endOf(new Error('x'), timeout)).not.toMatchObject({ thrown: expect.any(JobTimeoutError) });
+  });
 
-  it('fails what threw for another reason during a shutdown, and an abort that nobody asked for', () => {
+  it('fails on an unrelated error during shutdown, and on an AbortError without an abort', () => {
     expect(endOf(new Error('disk full'), shutdown).kind).toBe('failed');
     expect(endOf(abortError).kind).toBe('failed');
   });
 });
 
 describe('toJobError', () => {
-  it('names the class also when it does not name itself', () => {
+  it('uses the class name when the error does not set its own', () => {
     class MailRefused extends Error {}
     expect(toJobError(new MailRefused('550')).class).toBe('MailRefused');
     expect(toJobError(new TypeError('x')).class).toBe('TypeError');
@@ -112,17 +109,17 @@ describe('toJobError', () => {
   });
 
   it('keeps the causes in the stack', () => {
-    const refused = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
-    const { stack } = toJobError(new TypeError('fetch failed', { cause: new Error('socket', { cause: refused }) }));
+    const rejected = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
+    const { stack } = toJobError(new TypeError('fetch failed', { cause: new Error('socket', { cause: rejected }) }));
     expect(stack).toMatch(/fetch failed[\s\S]*caused by Error: socket[\s\S]*caused by Error: connect ECONNREFUSED/);
   });
 
   it('names the innermost cause in the message, within its limit', () => {
     const messageOf = (message: string, cause: unknown) => toJobError(new TypeError(message, { cause })).message;
-    const refused = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:1'), { code: 'ECONNREFUSED' });
-    expect(messageOf('fetch failed', refused)).toBe('fetch failed (caused by connect ECONNREFUSED 127.0.0.1:1)');
-    expect(messageOf('fetch failed', new Error('socket', { cause: refused }))).toMatch(/caused by connect ECONN/);
-    const silent = Object.assign(new AggregateError([refused]), { code: 'ECONNREFUSED' });
+    const rejected = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:1'), { code: 'ECONNREFUSED' });
+    expect(messageOf('fetch failed', rejected)).toBe('fetch failed (caused by connect ECONNREFUSED 127.0.0.1:1)');
+    expect(messageOf('fetch failed', new Error('socket', { cause: rejected }))).toMatch(/caused by connect ECONN/);
+    const silent = Object.assign(new AggregateError([rejected]), { code: 'ECONNREFUSED' });
     expect(messageOf('fetch failed', silent)).toBe('fetch failed (caused by connect ECONNREFUSED 127.0.0.1:1)');
     const reset = Object.assign(new Error('other side closed'), { code: 'UND_ERR_SOCKET' });
     expect(messageOf('fetch failed', reset)).toBe('fetch failed (caused by UND_ERR_SOCKET: other side closed)');
@@ -132,7 +129,7 @@ describe('toJobError', () => {
     expect(Buffer.byteLength(long)).toBeLessThanOrEqual(8192);
   });
 
-  it('lists the errors of an AggregateError, which has no message after a refused connection', () => {
+  it('lists the errors of an AggregateError, whose own message may be empty', () => {
     const errors = ['::1', '127.0.0.1', '127.0.0.1'].map((host) => new Error(`connect ECONNREFUSED ${host}:5432`));
     const { message, stack } = toJobError(Object.assign(new AggregateError(errors), { code: 'ECONNREFUSED' }));
     expect(message).toBe('connect ECONNREFUSED ::1:5432; connect ECONNREFUSED 127.0.0.1:5432');
@@ -176,7 +173,7 @@ describe('toJobError', () => {
     expect(errorKind(toJobError(new UnrecoverableError('failed'))).message).toBe('failed');
   });
 
-  it('survives causes that go in a circle', () => {
+  it('handles circular causes', () => {
     const error = new Error('round');
     error.cause = error;
     expect(toJobError(error).stack?.match(/caused by/g)).toHaveLength(3);
@@ -193,13 +190,13 @@ describe('toJobError', () => {
     expect(toJobError(thrown)).toEqual(expected);
   });
 
-  it.each(UNREADABLE)('makes a failure of what cannot be read: %s', (_, thrown) => {
+  it.each(UNREADABLE)('still fails the attempt when the error cannot be read: %s', (_, thrown) => {
     const error = toJobError(thrown);
     expect(error).toMatchObject({ class: expect.stringMatching(/./), message: expect.any(String) });
     expect(endOf(thrown, new JobAbortedError('job-1', 'shutdown')).kind).toBe('failed');
   });
 
-  it('cuts to the limits of the store without breaking a character', () => {
+  it("truncates to the store's limits without splitting a character", () => {
     const { message, stack } = toJobError(new Error('€'.repeat(10_000)));
     expect(Buffer.byteLength(message)).toBe(8190);
     expect(message).toBe('€'.repeat(2730));
@@ -207,7 +204,7 @@ describe('toJobError', () => {
   });
 });
 
-it('keeps class and message of an error of another realm, as those of Node are under Jest', () => {
+it("keeps the class and message of an error from another realm, such as Node's under Jest", () => {
   const thrown: unknown = runInNewContext("new RangeError('too far')");
   expect(toJobError(thrown)).toMatchObject({ class: 'RangeError', message: 'too far' });
 });

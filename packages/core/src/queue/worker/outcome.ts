@@ -57,7 +57,7 @@ export function isUnrecoverable(thrown: unknown): boolean {
  * `fetch` rejects with the signal's reason. Timers and streams reject with an AbortError, and Axios with its own error
  * code.
  */
-function isEchoOf(thrown: unknown, aborted: JobAbortedError): boolean {
+function isAbortError(thrown: unknown, aborted: JobAbortedError): boolean {
   if (thrown === aborted) return true;
   return isError(thrown) && (thrown.name === 'AbortError' || ('code' in thrown && thrown.code === 'ERR_CANCELED'));
 }
@@ -68,8 +68,17 @@ export function isCausedByAbort(thrown: unknown, aborted: JobAbortedError | unde
   return readOr(false, () => {
     // An explicit request not to run the job again wins, even if the abort caused it.
     if (isUnrecoverable(thrown) || thrown instanceof CancelJob) return false;
-    return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isEchoOf(error, aborted));
+    return [thrown, ...causesOf(thrown, CAUSES_MAX)].some((error) => isAbortError(error, aborted));
   });
 }
 
 const CAUSES_MAX = 3;
+
+/** Stands in for the result of an isolated handler that could not be transferred to the worker's thread. */
+export class LostResult {
+  readonly why: string;
+
+  constructor(why: string) {
+    this.why = why;
+  }
+}

@@ -8,28 +8,31 @@ const CONCURRENCY = 100;
 
 interface OpenClaim {
   readonly request: ClaimRequest;
-  readonly answer: (jobs: LeasedJob[]) => void;
+  readonly resolve: (jobs: LeasedJob[]) => void;
   readonly fail: (error: Error) => void;
 }
 
-/** A store whose claims (and acks, if they wait) a test answers, and a worker whose handlers end when the test says so. */
+/**
+ * Starts a worker on a stub store. The test resolves each claim, ends each handler and, with `acksWait`, resolves each
+ * ack.
+ */
 function start(kind: string, { concurrency = CONCURRENCY, acksWait = false } = {}) {
   const clock = new VirtualClock();
   const claims: OpenClaim[] = [];
-  const acks: { readonly count: number; readonly answer: () => void }[] = [];
+  const acks: { readonly count: number; readonly resolve: () => void }[] = [];
   const endings: (() => void)[] = [];
   const released: string[] = [];
   let lastId = 0;
   const store: WorkerStore = {
     capabilities: { kind, payloadBytesMax: 1000, enqueueJobsMax: 1000, claimJobsMax: 1000 },
     claim: (request) =>
-      new Promise((answer, fail) => {
-        claims.push({ request, answer, fail });
+      new Promise((resolve, fail) => {
+        claims.push({ request, resolve, fail });
       }),
     ack: (items) =>
-      new Promise((answer) => {
-        acks.push({ count: items.length, answer: () => answer(items.map(() => 'ok')) });
-        if (!acksWait) acks.at(-1)?.answer();
+      new Promise((resolve) => {
+        acks.push({ count: items.length, resolve: () => resolve(items.map(() => 'ok')) });
+        if (!acksWait) acks.at(-1)?.resolve();
       }),
     fail: async () => [],
     release: async (items) => {
@@ -48,9 +51,9 @@ function start(kind: string, { concurrency = CONCURRENCY, acksWait = false } = {
     ...{ clock, worker, claims, acks, endings, errors, released },
     limits: () => claims.map(({ request }) => request.limit),
     waits: () => claims.map(({ request }) => request.waitMs !== 0),
-    /** Answers the oldest open claim with so many jobs. */
+    /** Resolves the oldest pending claim with `count` jobs. */
     give: async (count: number) => {
-      claims.shift()?.answer(Array.from({ length: count }, () => job(++lastId)));
+      claims.shift()?.resolve(Array.from({ length: count }, () => job(++lastId)));
       await settled();
     },
     end: async (count: number) => {
@@ -67,7 +70,7 @@ function job(id: number): LeasedJob {
   };
 }
 
-it('asks for the jobs of half of the slots at a time while more wait than one claim takes, and never for more than are free', async () => {
+it('claims half of the slots at a time during a backlog, and never more than are free', async () => {
   const { limits, waits, give, end, worker } = start('log');
   await settled();
   expect(limits()).toEqual([100]);
@@ -85,14 +88,14 @@ it('asks for the jobs of half of the slots at a time while more wait than one cl
   expect(limits().reduce((sum, limit) => sum + limit, worker.running)).toBeLessThanOrEqual(CONCURRENCY);
 });
 
-it('is back to one claim, which waits for all free slots, once the other is answered with less', async () => {
+it('returns to one long-polling claim when the second claim is not filled', async () => {
   const { claims, limits, waits, give, end } = start('log');
   await settled();
   await give(100);
   await end(100);
   expect(limits()).toEqual([50, 50]);
-  const beside = claims.findIndex(({ request }) => request.waitMs === 0);
-  claims.unshift(...claims.splice(beside, 1));
+  const extras = claims.findIndex(({ request }) => request.waitMs === 0);
+  claims.unshift(...claims.splice(extras, 1));
   await give(3);
   await end(3);
   expect([limits(), waits()]).toEqual([[50], [true]]);
@@ -100,7 +103,7 @@ it('is back to one claim, which waits for all free slots, once the other is answ
   expect([limits(), waits()]).toEqual([[99], [true]]);
 });
 
-it('waits for jobs again when the other claim had asked for all free slots and got none', async () => {
+it('long-polls again when the second claim reserved all free slots and got no jobs', async () => {
   const { limits, waits, give, end } = start('log');
   await settled();
   await give(100);
@@ -110,7 +113,7 @@ it('waits for jobs again when the other claim had asked for all free slots and g
   expect([limits(), waits()]).toEqual([[40], [true]]);
 });
 
-it('tells how attempts ended in two calls at a time', async () => {
+it('has up to two acks pending at a time', async () => {
   const { acks, give, end } = start('log', { acksWait: true });
   await settled();
   await give(100);
@@ -118,15 +121,15 @@ it('tells how attempts ended in two calls at a time', async () => {
   await end(20);
   await end(30);
   expect(acks.map(({ count }) => count)).toEqual([10, 20]);
-  acks[0]?.answer();
+  acks[0]?.resolve();
   await settled();
   expect(acks.map(({ count }) => count)).toEqual([10, 20, 30]);
 });
 
 it.each([
-  ['a store whose calls are transactions', 'postgres', CONCURRENCY],
+  ['a database store', 'postgres', CONCURRENCY],
   ['few slots', 'log', 10],
-])('has one call of each kind under way with %s', async (_why, kind, concurrency) => {
+])('has only one call of each kind pending with %s', async (_why, kind, concurrency) => {
   const { acks, limits, give, end } = start(kind, { concurrency, acksWait: true });
   await settled();
   await give(concurrency);
@@ -136,7 +139,7 @@ it.each([
   expect(limits()).toHaveLength(1);
 });
 
-it('tells a failure of either claim, and goes on with one', async () => {
+it('reports a failure of either claim, and continues with one', async () => {
   const { clock, claims, errors, give, end, limits } = start('log');
   await settled();
   await give(100);
@@ -149,15 +152,15 @@ it('tells a failure of either claim, and goes on with one', async () => {
   expect(limits()).toEqual([100]);
 });
 
-it('hands back what either claim brings after the close', async () => {
+it('releases the jobs that either claim returns after close', async () => {
   const { claims, give, end, worker, released } = start('log');
   await settled();
   await give(100);
   await end(100);
   const [first, second] = claims.splice(0);
   const closed = worker.close();
-  first?.answer([job(201)]);
-  second?.answer([job(202)]);
+  first?.resolve([job(201)]);
+  second?.resolve([job(202)]);
   await closed;
   expect([released.toSorted(), claims]).toEqual([['j201', 'j202'], []]);
 });

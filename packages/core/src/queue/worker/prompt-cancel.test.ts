@@ -10,14 +10,14 @@ let clock: VirtualClock;
 let store: MemoryStore;
 let queue: Queue;
 let contexts: JobContext[];
-let told: unknown[];
+let reported: unknown[];
 
 beforeEach(() => {
   clock = new VirtualClock();
   store = memoryStore({ clock, random: new SeededRandom(1) });
   queue = new Queue('mail', { store });
   contexts = [];
-  told = [];
+  reported = [];
 });
 
 function startWorker(): Worker {
@@ -31,7 +31,7 @@ function startWorker(): Worker {
     },
   });
   for (const name of ['cancelled', 'leaseLost', 'stale'] as const) {
-    worker.on(name, ({ job }) => told.push([name, job.id]));
+    worker.on(name, ({ job }) => reported.push([name, job.id]));
   }
   return worker.start();
 }
@@ -42,8 +42,8 @@ async function end(worker: Worker): Promise<void> {
   await closed;
 }
 
-describe('a cancel', () => {
-  it('aborts the handlers of its jobs at once, and no others', async () => {
+describe('cancellation', () => {
+  it('immediately aborts the handlers of the cancelled jobs, and no others', async () => {
     const jobs = await queue.enqueueMany([1, 2, 3].map((payload) => ({ name: 'send', payload })));
     const worker = startWorker();
     const other = startWorker();
@@ -51,17 +51,17 @@ describe('a cancel', () => {
     await queue.cancel([jobs[0]!.id, jobs[2]!.id], BY);
     await settled();
     expect(contexts.map(({ signal }) => signal.reason?.reason)).toEqual(['cancelled', undefined, 'cancelled']);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       ['cancelled', jobs[0]!.id],
       ['cancelled', jobs[2]!.id],
     ]);
     expect(await queue.counts()).toMatchObject({ leased: 1, cancelled: 2 });
     await end(worker);
     await end(other);
-    expect(told).toHaveLength(2);
+    expect(reported).toHaveLength(2);
   });
 
-  it('is heard no more by a worker that is closed', async () => {
+  it('notifications stop when the worker closes', async () => {
     const listening: number[] = [0];
     const listen = store.onLeasesCancelled.bind(store);
     store.onLeasesCancelled = (listener) => {
@@ -79,7 +79,7 @@ describe('a cancel', () => {
     expect(listening).toEqual([0]);
   });
 
-  it('is learned from the next extension where a store cannot tell', async () => {
+  it('is noticed at the next lease renewal if the store sends no notifications', async () => {
     Object.assign(store, { onLeasesCancelled: undefined });
     const { id } = await queue.enqueue('send', 1);
     const worker = startWorker();

@@ -23,7 +23,7 @@ function startWorker(handler: Handler<never>, options: Partial<WorkerOptions> = 
 }
 
 describe('results', () => {
-  it('of jobs that end at once are all kept, though one call may not carry so many bytes', async () => {
+  it('of jobs that finish together are all stored, even if they exceed the size of one call', async () => {
     const queue = new Queue('mail', { store });
     let open = () => {};
     const opened = new Promise<void>((resolve) => (open = resolve));
@@ -36,13 +36,13 @@ describe('results', () => {
     expect(await queue.counts()).toMatchObject({ completed: 100, leased: 0 });
   });
 
-  it('whose bytes are detached, at once or by the next encoding, hold up no other job', async () => {
-    // As a codec in WebAssembly, whose views are detached when its memory grows.
+  it('with buffers that are detached now or by the next encoding do not affect other jobs', async () => {
+    // Like a WebAssembly codec, whose views are detached when its memory grows.
     let bytes = Uint8Array.of(7);
     const encode = (name: unknown) => {
-      const former = bytes;
-      bytes = structuredClone(former, { transfer: [former.buffer] });
-      return name === 'detached' ? former : bytes;
+      const previous = bytes;
+      bytes = structuredClone(previous, { transfer: [previous.buffer] });
+      return name === 'detached' ? previous : bytes;
     };
     startWorker(({ name }: { name: string }) => name, { codec: { encode, decode: (payload) => payload } });
     const jobs = await store.enqueue(
@@ -58,10 +58,10 @@ describe('results', () => {
     ]);
   });
 
-  it('that a codec makes and no store can keep are left out, and the jobs that end with theirs are completed too', async () => {
+  it('that the store would reject are dropped without affecting other jobs in the batch', async () => {
     const plain: PayloadCodec = { encode: (value) => value as string, decode: (payload) => payload };
     const queue = new Queue('mail', { store, codec: plain });
-    // The half of a character, as `slice` leaves it, and no payload at all.
+    // A lone surrogate, as `slice` can produce, and a value that is not a payload.
     const results: Record<string, unknown> = { half: '😀'.slice(0, 1), number: 7, whole: '😀' };
     startWorker(({ name }: { name: string }) => results[name], { codec: plain });
     const jobs = await queue.enqueueMany(Object.keys(results).map((name) => ({ name, payload: '' })));

@@ -28,18 +28,18 @@ export class RunEnd implements SettleListener {
     this.#parts = parts;
   }
 
-  answered(answer: SettleResult): void {
+  onResult(result: SettleResult): void {
     const run = this.#run;
     const outcome = this.#outcome;
     const { cancelledRuns, clock, events, onEnded, reportError } = this.#parts;
-    if (answer === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
-    const isResultLost = answer === 'okWithoutResult';
+    if (result === 'cancelled' && outcome.kind !== 'cancelled') cancelledRuns.recordEarlyEnd(run, outcome, clock);
+    const isResultLost = result === 'okWithoutResult';
     if (isResultLost) reportError(new ResultLostError(run.leased.id, 'diskFull'), 'result', run.leased);
-    report(run.leased, outcome, isResultLost ? 'ok' : answer, clock.monotonicMs() - run.startedAtMs, events);
+    report(run.leased, outcome, isResultLost ? 'ok' : result, clock.monotonicMs() - run.startedAtMs, events);
     onEnded(run);
   }
 
-  refused(error: unknown): void {
+  onError(error: unknown): void {
     this.#parts.reportError(error, 'settle', this.#run.leased);
     this.#parts.onEnded(this.#run);
   }
@@ -48,15 +48,15 @@ export class RunEnd implements SettleListener {
 function report(
   job: LeasedJob,
   outcome: Outcome,
-  answer: SettleResult,
+  result: SettleResult,
   durationMs: number,
   events: Emitter<WorkerEvents>,
 ): void {
-  if (answer !== 'ok') {
+  if (result !== 'ok') {
     // If a handler's cancel is retried after a lost response, the store reports the job as already cancelled.
-    if (answer === 'cancelled')
+    if (result === 'cancelled')
       events.emit('cancelled', { job, by: outcome.kind === 'cancelled' ? 'handler' : 'operator' });
-    else events.emit('stale', { job, outcome: outcome.kind, answer });
+    else events.emit('stale', { job, outcome: outcome.kind, answer: result });
     return;
   }
   switch (outcome.kind) {

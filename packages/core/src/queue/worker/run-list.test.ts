@@ -7,7 +7,7 @@ import { RunningJob } from './running-job.js';
 
 const run = (id: string) => new RunningJob({ id } as LeasedJob, 'worker', {} as LeaseRenewer, {} as JobNotes, 0);
 
-it('holds what was added and not removed, whatever the order of both', () => {
+it('contains exactly the runs that were added and not removed', () => {
   const list = new RunList();
   const [one, two, three, four] = ['1', '2', '3', '4'].map(run) as [RunningJob, RunningJob, RunningJob, RunningJob];
   const held = () => [...list].map(({ leased }) => leased.id).toSorted();
@@ -23,7 +23,7 @@ it('holds what was added and not removed, whatever the order of both', () => {
   expect(held()).toEqual([]);
 });
 
-it('refuses to remove a run that is not in it', () => {
+it('throws when a run is removed twice', () => {
   const list = new RunList();
   const one = run('1');
   list.add(one);

@@ -13,16 +13,16 @@ export class RunList implements Iterable<RunningJob> {
   }
 
   add(run: RunningJob): void {
-    run.place = this.#runs.push(run) - 1;
+    run.index = this.#runs.push(run) - 1;
   }
 
   /** Moves the last run into the gap. */
   delete(run: RunningJob): void {
-    invariant(this.#runs[run.place] === run, 'a run is removed once, from the list that it is in');
+    invariant(this.#runs[run.index] === run, 'a run is removed once, from the list that it is in');
     const last = this.#runs.pop()!;
     if (last === run) return;
-    this.#runs[run.place] = last;
-    last.place = run.place;
+    this.#runs[run.index] = last;
+    last.index = run.index;
   }
 
   [Symbol.iterator](): Iterator<RunningJob> {

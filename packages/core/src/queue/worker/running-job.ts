@@ -1,8 +1,19 @@
 import { type AbortReason, JobAbortedError, type LeasedJob } from '@holdfast/contract';
 import type { JobContext } from './handler.js';
-import type { JobNotes } from './job-notes.js';
-import type { LeaseRenewer } from './lease-renewer.js';
 import type { Outcome } from './outcome.js';
+
+/** Implemented by LeaseRenewer. */
+interface Leases {
+  extend(run: RunningJob, leaseMs?: number): Promise<void>;
+}
+
+/** Implemented by JobNotes. */
+interface Notes {
+  progress(run: RunningJob, value: unknown): void;
+  log(run: RunningJob, line: string): void;
+  countDroppedLines(run: RunningJob, count: number): void;
+  rejectProgress(run: RunningJob, error: unknown): void;
+}
 
 /**
  * One attempt of a leased job. It is the context that the handler receives, and it decides whether this worker may
@@ -19,7 +30,7 @@ export class RunningJob implements JobContext {
   /** The monotonic time until which the handler asked to keep the lease. */
   keptUntilMs = Number.NEGATIVE_INFINITY;
   /** The position in the RunList, which maintains it. */
-  place = -1;
+  index = -1;
   #state: 'working' | 'ending' | 'gone' = 'working';
   #aborted: JobAbortedError | undefined;
   /** Created lazily, because most handlers never read `signal`. */
@@ -28,10 +39,10 @@ export class RunningJob implements JobContext {
   hasNotes = false;
   /** The handler's outcome, which is available even after the attempt was abandoned. Never rejects. */
   work: Promise<Outcome> | undefined;
-  readonly #leases: LeaseRenewer;
-  readonly #notes: JobNotes;
+  readonly #leases: Leases;
+  readonly #notes: Notes;
 
-  constructor(leased: LeasedJob, worker: string, leases: LeaseRenewer, notes: JobNotes, nowMs: number) {
+  constructor(leased: LeasedJob, worker: string, leases: Leases, notes: Notes, nowMs: number) {
     this.leased = leased;
     this.worker = worker;
     this.startedAtMs = nowMs;

@@ -18,12 +18,12 @@ export interface SettleBatchOptions<Item> {
 
 /** Receives the result for one item, exactly once, and must not throw. It avoids allocating a promise for each job. */
 export interface SettleListener {
-  answered(answer: SettleResult): void;
+  onResult(result: SettleResult): void;
   /**
    * Receives any store error except StoreFailedError, which is retried until the worker stops and then becomes
    * WorkerClosedError.
    */
-  refused(error: unknown): void;
+  onError(error: unknown): void;
 }
 
 /**
@@ -52,14 +52,14 @@ export class SettleBatch<Item> {
 
   async #sendAll(): Promise<void> {
     while (this.#items.length > 0) {
-      const count = this.#countOfCall();
+      const count = this.#batchSize();
       await this.#send(this.#items.splice(0, count), this.#listeners.splice(0, count));
     }
     this.#senders--;
   }
 
   /** How many waiting items fit into one call. A store rejects an oversized call as a whole. */
-  #countOfCall(): number {
+  #batchSize(): number {
     const { bytesOf } = this.#options;
     const countMax = Math.min(this.#items.length, LIMITS.settleItemsMax);
     if (bytesOf === undefined) return countMax;
@@ -72,18 +72,18 @@ export class SettleBatch<Item> {
   }
 
   async #send(items: readonly Item[], listeners: readonly SettleListener[]): Promise<void> {
-    let answers: readonly SettleResult[];
+    let results: readonly SettleResult[];
     try {
-      answers = await this.#untilAnswered(items);
-      invariant(answers.length === items.length, 'the store returns one result for each item');
+      results = await this.#withRetries(items);
+      invariant(results.length === items.length, 'the store returns one result for each item');
     } catch (error) {
-      for (const listener of listeners) listener.refused(error);
+      for (const listener of listeners) listener.onError(error);
       return;
     }
-    for (let index = 0; index < listeners.length; index++) listeners[index]!.answered(answers[index]!);
+    for (let index = 0; index < listeners.length; index++) listeners[index]!.onResult(results[index]!);
   }
 
-  async #untilAnswered(items: readonly Item[]): Promise<SettleResult[]> {
+  async #withRetries(items: readonly Item[]): Promise<SettleResult[]> {
     const { settle, clock, stopped, onRetry, workerName } = this.#options;
     for (let failures = 1; ; failures++) {
       if (stopped.aborted) throw new WorkerClosedError(workerName);

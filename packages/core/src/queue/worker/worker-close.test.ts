@@ -35,7 +35,7 @@ function startWorker(send: Handler): Worker {
   return worker.start();
 }
 
-/** When, on the virtual clock, the promise resolved; undefined while it has not. */
+/** Records the virtual time at which a promise resolves. */
 function endOf(promise: Promise<unknown>): { atMs: number | undefined } {
   const end: { atMs: number | undefined } = { atMs: undefined };
   void promise.then(() => {
@@ -44,7 +44,7 @@ function endOf(promise: Promise<unknown>): { atMs: number | undefined } {
   return end;
 }
 
-it('ends at once when idle, and leaves no timer', async () => {
+it('closes immediately when idle, and leaves no timer', async () => {
   const worker = startWorker(() => undefined);
   await settled();
   const end = endOf(worker.close());
@@ -53,7 +53,7 @@ it('ends at once when idle, and leaves no timer', async () => {
   expect(harness.timers).toBe(0);
 });
 
-it('ends at once before it started, in the same turn as it started, and again', async () => {
+it('closes immediately before start, right after start, and when called twice', async () => {
   const idle = new Worker({ store, queue: 'mail', handler: () => undefined, name: 'idle', clock });
   const [first, second] = [idle.close(), idle.close()];
   expect(first).toBe(second);
@@ -65,7 +65,7 @@ it('ends at once before it started, in the same turn as it started, and again', 
   expect(harness.timers).toBe(0);
 });
 
-it('claims no more but lets the running job end, longer than its lease, and keeps its result', async () => {
+it('stops claiming but lets a running job finish, renewing its lease', async () => {
   let finish = (_result: string) => {};
   const worker = startWorker(() => new Promise((resolve) => (finish = resolve)));
   await queue.enqueue('send', null);
@@ -81,7 +81,7 @@ it('claims no more but lets the running job end, longer than its lease, and keep
   expect(harness.timers).toBe(0);
 });
 
-it('ends though every slot is taken by a handler that never ends', async () => {
+it('closes although every slot holds a handler that never finishes', async () => {
   const worker = new Worker({
     store,
     queue: 'mail',
@@ -114,7 +114,7 @@ it('fails a job that throws while the worker drains', async () => {
   expect(await harness.job(0)).toMatchObject({ state: 'scheduled', attempts: 1 });
 });
 
-it('aborts the signal at grace and hands back a job that stops for it, uncounted', async () => {
+it('aborts the signal after the grace period, and releases the job without counting the attempt', async () => {
   const reasons: unknown[] = [];
   const worker = startWorker(async (_, { signal }) => {
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
@@ -134,7 +134,7 @@ it('aborts the signal at grace and hands back a job that stops for it, uncounted
   expect(released).toEqual([await harness.id(0)]);
 });
 
-it('tells a handler one reason: a lease that is lost after the abort does not change it', async () => {
+it('keeps the first abort reason when the lease is lost afterwards', async () => {
   let signal: AbortSignal | undefined;
   const worker = startWorker((_, context) => {
     signal = context.signal;
@@ -151,7 +151,7 @@ it('tells a handler one reason: a lease that is lost after the abort does not ch
   expect(released).toEqual([]);
 });
 
-it('keeps what a handler still finishes after the abort', async () => {
+it('stores the result of a handler that returns after the abort', async () => {
   const worker = startWorker(async (_, { signal }) => {
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
     return 'half';
@@ -164,7 +164,7 @@ it('keeps what a handler still finishes after the abort', async () => {
   expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"half"' });
 });
 
-it('hands back the job of a deaf handler, and ignores what that answers later', async () => {
+it('releases the job of a handler that ignores the abort, and discards its late result', async () => {
   let finish = (_result: string) => {};
   const worker = startWorker(() => new Promise((resolve) => (finish = resolve)));
   await queue.enqueue('send', null);
@@ -179,7 +179,7 @@ it('hands back the job of a deaf handler, and ignores what that answers later', 
   expect(harness.timers).toBe(0);
 });
 
-it('hands back jobs that a claim brings after the close', async () => {
+it('releases jobs that a claim returns after close', async () => {
   const claims = harness.hold('claim');
   harness.override('claim', (proceed, { signal: _, ...request }) => proceed(request));
   const worker = startWorker(() => 'must not run');
@@ -192,7 +192,7 @@ it('hands back jobs that a claim brings after the close', async () => {
   expect(released).toEqual([await harness.id(0)]);
 });
 
-it.each(['claim', 'ack', 'release'] as const)('ends in bounded time though %s never answers', async (hung) => {
+it.each(['claim', 'ack', 'release'] as const)('closes in bounded time although %s hangs', async (hung) => {
   const worker = startWorker(() => (hung === 'release' ? new Promise(() => {}) : 'done'));
   worker.on('error', () => {});
   await queue.enqueue('send', null);
@@ -202,11 +202,11 @@ it.each(['claim', 'ack', 'release'] as const)('ends in bounded time though %s ne
   await clock.advance(60_000);
   expect(end.atMs).toBeLessThanOrEqual(7500);
   expect(harness.timers).toBe(0);
-  // What is on its way to be completed is not handed back as well.
+  // A job with a pending ack must not also be released.
   expect(harness.batchSizes('release')).toEqual(hung === 'release' ? [1] : []);
 });
 
-it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and again', async (failing) => {
+it.each(['claim', 'ack'] as const)('stops retrying %s when the store keeps failing', async (failing) => {
   const errors: unknown[] = [];
   const worker = startWorker(() => 'done');
   worker.on('error', ({ error }) => errors.push(error));
@@ -225,7 +225,7 @@ it.each(['claim', 'ack'] as const)('gives up a %s that the store fails again and
   expect(errors.at(-1)).toBeInstanceOf(last);
 });
 
-it('takes a shorter grace for once', async () => {
+it('accepts a shorter grace period in close', async () => {
   const worker = startWorker(() => new Promise(() => {}));
   await queue.enqueue('send', null);
   await settled();
@@ -235,7 +235,7 @@ it('takes a shorter grace for once', async () => {
   expect(await harness.job(0)).toMatchObject({ state: 'ready', attempts: 0 });
 });
 
-it('leaves no time limit of a handler that hears nothing, and lets its late end be', async () => {
+it('clears the timeout of a handler that ignores the abort, and discards its late result', async () => {
   let finish = () => {};
   const worker = startWorker(() => new Promise<void>((resolve) => (finish = resolve)));
   await queue.enqueue('send', null, { timeoutMs: 6 * 3_600_000 });
@@ -253,7 +253,7 @@ it('leaves no time limit of a handler that hears nothing, and lets its late end 
 it.each([
   ['ack', { state: 'completed' }],
   ['release', { state: 'ready', attempts: 0 }],
-] as const)('gives a slow %s of handlers that have ended the time of the last calls', async (slow, job) => {
+] as const)('waits for a slow %s of handlers that have finished', async (slow, job) => {
   const worker = startWorker(async ({ payload }, { signal }) => {
     await new Promise<void>((resolve) => clock.setTimer(Number(payload), resolve));
     if (slow === 'release') signal.throwIfAborted();

@@ -9,6 +9,7 @@ export type JobFacts = Omit<LeasedJob, 'payload'>;
  * in order and are not awaited.
  */
 export interface WorkerEvents {
+  /** The handler returned and the job is completed. */
   completed: { readonly job: JobFacts; readonly durationMs: number };
   /** A handler reported progress. Emitted with the latest value, about every 250 ms at most. */
   progress: { readonly job: JobFacts; readonly progress: unknown };

@@ -17,6 +17,7 @@ export type WorkerStore = Pick<
   Partial<Pick<JobStore, 'health'>>;
 
 export interface WorkerOptions<Jobs extends object = JobMap> {
+  /** An open store. Closing the worker does not close it. */
   readonly store: WorkerStore;
   /** The name of the queue to process, or several names. */
   readonly queue: string | readonly string[];
@@ -53,6 +54,7 @@ export interface WorkerOptions<Jobs extends object = JobMap> {
    * without retries.
    */
   readonly schemas?: OutputSchemas<Jobs>;
+  /** The source of time and timers. `createWorker` and `startWorker` default to the system clock. */
   readonly clock: Clock;
   /** Called during `close` to release resources such as isolates. It is awaited for at most 500 ms. */
   readonly onClose?: () => Promise<void>;
@@ -106,7 +108,7 @@ export function planWorker<Jobs extends object>(options: WorkerOptions<Jobs>): W
     clock: options.clock,
     onClose: options.onClose ?? (async () => {}),
     ...run,
-    parallelClaims: parallelClaims(store, run.concurrency),
+    parallelClaims: usesParallelClaims(store, run.concurrency),
     graceMs: checkedGrace(graceMs),
   };
 }
@@ -121,10 +123,12 @@ export function checkedRun(
 ): Pick<WorkerPlan, 'concurrency' | 'leaseMs' | 'timeoutMs' | 'backoffs'> {
   const { concurrency = 10, leaseMs = 30_000, timeoutMs, backoffs = {} } = options;
   return {
-    concurrency: whole('concurrency', concurrency, 1, LIMITS.claimJobsMax),
-    leaseMs: whole('leaseMs', leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax),
+    concurrency: checkedInteger('concurrency', concurrency, 1, LIMITS.claimJobsMax),
+    leaseMs: checkedInteger('leaseMs', leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax),
     timeoutMs:
-      timeoutMs === undefined ? Number.POSITIVE_INFINITY : whole('timeoutMs', timeoutMs, 1, LIMITS.timeoutMsMax),
+      timeoutMs === undefined
+        ? Number.POSITIVE_INFINITY
+        : checkedInteger('timeoutMs', timeoutMs, 1, LIMITS.timeoutMsMax),
     backoffs: checkedBackoffs(backoffs),
   };
 }
@@ -133,13 +137,13 @@ export function checkedRun(
  * The log store runs on its own thread. With one call at a time, the two threads would take turns sleeping; with two
  * they work in parallel. In a database each call is a transaction, and two small ones cost more than one large one.
  */
-function parallelClaims(store: WorkerStore, concurrency: number): boolean {
+function usesParallelClaims(store: WorkerStore, concurrency: number): boolean {
   return store.capabilities.kind === 'log' && concurrency >= PARALLEL_CLAIMS_FROM;
 }
 
 /** @throws InvalidArgumentError */
 export function checkedGrace(graceMs: number): number {
-  return whole('graceMs', graceMs, 0, LIMITS.leaseMsMax);
+  return checkedInteger('graceMs', graceMs, 0, LIMITS.leaseMsMax);
 }
 
 function checkedBackoffs(backoffs: Backoffs): Backoffs {
@@ -165,9 +169,9 @@ function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<W
     checkText('a key of handlers', name, LIMITS.jobNameBytesMax);
     checkHandler(`handlers.${name}`, handler);
   }
-  const forTheRest = options.handler as Handler | undefined;
-  if (forTheRest !== undefined) checkHandler('handler', forTheRest);
-  if (byName.size === 0 && forTheRest === undefined) {
+  const fallback = options.handler as Handler | undefined;
+  if (fallback !== undefined) checkHandler('handler', fallback);
+  if (byName.size === 0 && fallback === undefined) {
     throw new InvalidArgumentError(
       'handlers',
       'empty',
@@ -175,8 +179,8 @@ function planHandlers<Jobs extends object>(options: WorkerOptions<Jobs>): Pick<W
     );
   }
   return {
-    names: forTheRest === undefined ? [...byName.keys()] : undefined,
-    handlerOf: (name) => byName.get(name) ?? forTheRest ?? refuse,
+    names: fallback === undefined ? [...byName.keys()] : undefined,
+    handlerOf: (name) => byName.get(name) ?? fallback ?? unknownJobName,
   };
 }
 
@@ -188,11 +192,11 @@ function checkHandler(option: string, handler: unknown): void {
 }
 
 /** Fails the attempt if a store returns a job name that the worker did not ask for. */
-function refuse(job: { readonly name: string }): never {
+function unknownJobName(job: { readonly name: string }): never {
   throw new InvalidArgumentError('job name', job.name, 'one that this worker handles');
 }
 
-function whole(option: string, given: number, min: number, max: number): number {
+function checkedInteger(option: string, given: number, min: number, max: number): number {
   if (Number.isInteger(given) && given >= min && given <= max) return given;
   throw new InvalidArgumentError(option, given, `an integer from ${min} to ${max}`);
 }

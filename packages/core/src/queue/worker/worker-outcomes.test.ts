@@ -15,41 +15,41 @@ let clock: VirtualClock;
 let harness: StoreHarness;
 let store: JobStore;
 let queue: Queue;
-let told: [keyof WorkerEvents, unknown][];
+let reported: [keyof WorkerEvents, unknown][];
 
 beforeEach(() => {
   clock = new VirtualClock();
   harness = new StoreHarness(clock);
   store = harness.store;
   queue = new Queue('mail', { store });
-  told = [];
+  reported = [];
 });
 
 function startWorker(handler: Handler, options: Partial<WorkerOptions> = {}): Worker {
   const worker = new Worker({ store, queue: 'mail', handler, name: 'tester', clock, ...options });
   for (const name of [...EVENTS, 'runawayEnded'] as const) {
-    worker.on(name, ({ job: _, ...rest }) => told.push([name, rest]));
+    worker.on(name, ({ job: _, ...rest }) => reported.push([name, rest]));
   }
   return worker.start();
 }
 
-/** Never ends by itself; `end` ends it. */
-function deafHandler(): { handler: Handler; context?: JobContext; end: (result?: unknown) => void; starts: number } {
-  const deaf: ReturnType<typeof deafHandler> = {
+/** A handler that ignores its signal and runs until `end` is called. */
+function stuckHandler(): { handler: Handler; context?: JobContext; end: (result?: unknown) => void; starts: number } {
+  const stuck: ReturnType<typeof stuckHandler> = {
     starts: 0,
     end: () => {},
     handler: (_, context) => {
-      deaf.starts++;
-      deaf.context = context;
+      stuck.starts++;
+      stuck.context = context;
       return new Promise((resolve) => {
-        deaf.end = resolve;
+        stuck.end = resolve;
       });
     },
   };
-  return deaf;
+  return stuck;
 }
 
-/** Ends when its signal is aborted, as `how` says. */
+/** A handler that finishes with `how` when its signal is aborted. */
 function listening(how: (reason: unknown) => unknown): Handler {
   return (_, { signal }) =>
     new Promise((resolve, reject) => {
@@ -64,7 +64,7 @@ function listening(how: (reason: unknown) => unknown): Handler {
 }
 
 describe('a handler', () => {
-  it('chooses when its job is tried again', async () => {
+  it('sets its retry delay with RetryAfter', async () => {
     startWorker(() => Promise.reject(new RetryAfter(7000, 'the bank is closed')));
     await queue.enqueue('send', null, { maxAttempts: 2 });
     await clock.advance(6999);
@@ -75,10 +75,10 @@ describe('a handler', () => {
     });
     await clock.advance(1);
     expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 2 });
-    expect(told.map(([name]) => name)).toEqual(['failed', 'dead']);
+    expect(reported.map(([name]) => name)).toEqual(['failed', 'dead']);
   });
 
-  it('snoozes, which counts no attempt', async () => {
+  it('snoozes without using an attempt', async () => {
     const attempts: number[] = [];
     startWorker((job) => {
       attempts.push(job.attempt);
@@ -88,13 +88,13 @@ describe('a handler', () => {
     await clock.advance(1000);
     expect(attempts).toEqual([1, 1, 1]);
     expect((await harness.job(0)).state).toBe('completed');
-    expect(told.slice(0, 2)).toEqual([
+    expect(reported.slice(0, 2)).toEqual([
       ['released', { delayMs: 500 }],
       ['released', { delayMs: 500 }],
     ]);
   });
 
-  it('cancels its own job, which is no failure', async () => {
+  it('cancels its own job without failing it', async () => {
     startWorker(() => {
       throw new CancelJob('the order was withdrawn');
     });
@@ -105,13 +105,13 @@ describe('a handler', () => {
       class: 'CancelJob',
       message: 'the order was withdrawn',
     });
-    expect(told).toEqual([['cancelled', { by: 'handler' }]]);
+    expect(reported).toEqual([['cancelled', { by: 'handler' }]]);
   });
 
   it.each([Number.NaN, Number.POSITIVE_INFINITY, '120', null])(
-    'fails like any other when it asks for a delay of %s',
+    'fails normally when it asks for an invalid delay of %s',
     async (given) => {
-      const delayMs = given as number; // What comes from a header has any type.
+      const delayMs = given as number; // A value from an HTTP header can have any type.
       startWorker(() => {
         throw new RetryAfter(delayMs);
       });
@@ -126,27 +126,27 @@ describe('a handler', () => {
 describe('a time limit', () => {
   const LIMIT = { timeoutMs: 2000, concurrency: 1 };
 
-  it('does not touch a handler that ends in time', async () => {
+  it('does not affect a handler that finishes in time', async () => {
     startWorker(() => new Promise((resolve) => clock.setTimer(1999, () => resolve('done'))), LIMIT);
     await queue.enqueue('send', null);
     await clock.advance(5000);
     expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"done"' });
-    expect(told.map(([name]) => name)).toEqual(['completed']);
+    expect(reported.map(([name]) => name)).toEqual(['completed']);
   });
 
   it.each<[string, (reason: unknown) => unknown]>([
     ['rejects with the reason of its signal', (reason) => Promise.reject(reason)],
     ['rejects with an AbortError', () => Promise.reject(new DOMException('stopped', 'AbortError'))],
-  ])('ends a handler that listens and %s as timed out', async (_, how) => {
+  ])('fails the attempt as timed out when the handler %s', async (_, how) => {
     startWorker(listening(how), LIMIT);
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await clock.advance(2000);
     expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
     expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
-    expect(told).toEqual([['dead', { durationMs: 2000, error: expect.any(JobTimeoutError) }]]);
+    expect(reported).toEqual([['dead', { durationMs: 2000, error: expect.any(JobTimeoutError) }]]);
   });
 
-  it('keeps what a handler still finishes after the abort', async () => {
+  it('stores the result of a handler that returns after the abort', async () => {
     startWorker(
       listening((reason) => (reason as { reason: string }).reason),
       LIMIT,
@@ -156,20 +156,20 @@ describe('a time limit', () => {
     expect(await harness.job(0)).toMatchObject({ state: 'completed', result: '"timeout"' });
   });
 
-  it('gives the slot of a deaf handler to the next job, lists it, and keeps nothing that it answers', async () => {
-    const deaf = deafHandler();
-    const worker = startWorker(deaf.handler, LIMIT);
+  it('frees the slot of a handler that ignores the abort, lists it as a runaway and discards its result', async () => {
+    const stuck = stuckHandler();
+    const worker = startWorker(stuck.handler, LIMIT);
     await queue.enqueue('send', 1, { maxAttempts: 1 });
     await queue.enqueue('send', 2, { maxAttempts: 1 });
     await clock.advance(2000);
-    const [first, endFirst] = [deaf.context, deaf.end];
+    const [first, endFirst] = [stuck.context, stuck.end];
     expect(first?.signal.reason).toMatchObject({ reason: 'timeout' });
     expect(worker.runaways()).toEqual([]);
     await clock.advance(500);
     expect(await harness.job(0)).toMatchObject({ state: 'dead' });
     expect((await harness.job(0)).attemptLog[0]?.error).toMatchObject({ class: JobTimeoutError.name });
-    expect(told.map(([name]) => name)).toEqual(['runaway', 'dead']);
-    expect(deaf.starts).toBe(2);
+    expect(reported.map(([name]) => name)).toEqual(['runaway', 'dead']);
+    expect(stuck.starts).toBe(2);
     expect(worker.running).toBe(1);
     await clock.advance(100);
     expect(worker.runaways()).toMatchObject([{ job: { id: await harness.id(0) }, timeoutMs: 2000, runningMs: 2600 }]);
@@ -177,12 +177,12 @@ describe('a time limit', () => {
     endFirst('too late');
     await settled();
     expect(await harness.job(0)).toMatchObject({ state: 'dead' });
-    expect(told.at(-1)).toEqual(['runawayEnded', { durationMs: 2600 }]);
+    expect(reported.at(-1)).toEqual(['runawayEnded', { durationMs: 2600 }]);
     expect(worker.runaways()).toEqual([]);
     expect(harness.batchSizes('ack')).toEqual([]);
   });
 
-  it('of a job stands before that of its worker', async () => {
+  it('of a job overrides that of the worker', async () => {
     startWorker(
       listening((reason) => Promise.reject(reason)),
       LIMIT,
@@ -194,9 +194,9 @@ describe('a time limit', () => {
     expect((await harness.job(0)).state).toBe('dead');
   });
 
-  it('extends no lease of a runaway, and close does not wait for it', async () => {
-    const deaf = deafHandler();
-    const worker = startWorker(deaf.handler, { ...LIMIT, leaseMs: 900 });
+  it('stops the lease renewal of a runaway, and close does not wait for it', async () => {
+    const stuck = stuckHandler();
+    const worker = startWorker(stuck.handler, { ...LIMIT, leaseMs: 900 });
     await queue.enqueue('send', null, { maxAttempts: 1 });
     await clock.advance(2500);
     const extensions = harness.batchSizes('extend').length;
@@ -213,7 +213,7 @@ describe('a time limit', () => {
     expect(worker.runaways()).toHaveLength(1);
   });
 
-  it.each([0, 1.5, Number.NaN, -5])('of %d is refused', (timeoutMs) => {
+  it.each([0, 1.5, Number.NaN, -5])('of %d is rejected', (timeoutMs) => {
     expect(() => startWorker(() => {}, { timeoutMs })).toThrow(InvalidArgumentError);
   });
 });
@@ -224,36 +224,36 @@ describe('a job that is cancelled while it runs', () => {
     harness.override('onLeasesCancelled', () => () => {});
   });
 
-  it('has its signal aborted with that reason at the next extension, and nothing of it is kept', async () => {
-    const deaf = deafHandler();
-    startWorker(deaf.handler, { leaseMs: 900 });
+  it('is aborted at the next lease renewal, and its result is discarded', async () => {
+    const stuck = stuckHandler();
+    startWorker(stuck.handler, { leaseMs: 900 });
     await queue.enqueue('send', null);
     await settled();
     await queue.cancel([await harness.id(0)]);
     await clock.advance(300);
-    expect(deaf.context?.signal.reason).toMatchObject({ reason: 'cancelled' });
-    expect(told).toEqual([['cancelled', { by: 'operator' }]]);
-    await expect(deaf.context?.extend()).rejects.toMatchObject({ reason: 'cancelled' });
-    deaf.end('late');
+    expect(stuck.context?.signal.reason).toMatchObject({ reason: 'cancelled' });
+    expect(reported).toEqual([['cancelled', { by: 'operator' }]]);
+    await expect(stuck.context?.extend()).rejects.toMatchObject({ reason: 'cancelled' });
+    stuck.end('late');
     await settled();
     expect(harness.batchSizes('ack')).toEqual([]);
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
   });
 
-  it('is told as cancelled when its handler ends before that is noticed', async () => {
-    const deaf = deafHandler();
-    startWorker(deaf.handler);
+  it('is reported as cancelled when its handler finishes first', async () => {
+    const stuck = stuckHandler();
+    startWorker(stuck.handler);
     await queue.enqueue('send', null);
     await settled();
     await queue.cancel([await harness.id(0)]);
-    deaf.end('late');
+    stuck.end('late');
     await settled();
     expect((await harness.job(0)).state).toBe('cancelled');
-    expect(told).toEqual([['cancelled', { by: 'operator' }]]);
+    expect(reported).toEqual([['cancelled', { by: 'operator' }]]);
   });
 });
 
-it.each([Number.NaN, -1, 'soon', 1n])('refuses to close with a grace of %s, and goes on', async (graceMs) => {
+it.each([Number.NaN, -1, 'soon', 1n])('rejects close with a grace period of %s, and keeps running', async (graceMs) => {
   const worker = startWorker(() => 'done');
   await expect(worker.close({ graceMs: graceMs as number })).rejects.toThrow(InvalidArgumentError);
   await queue.enqueue('send', null);

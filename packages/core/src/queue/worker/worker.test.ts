@@ -13,24 +13,24 @@ let clock: VirtualClock;
 let harness: StoreHarness;
 let store: JobStore;
 let queue: Queue;
-let told: [keyof WorkerEvents, string | undefined][];
+let reported: [keyof WorkerEvents, string | undefined][];
 
 beforeEach(() => {
   clock = new VirtualClock();
   harness = new StoreHarness(clock);
   store = harness.store;
   queue = new Queue('mail', { store });
-  told = [];
+  reported = [];
 });
 
 function startWorker(handlers: Record<string, Handler>, options: Partial<WorkerOptions> = {}): Worker {
   const worker = new Worker({ store, queue: 'mail', handlers, name: 'tester', clock, ...options });
   const names: (keyof WorkerEvents)[] = ['completed', 'failed', 'dead', 'released', 'leaseLost', 'stale', 'error'];
-  for (const name of names) worker.on(name, (event) => told.push([name, event.job?.id]));
+  for (const name of names) worker.on(name, (event) => reported.push([name, event.job?.id]));
   return worker.start();
 }
 
-/** A handler that waits until the test lets it end. */
+/** Provides a handler that waits until the test calls `open`. */
 class Gate {
   readonly entered: string[] = [];
   #open: (() => void)[] = [];
@@ -50,7 +50,7 @@ function enqueueMany(count: number, name = 'send'): Promise<unknown> {
 }
 
 describe('a job', () => {
-  it('is handed to its handler with payload and context, and completed with what that returns', async () => {
+  it('reaches its handler with payload and context, and completes with the return value', async () => {
     const seen: unknown[] = [];
     startWorker({
       send: (job, context) => {
@@ -72,15 +72,15 @@ describe('a job', () => {
     const { token } = harness.callsTo('ack')[0]![0][0]!;
     expect(seen).toEqual([{ ...facts, payload: { to: 'ada' } }, token, 1, 'tester', false]);
     expect(await queue.job(id)).toMatchObject({ state: 'completed', result: { sent: true } });
-    expect(told).toEqual([['completed', id]]);
+    expect(reported).toEqual([['completed', id]]);
   });
 
-  it('is tried again after an error, and dead after the last attempt', async () => {
+  it('is retried after an error, and is dead after the last attempt', async () => {
     startWorker({ send: () => Promise.reject(new TypeError('no route')) });
     const backoff = { kind: 'fixed', baseMs: 1000, maxMs: 1000, jitter: 'none' } as const;
     const { id } = await queue.enqueue('send', null, { maxAttempts: 3, backoff });
     await clock.advance(2000);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       ['failed', id],
       ['failed', id],
       ['dead', id],
@@ -90,31 +90,31 @@ describe('a job', () => {
   });
 
   it.each([
-    ['says that no attempt can help', '{}', () => Promise.reject(new UnrecoverableError('gone'))],
-    ['has a payload that cannot be read', 'not JSON', () => undefined],
-  ])('is dead at once when it %s', async (_, payload, handler) => {
+    ['throws UnrecoverableError', '{}', () => Promise.reject(new UnrecoverableError('gone'))],
+    ['has a payload that cannot be decoded', 'not JSON', () => undefined],
+  ])('is dead without retries when it %s', async (_, payload, handler) => {
     startWorker({ send: handler });
     await store.enqueue([{ queue: 'mail', name: 'send', payload }]);
     await settled();
     expect(await harness.job(0)).toMatchObject({ state: 'dead', attempts: 1 });
-    expect(told).toEqual([['dead', await harness.id(0)]]);
+    expect(reported).toEqual([['dead', await harness.id(0)]]);
   });
 
   it.each([
     ['is not JSON', new Map()],
     ['is too big', 'x'.repeat(300_000)],
-  ])('is completed without its result when that %s, and the worker says so', async (_, result) => {
+  ])('completes without its result and emits an error when the result %s', async (_, result) => {
     startWorker({ send: () => result });
     await queue.enqueue('send', null);
     await settled();
     expect(await harness.job(0)).toMatchObject({ state: 'completed' });
     expect((await harness.job(0)).result).toBeUndefined();
-    expect(told.map(([name]) => name)).toEqual(['error', 'completed']);
+    expect(reported.map(([name]) => name)).toEqual(['error', 'completed']);
   });
 });
 
 describe('claiming', () => {
-  it('fills the free slots in one call, and a slot that ends as soon as it ends', async () => {
+  it('fills all free slots in one call, and refills a slot as soon as it is free', async () => {
     const gate = new Gate();
     const worker = startWorker({ send: gate.handler }, { concurrency: 3 });
     await enqueueMany(5);
@@ -130,7 +130,7 @@ describe('claiming', () => {
     expect(harness.batchSizes('claim').slice(0, 3)).toEqual([3, 1, 3]);
   });
 
-  it('settles in one call what ends together', async () => {
+  it('acks jobs that finish together in one call', async () => {
     const gate = new Gate();
     startWorker({ send: gate.handler }, { concurrency: 50 });
     await enqueueMany(50);
@@ -140,7 +140,7 @@ describe('claiming', () => {
     expect(harness.batchSizes('ack')).toEqual([50]);
   });
 
-  it('settles meanwhile in the next call, one call at a time', async () => {
+  it('batches the acks that accumulate while a call is pending', async () => {
     const firstAck = harness.hold('ack', { times: 1 });
     const gate = new Gate();
     startWorker({ send: gate.handler }, { concurrency: 6 });
@@ -158,7 +158,7 @@ describe('claiming', () => {
     expect(harness.batchSizes('ack')).toEqual([1, 5]);
   });
 
-  it('stops while the store does not say whether it took the ends of as many jobs as there are slots', async () => {
+  it('stops when unconfirmed acks reach twice the concurrency', async () => {
     harness.hold('ack');
     let handled = 0;
     startWorker({ send: () => void handled++ }, { concurrency: 3 });
@@ -167,7 +167,7 @@ describe('claiming', () => {
     expect(handled).toBe(6);
   });
 
-  it('leaves jobs of other names to workers that know them', async () => {
+  it('leaves jobs with other names for other workers', async () => {
     startWorker({ send: () => undefined });
     await queue.enqueue('fax', null);
     await queue.enqueue('send', null);
@@ -175,7 +175,7 @@ describe('claiming', () => {
     expect(await harness.states()).toEqual(['ready', 'completed']);
   });
 
-  it('takes every name with a handler for all, but prefers the handler of the name', async () => {
+  it('claims every name when it has a fallback handler, but prefers a named handler', async () => {
     const seen: string[] = [];
     startWorker({ send: () => seen.push('by name') }, { handler: ({ name }: { name: string }) => seen.push(name) });
     await queue.enqueue('fax', null);
@@ -184,13 +184,13 @@ describe('claiming', () => {
     expect(seen).toEqual(['fax', 'by name']);
   });
 
-  it('waits in the store when idle: one call in five minutes', async () => {
+  it('long-polls when idle, with one call every five minutes', async () => {
     startWorker({ send: () => undefined });
     await clock.advance(3_600_000);
     expect(harness.batchSizes('claim')).toHaveLength(13);
   });
 
-  it('does not spin on a store that neither gives nor waits', async () => {
+  it('backs off when a store returns no jobs without waiting', async () => {
     harness.override('claim', async () => []);
     startWorker({ send: () => undefined });
     await clock.advance(60_000);
@@ -200,38 +200,38 @@ describe('claiming', () => {
 });
 
 describe('a failing store', () => {
-  it('is asked again, ever more slowly, until it is back', async () => {
+  it('is retried with backoff until it recovers', async () => {
     const outage = harness.fail('claim', new StoreFailedError('rejected', 'The disk is gone.'));
     clock.setTimer(60_000, outage.remove);
     startWorker({ send: () => undefined });
     await queue.enqueue('send', null);
     await clock.advance(59_000);
-    const failed = told.filter(([name]) => name === 'error').length;
+    const failed = reported.filter(([name]) => name === 'error').length;
     expect(failed).toBeGreaterThan(10);
     expect(failed).toBeLessThan(20);
     await clock.advance(6_000);
     expect((await harness.job(0)).state).toBe('completed');
   });
 
-  it('ends the worker when it is closed, saying so once', async () => {
+  it('stops the worker when it is closed, with one error event', async () => {
     harness.fail('claim', new StoreClosedError());
     startWorker({ send: () => undefined });
     await clock.advance(60_000);
-    expect(told).toEqual([['error', undefined]]);
+    expect(reported).toEqual([['error', undefined]]);
     expect(harness.batchSizes('claim')).toHaveLength(1);
   });
 
-  it('is told again how a job ended once it is back', async () => {
+  it('receives the acks again after it recovers', async () => {
     harness.fail('ack', new StoreFailedError('unknown', 'The engine ended.'), { times: 2 });
     startWorker({ send: () => 'done' });
     await enqueueMany(3);
     await clock.advance(400);
     expect(harness.batchSizes('ack')).toEqual([3, 3, 3]);
     expect(await harness.states()).toEqual(['completed', 'completed', 'completed']);
-    expect(told.map(([name]) => name)).toEqual(['error', 'error', 'completed', 'completed', 'completed']);
+    expect(reported.map(([name]) => name)).toEqual(['error', 'error', 'completed', 'completed', 'completed']);
   });
 
-  it('that refuses an end is not asked again: the worker says so and goes on', async () => {
+  it('that rejects an ack is not retried, and the worker reports the error and continues', async () => {
     harness.fail('ack', new InvalidArgumentError('token', 'x', 'a token'), { times: 1 });
     startWorker({ send: () => undefined }, { concurrency: 1 });
     await queue.enqueue('send', null);
@@ -239,13 +239,13 @@ describe('a failing store', () => {
     await queue.enqueue('send', null);
     await clock.advance(1000);
     expect(harness.batchSizes('ack')).toEqual([1, 1]);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       ['error', await harness.id(0)],
       ['completed', await harness.id(1)],
     ]);
   });
 
-  it('that lost the leases answers stale, which is told and not repeated', async () => {
+  it('that lost its leases causes a stale event, and the job runs again', async () => {
     const loseLeases = async () => {
       await harness.endLeases('ready');
       throw new StoreFailedError('unknown', 'The engine ended.');
@@ -257,13 +257,13 @@ describe('a failing store', () => {
     await settled();
     gate.open();
     await clock.advance(150);
-    expect(told).toContainEqual(['stale', await harness.id(0)]);
+    expect(reported).toContainEqual(['stale', await harness.id(0)]);
     expect(gate.entered).toEqual([await harness.id(0), await harness.id(0)]);
   });
 });
 
 describe('leases', () => {
-  it('are extended in one call every third, however long the handler takes', async () => {
+  it('are renewed in one call every third of leaseMs, however long the handler runs', async () => {
     const gate = new Gate();
     startWorker({ send: gate.handler }, { leaseMs: 3000 });
     await enqueueMany(4);
@@ -271,10 +271,10 @@ describe('leases', () => {
     expect(harness.batchSizes('extend')).toEqual(Array(30).fill(4));
     gate.open();
     await settled();
-    expect(told.map(([name]) => name)).toEqual(Array(4).fill('completed'));
+    expect(reported.map(([name]) => name)).toEqual(Array(4).fill('completed'));
   });
 
-  it('are not extended once the job is settled, and an idle worker has no timer of its own', async () => {
+  it('are not renewed after the job is settled, and an idle worker has no timer', async () => {
     harness.override('claim', (proceed, request) => proceed({ ...request, waitMs: 0 }));
     const worker = startWorker({ send: () => undefined }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
@@ -285,7 +285,7 @@ describe('leases', () => {
     expect(harness.timers).toBe(0);
   });
 
-  it('are extended by one call at a time, though it hangs', async () => {
+  it('have only one pending renewal, even if it hangs', async () => {
     harness.hold('extend');
     startWorker({ send: new Gate().handler }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
@@ -297,7 +297,7 @@ describe('leases', () => {
     { order: 'before', endsAtMs: 610_000 },
     { order: 'after', endsAtMs: 600_000 },
   ])(
-    'are as long as a handler asked, though a call for all that began $order its own is written last',
+    'keep the length that a handler asked for when a renewal that began $order its call is written last',
     async ({ order, endsAtMs }) => {
       const extensions = harness.hold('extend');
       let ask = () => {};
@@ -321,15 +321,15 @@ describe('leases', () => {
     },
   );
 
-  it('are as long as a handler asked, though the store is so slow that one extension of all follows the other', async () => {
+  it('keep the length that a handler asked for when slow renewals run back to back', async () => {
     harness.delay('extend', 1500, clock);
     let ask = () => {};
     const asking = new Promise<void>((resolve) => (ask = resolve));
-    let hasIt = false;
+    let isExtended = false;
     const send: Handler = async (_, { extend }) => {
       await asking;
       await extend(60_000);
-      hasIt = true;
+      isExtended = true;
       await new Promise(() => {});
     };
     startWorker({ send }, { leaseMs: 3000 });
@@ -337,7 +337,7 @@ describe('leases', () => {
     await clock.advance(2000);
     ask();
     await clock.advance(3000);
-    expect(hasIt).toBe(true);
+    expect(isExtended).toBe(true);
     await clock.advance(5000);
     expect(await harness.leaseEndsAtMs()).toBeGreaterThanOrEqual(62_000);
   });
@@ -345,7 +345,7 @@ describe('leases', () => {
   it.each([
     { asks: [1000], endsAtMs: 3000 },
     { asks: [60_000, 2000, undefined], endsAtMs: 60_000 },
-  ])('are not made shorter by a handler that asks for $asks ms', async ({ asks, endsAtMs }) => {
+  ])('are not shortened by a handler that asks for $asks ms', async ({ asks, endsAtMs }) => {
     const send: Handler = async (_, { extend }) => {
       for (const leaseMs of asks) await extend(leaseMs);
       await new Promise(() => {});
@@ -357,7 +357,7 @@ describe('leases', () => {
     expect(await harness.leaseEndsAtMs()).toBe(endsAtMs);
   });
 
-  it('are extended again at once where the time for it came during an extension', async () => {
+  it('are renewed again immediately if a renewal came due during the previous one', async () => {
     const extensions = harness.hold('extend');
     startWorker({ send: new Gate().handler }, { leaseMs: 3000 });
     await queue.enqueue('send', null);
@@ -371,7 +371,7 @@ describe('leases', () => {
     expect(harness.batchSizes('extend')).toEqual([1, 1]);
   });
 
-  it('survive a call that fails', async () => {
+  it('survive a failed renewal', async () => {
     const gate = new Gate();
     harness.override('extend', (proceed, items) =>
       harness.callsTo('extend').length % 2 === 1
@@ -384,10 +384,10 @@ describe('leases', () => {
     gate.open();
     await settled();
     expect((await harness.job(0)).state).toBe('completed');
-    expect(told.filter(([name]) => name === 'error')).toHaveLength(15);
+    expect(reported.filter(([name]) => name === 'error')).toHaveLength(15);
   });
 
-  it.each([3000, 10_000])('of %i ms are lost when they run out while the store cannot be reached', async (leaseMs) => {
+  it.each([3000, 10_000])('of %i ms are lost when they expire while the store is unreachable', async (leaseMs) => {
     const aborted: unknown[] = [];
     const send: Handler = async (_, { extend, signal }) => {
       await extend(leaseMs);
@@ -400,25 +400,22 @@ describe('leases', () => {
     await queue.enqueue('send', null);
     await clock.advance(30_000);
     expect(aborted).toEqual(['leaseLost', leaseMs]);
-    expect(told).toContainEqual(['leaseLost', await harness.id(0)]);
+    expect(reported).toContainEqual(['leaseLost', await harness.id(0)]);
   });
 
   it.each([
     { outcome: 'unknown', status: 'failed' },
     { outcome: 'rejected', status: 'open' },
-  ] as const)(
-    'are not given up for calls that end $outcome in a store that is $status',
-    async ({ outcome, status }) => {
-      harness.override('health', () => ({ status, reopened: 0 }));
-      harness.fail('extend', new StoreFailedError(outcome, 'Locked.'));
-      startWorker({ send: new Gate().handler }, { leaseMs: 3000, concurrency: 1 });
-      await queue.enqueue('send', null);
-      await clock.advance(6000);
-      expect(told.map(([name]) => name)).toEqual(Array(6).fill('error'));
-    },
-  );
+  ] as const)('are kept after $outcome failures while the store is $status', async ({ outcome, status }) => {
+    harness.override('health', () => ({ status, reopened: 0 }));
+    harness.fail('extend', new StoreFailedError(outcome, 'Locked.'));
+    startWorker({ send: new Gate().handler }, { leaseMs: 3000, concurrency: 1 });
+    await queue.enqueue('send', null);
+    await clock.advance(6000);
+    expect(reported.map(([name]) => name)).toEqual(Array(6).fill('error'));
+  });
 
-  it('that are lost abort the handler with the reason, and its end is kept to itself', async () => {
+  it('that are lost abort the handler, and its result is not acked', async () => {
     const reasons: unknown[] = [];
     startWorker(
       {
@@ -437,11 +434,11 @@ describe('leases', () => {
     await harness.endLeases('dead');
     await clock.advance(1000);
     expect(reasons).toEqual(['JOB_ABORTED', 'leaseLost']);
-    expect(told).toEqual([['leaseLost', await harness.id(0)]]);
+    expect(reported).toEqual([['leaseLost', await harness.id(0)]]);
     expect(harness.batchSizes('ack')).toEqual([]);
   });
 
-  it('may be made longer by the handler, and the worker does not shorten them', async () => {
+  it('can be extended by the handler, and renewals do not shorten them', async () => {
     const gate = new Gate();
     startWorker(
       {
@@ -460,7 +457,7 @@ describe('leases', () => {
     expect((await harness.job(0)).state).toBe('completed');
   });
 
-  it('that are lost make extend throw, and a signal asked for late is aborted already', async () => {
+  it('that are lost make extend throw, and a signal that is read afterwards is already aborted', async () => {
     const caught: unknown[] = [];
     startWorker({
       send: async (_, context) => {
@@ -471,12 +468,12 @@ describe('leases', () => {
     await queue.enqueue('send', null);
     await settled();
     expect(caught).toEqual([expect.stringContaining('lease was lost'), true]);
-    expect(told).toEqual([['leaseLost', await harness.id(0)]]);
+    expect(reported).toEqual([['leaseLost', await harness.id(0)]]);
   });
 });
 
 describe('events', () => {
-  it('go on when a listener throws', async () => {
+  it('are still emitted after a listener throws', async () => {
     const warnings: Error[] = [];
     const onWarning = (warning: Error) => warnings.push(warning);
     process.on('warning', onWarning);
@@ -498,7 +495,7 @@ describe('events', () => {
     ]);
   });
 
-  it('are not told to a listener that was removed', async () => {
+  it('do not reach a removed listener', async () => {
     const worker = startWorker({ send: () => undefined });
     const completed: string[] = [];
     const stopListening = worker.on('completed', ({ job }) => completed.push(job.id));
@@ -523,21 +520,21 @@ it.each([
   [{ queue: '' }, 'queue'],
   [{ queue: ['mail', 'q'.repeat(101)] }, 'queue'],
   [{ name: '\ud800' }, 'name'],
-  [{ handlers: { ['n'.repeat(101)]: () => undefined } }, 'handlers: a name'],
+  [{ handlers: { ['n'.repeat(101)]: () => undefined } }, 'a key of handlers'],
   [{ handlers: {} }, 'handlers'],
   [{ handlers: { send: undefined } as never }, 'handlers.send'],
   [{ handler: null as never }, 'handler'],
-])('refuses %o', (options, argument) => {
-  const refused = () => startWorker({ send: () => undefined }, options);
-  expect(refused).toThrow(InvalidArgumentError);
-  expect(refused).toThrow(expect.objectContaining({ argument }));
+])('rejects %o', (options, argument) => {
+  const rejected = () => startWorker({ send: () => undefined }, options);
+  expect(rejected).toThrow(InvalidArgumentError);
+  expect(rejected).toThrow(expect.objectContaining({ argument }));
 });
 
-describe('a thread that was blocked', () => {
+describe('a blocked event loop', () => {
   it.each([
     { stallMs: 1900, blocked: [] },
     { stallMs: 2100, blocked: [1100] },
-  ])('for $stallMs ms, with a third of the lease 1000, is told as $blocked', async ({ stallMs, blocked }) => {
+  ])('for $stallMs ms, with renewals every 1000 ms, is reported as $blocked', async ({ stallMs, blocked }) => {
     const gate = new Gate();
     const worker = startWorker({ send: gate.handler }, { leaseMs: 3000 });
     const seen: WorkerEvents['blocked'][] = [];
@@ -549,7 +546,7 @@ describe('a thread that was blocked', () => {
     expect(seen).toMatchObject(blocked.map((blockedMs) => ({ blockedMs, job: { id } })));
   });
 
-  it('is told without a job where more than one is at work', async () => {
+  it('is reported without a job when several are running', async () => {
     const gate = new Gate();
     const worker = startWorker({ send: gate.handler }, { leaseMs: 3000 });
     const seen: WorkerEvents['blocked'][] = [];

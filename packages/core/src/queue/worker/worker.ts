@@ -35,8 +35,8 @@ export class Worker<Jobs extends object = JobMap> {
   readonly #noMoreClaims = new AbortController();
   readonly #noMoreRetries = new AbortController();
   #claiming: Promise<void> | undefined;
-  #hearNoMoreCancels: (() => void) | undefined;
-  #tellNoMoreCancelledRuns: (() => void) | undefined;
+  #unsubscribeCancels: (() => void) | undefined;
+  #unregister: (() => void) | undefined;
   #closed: Promise<void> | undefined;
 
   /** @throws InvalidArgumentError if an option is invalid */
@@ -62,7 +62,7 @@ export class Worker<Jobs extends object = JobMap> {
       store,
       clock,
       events: this.#events,
-      onLost: (run, answer) => this.#leases.lost(run, answer),
+      onLost: (run, result) => this.#leases.lost(run, result),
       onError: (error, job) => this.#reportError(error, 'note', job),
     });
     this.#settlement = new Settlement({
@@ -73,7 +73,7 @@ export class Worker<Jobs extends object = JobMap> {
       stopped: this.#noMoreRetries.signal,
       onRetry: (error) => this.#reportError(error, 'settle'),
     });
-    this.#runParts = this.#partsOfRuns();
+    this.#runParts = this.#createRunParts();
   }
 
   get name(): string {
@@ -106,8 +106,8 @@ export class Worker<Jobs extends object = JobMap> {
    */
   start(): this {
     if (this.#closed !== undefined) throw new WorkerClosedError(this.name);
-    this.#hearNoMoreCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
-    this.#tellNoMoreCancelledRuns ??= this.#cancelledRuns.expect(this.name, this.#plan.clock);
+    this.#unsubscribeCancels ??= this.#plan.store.onLeasesCancelled?.((leases) => this.#cancelled(leases));
+    this.#unregister ??= this.#cancelledRuns.register(this.name, this.#plan.clock);
     this.#claiming ??= claimUntilStopped({
       plan: this.#plan,
       slots: this.#slots,
@@ -145,22 +145,22 @@ export class Worker<Jobs extends object = JobMap> {
       for (const run of [...this.#slots.runs]) run.abort('shutdown');
       if (!(await endsWithin(clock, ABORT_MS, allDone))) {
         const left = [...this.#slots.runs].filter((run) => run.abandon());
-        await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#handBackRuns(left), this.#slots.settled()]));
+        await endsWithin(clock, LAST_CALLS_MS, Promise.all([this.#releaseRuns(left), this.#slots.settled()]));
       }
     }
-    this.#hearNoMoreCancels?.();
+    this.#unsubscribeCancels?.();
     await endsWithin(clock, ABORT_MS, this.#plan.onClose());
     this.#leases.stop();
     this.#notes.stop();
     this.#runaways.stop();
     this.#noMoreRetries.abort();
-    this.#tellNoMoreCancelledRuns?.();
+    this.#unregister?.();
   }
 
   #lost(run: RunningJob, why: 'leaseLost' | 'cancelled'): void {
     if (why === 'leaseLost') this.#events.emit('leaseLost', { job: run.leased });
     else {
-      this.#cancelledRuns.heard(run, this.#plan.clock);
+      this.#cancelledRuns.recordAbort(run, this.#plan.clock);
       this.#events.emit('cancelled', { job: run.leased, by: 'operator' });
     }
   }
@@ -173,7 +173,7 @@ export class Worker<Jobs extends object = JobMap> {
     }
   }
 
-  async #handBackRuns(runs: readonly RunningJob[]): Promise<void> {
+  async #releaseRuns(runs: readonly RunningJob[]): Promise<void> {
     await this.#notes.flush(runs);
     await this.#release(runs.map((run) => run.leased));
   }
@@ -184,7 +184,7 @@ export class Worker<Jobs extends object = JobMap> {
     void runJob(run, this.#runParts);
   }
 
-  #partsOfRuns(): RunParts {
+  #createRunParts(): RunParts {
     const { codec, schemas, clock, handlerOf, timeoutMs, backoffs } = this.#plan;
     return {
       codec,
@@ -206,23 +206,23 @@ export class Worker<Jobs extends object = JobMap> {
   }
 
   async #release(jobs: readonly LeasedJob[]): Promise<void> {
-    await Promise.all(jobs.map((job) => this.#handBackOne(job)));
+    await Promise.all(jobs.map((job) => this.#releaseOne(job)));
   }
 
-  async #handBackOne(job: LeasedJob): Promise<void> {
+  async #releaseOne(job: LeasedJob): Promise<void> {
     try {
-      const answer = await new Promise<SettleResult>((answered, refused) =>
-        this.#settlement.settle(job, { kind: 'released' }, { answered, refused }),
+      const result = await new Promise<SettleResult>((onResult, onError) =>
+        this.#settlement.settle(job, { kind: 'released' }, { onResult, onError }),
       );
-      if (answer === 'ok') this.#events.emit('released', { job });
-      else this.#events.emit('stale', { job, outcome: 'released', answer });
+      if (result === 'ok') this.#events.emit('released', { job });
+      else this.#events.emit('stale', { job, outcome: 'released', answer: result });
     } catch (error) {
       this.#reportError(error, 'settle', job);
     }
   }
 
   #reportError(error: unknown, during: WorkerStep, job?: LeasedJob): void {
-    const heard = this.#events.emit('error', job === undefined ? { error, during } : { error, during, job });
-    if (!heard) warn(error);
+    const hasListeners = this.#events.emit('error', job === undefined ? { error, during } : { error, during, job });
+    if (!hasListeners) warn(error);
   }
 }

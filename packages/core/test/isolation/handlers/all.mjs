@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads';
 import { CancelJob, RetryAfter, Snooze, UnrecoverableError } from '@holdfast/contract';
 
-/** Blocks the thread for ever. */
+/** Blocks the thread forever. */
 function spin() {
   for (;;);
 }
@@ -12,7 +12,7 @@ export default {
 
   double: ({ payload }) => payload * 2,
 
-  async tell(_, { progress, log, extend, token, attempt, worker }) {
+  async report(_, { progress, log, extend, token, attempt, worker }) {
     progress({ step: 1 });
     log('first');
     await extend(60_000);
@@ -78,7 +78,7 @@ export default {
 
   spin,
 
-  tellAndSpin(_, { log }) {
+  logAndSpin(_, { log }) {
     log(`about to spin in ${process.pid}`);
     setTimeout(spin, 10);
     return new Promise(() => {});
@@ -92,7 +92,7 @@ export default {
 
   function: () => () => {},
 
-  /** A list in a list in a list: a thread has a larger stack than the one that it answers to. */
+  /** Returns deeply nested arrays. A worker thread has a larger stack than the main thread. */
   deep({ payload }) {
     /** @type {unknown[]} */
     let list = [];
@@ -100,23 +100,23 @@ export default {
     return list;
   },
 
-  /** To read objects in objects takes more stack than to write them. */
+  /** Returns deeply nested objects, which need more stack to deserialize than to serialize. */
   chain({ payload }) {
     let link = {};
     for (let level = 0; level < payload; level++) link = { link };
     return link;
   },
 
-  /** Short as JSON, and too long as a clone, which has no `toJSON`. */
-  summedUpProgress(_, { progress }) {
+  /** Small as JSON, but too large as a structured clone, which ignores `toJSON`. */
+  summarizedProgress(_, { progress }) {
     progress(Object.defineProperty({ all: 'x'.repeat(2000) }, 'toJSON', { value: () => 'much' }));
   },
 
-  /** As when a message that came to a thread cannot be read there. */
+  /** Simulates a message that the thread cannot deserialize. */
   unreadable: () => new Promise(() => parentPort?.emit('messageerror', new RangeError('it cannot be read'))),
 
-  /** As a library does that tidies up what it takes for its own. */
-  takeOffListeners({ payload: event }) {
+  /** Like a library that removes listeners it does not own. */
+  removeListeners({ payload: event }) {
     const others = parentPort ?? process;
     if (event === null) others.removeAllListeners();
     else others.removeAllListeners(event);

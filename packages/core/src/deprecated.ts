@@ -1,0 +1,10 @@
+// Released names that have a plainer replacement.
+
+export type {
+  /** @deprecated Use `OutboxRejections`. */
+  OutboxRejections as Refusals,
+} from './outbox/outbox.js';
+export {
+  /** @deprecated Use `OutboxRowRejectedError`. */
+  OutboxRowRejectedError as OutboxRowRefusedError,
+} from './outbox/outbox-errors.js';
