@@ -132,8 +132,8 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
     { role: 'admin' },
     { role: 'admin', actor: '' },
     { role: 'admin', actor: 'é'.repeat(128) },
-  ])('returns 500 when authorize returns %j', async (answer) => {
-    const { http } = await start({ settings: { authorize: () => answer as AdminIdentity } });
+  ])('returns 500 when authorize returns %j', async (identity) => {
+    const { http } = await start({ settings: { authorize: () => identity as AdminIdentity } });
     expect((await http.get('/admin/queues/api/v1/meta')).body).toMatchObject({ status: 500, code: 'INTERNAL' });
     expect((await http.get('/admin/queues')).status).toBe(500);
   });
@@ -175,8 +175,8 @@ describe.each(PLATFORMS)('access on %s', (platform) => {
       }
     }
     const { http } = await start({ settings: operator, providers: [{ provide: APP_GUARD, useClass: ToLogin }] });
-    const answer = await http.get('/admin/queues');
-    expect([answer.status, answer.headers.location]).toEqual([302, '/login']);
+    const redirect = await http.get('/admin/queues');
+    expect([redirect.status, redirect.headers.location]).toEqual([302, '/login']);
   });
 
   it('allows only direct loopback requests with allowLoopbackInDevelopment', async () => {

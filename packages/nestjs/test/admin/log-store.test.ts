@@ -42,7 +42,7 @@ describe.each(PLATFORMS)('over a log store, on %s', (platform) => {
     expect(leased?.id).toBe(enqueued?.id);
     const { id, token } = leased!;
     const error = { class: 'TypeError', message: 'no mailbox', stack: 'TypeError: no mailbox\n    at send' };
-    // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited.
+    // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
     expect(await store.fail([{ id, token, error, then: 'backoff' }])).toEqual(['ok']);
     return id;
   }

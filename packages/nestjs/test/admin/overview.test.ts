@@ -41,7 +41,7 @@ describe.each(PLATFORMS)('the overview and attention routes on %s', (platform) =
   async function addDead(errorClass: string): Promise<void> {
     await enqueue({ maxAttempts: 1 });
     const [leased] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 30_000, worker: 'w' });
-    // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited.
+    // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
     await store.fail([{ ...leased!, error: { class: errorClass, message: 'gone' }, then: 'dead' }]);
   }
 

@@ -54,7 +54,7 @@ it('reprioritises jobs, transfers them and runs them now', async () => {
 it('removes jobs by id, or all of its own dead jobs', async () => {
   const [job] = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 1000, worker: 'w' });
   const error = { class: 'E', message: 'm' };
-  // biome-ignore lint/suspicious/noThenProperty: the contract's word; never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
   await store.fail([{ id: job!.id, token: job!.token, error, then: 'dead' }]);
   expect(await queue.remove('allDead', BY)).toEqual(ONE);
   expect(await queue.remove([scheduled], BY)).toEqual(ONE);

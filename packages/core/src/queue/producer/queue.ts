@@ -57,6 +57,7 @@ export type QueueStore<Transaction = never> = Pick<
 >;
 
 export interface QueueOptions<Jobs extends object = JobMap, Transaction = never> {
+  /** An open store, such as the result of `await openLogStore(...)`. */
   readonly store: QueueStore<Transaction>;
   /**
    * Default `priority`, `maxAttempts`, `backoff` and `timeoutMs` for this queue's jobs. A job's own options take

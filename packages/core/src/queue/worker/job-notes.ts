@@ -125,12 +125,12 @@ export class JobNotes {
       return pending === undefined ? [] : [{ run, pending }];
     });
     const before = this.#sent;
-    if (batch.length > 0) this.#sent = this.#tell(batch).then(() => before);
+    if (batch.length > 0) this.#sent = this.#write(batch).then(() => before);
     if (this.#pending.size === 0) this.#clearTimer();
     return this.#sent;
   }
 
-  async #tell(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
+  async #write(batch: readonly { readonly run: RunningJob; readonly pending: Pending }[]): Promise<void> {
     const { store, events, onLost, onError } = this.#options;
     try {
       const results = await store.note?.(batch.map(({ run, pending }) => toItem(run, pending)));
