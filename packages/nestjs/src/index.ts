@@ -37,6 +37,8 @@ export {
   type Outbox,
   OutboxFailedError,
   type OutboxRelay,
+  /** @deprecated Use `OutboxRowRejectedError`. */
+  OutboxRowRefusedError,
   OutboxRowRejectedError,
   type OutputsOf,
   type PayloadCodec,

@@ -10,7 +10,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: '.filter((run) => run.working)',
     caughtBy: {
       file: 'packages/core/src/queue/worker/lease-renewer.test.ts',
-      title: 'is kept while the end of its attempt waits to be written',
+      title: 'is renewed while the ack is pending',
     },
   },
   {
@@ -32,7 +32,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'this.#concurrency,',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'fills the free slots in one call, and a slot that ends as soon as it ends',
+      title: 'fills all free slots in one call, and refills a slot as soon as it is free',
     },
   },
   {
@@ -43,7 +43,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: '2 * this.#concurrency',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'stops while the store does not say whether it took the ends of as many jobs as there are slots',
+      title: 'stops when unconfirmed acks reach twice the concurrency',
     },
   },
   {
@@ -98,7 +98,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'void left; void LAST_CALLS_MS;',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker-close.test.ts',
-      title: 'hands back the job of a deaf handler, and ignores what that answers later',
+      title: 'releases the job of a handler that ignores the abort, and discards its late result',
     },
   },
   {
@@ -109,7 +109,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'void handBack;\n    for',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker-close.test.ts',
-      title: 'hands back jobs that a claim brings after the close',
+      title: 'releases jobs that a claim returns after close',
     },
   },
   {
@@ -120,7 +120,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: '',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker-close.test.ts',
-      title: 'aborts the signal at grace and hands back a job that stops for it, uncounted',
+      title: 'aborts the signal after the grace period, and releases the job without counting the attempt',
     },
   },
   {
@@ -140,7 +140,10 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     file: 'packages/core/src/queue/emitter.ts',
     text: '} catch (error) {\n        warn(error);',
     replacement: '} catch (error) {\n        throw error;',
-    caughtBy: { file: 'packages/core/src/queue/worker/worker.test.ts', title: 'go on when a listener throws' },
+    caughtBy: {
+      file: 'packages/core/src/queue/worker/worker.test.ts',
+      title: 'are still emitted after a listener throws',
+    },
   },
   {
     name: 'ack-not-retried',
@@ -150,7 +153,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'if (error !== StoreFailedError) throw error;',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'is told again how a job ended once it is back',
+      title: 'receives the acks again after it recovers',
     },
   },
   {
@@ -161,7 +164,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'void bytes;',
     caughtBy: {
       file: 'packages/core/src/queue/worker/results.test.ts',
-      title: 'of jobs that end at once are all kept, though one call may not carry so many bytes',
+      title: 'of jobs that finish together are all stored, even if they exceed the size of one call',
     },
   },
   {
@@ -172,7 +175,7 @@ export const QUEUE_MUTANTS: readonly Mutant[] = [
     replacement: 'FIRST_MS + 0 * failures',
     caughtBy: {
       file: 'packages/core/src/queue/worker/worker.test.ts',
-      title: 'is asked again, ever more slowly, until it is back',
+      title: 'is retried with backoff until it recovers',
     },
   },
   {
