@@ -1,6 +1,6 @@
 import { Controller, type INestApplication, Post, RequestMethod, VersioningType } from '@nestjs/common';
 import { afterEach, describe, expect, it } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
+import { type AdminApp, operator, PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const JSON_BODY = { 'Content-Type': 'application/json' };
 const BROKEN = '{"ids":[';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { BulkOperation, BulkOperationResponse, JobStore, JobsResponse, NewJob } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { type AdminApp, type Platform, startAdminApp } from './admin-app.js';
+import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { type AdminApp, type Platform, startAdminApp } from '../admin-app.js';
 
 export const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

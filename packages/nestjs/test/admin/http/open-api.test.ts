@@ -1,9 +1,9 @@
 import type { JobStore } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
-import { HoldfastModule } from '../../src/holdfast.module.js';
-import { startRealApp } from './real-app.js';
+import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
+import { HoldfastModule } from '../../../src/holdfast.module.js';
+import { startRealApp } from '../real-app.js';
 
 type App = Awaited<ReturnType<typeof startRealApp>>;
 type Content = Record<string, { schema: object } | undefined>;

@@ -1,8 +1,8 @@
 import type { BulkOperation, JobsResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { operator, startAdminApp } from './admin-app.js';
+import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { operator, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -17,8 +17,8 @@ import {
 import { APP_INTERCEPTOR } from '@nestjs/core';
 import { map } from 'rxjs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
-import { faultyStore } from './test-store.js';
+import { type AdminApp, operator, PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
+import { faultyStore } from '../test-store.js';
 
 describe.each(PLATFORMS)('error responses on %s', (platform) => {
   let app: AdminApp;

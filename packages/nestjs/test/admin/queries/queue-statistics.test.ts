@@ -1,7 +1,7 @@
 import type { JobError, NewJob, QueueStatisticsResponse } from '@holdfast/contract';
 import { type MemoryStore, memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type AdminApp, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
+import { type AdminApp, PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
 
 const ROUTE = '/admin/queues/api/v1/queues/statistics';
 const QUEUE = '../eu/mail.v2 100%25+&#';

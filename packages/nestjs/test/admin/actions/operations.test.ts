@@ -5,8 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type BulkOperation, StoreFullError } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { startAdminApp } from './admin-app.js';
+import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

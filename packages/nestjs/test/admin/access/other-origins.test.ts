@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { PLATFORMS, startAdminApp } from './admin-app.js';
+import { PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const MOUNT = '/admin/queues';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { PLATFORMS, type Platform, startAdminApp } from './admin-app.js';
+import { PLATFORMS, type Platform, startAdminApp } from '../admin-app.js';
 
 const META = '/admin/queues/api/v1/meta';
 const ADA = 'ada:correct horse';

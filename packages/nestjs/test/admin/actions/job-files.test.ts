@@ -1,10 +1,10 @@
 import type { ActivityResponse } from '@holdfast/contract';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { UPLOAD_TYPE } from '../../src/admin/job-files/uploaded-file.js';
-import { HoldfastModule } from '../../src/holdfast.module.js';
-import { startRealApp } from './real-app.js';
+import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { UPLOAD_TYPE } from '../../../src/admin/job-files/uploaded-file.js';
+import { HoldfastModule } from '../../../src/holdfast.module.js';
+import { startRealApp } from '../real-app.js';
 
 const HEADERS = { 'Content-Type': UPLOAD_TYPE, 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const line = (payload: unknown) => `${JSON.stringify({ queue: 'mail', name: 'send', payload })}\r\n`;

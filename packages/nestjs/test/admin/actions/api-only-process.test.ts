@@ -3,10 +3,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
 import supertest from 'supertest';
 import { expect, it, vi } from 'vitest';
-import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
-import { HOLDFAST_STORE } from '../../src/holdfast.tokens.js';
-import { startApp } from '../start-app.js';
-import { operator } from './admin-app.js';
+import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
+import { HOLDFAST_STORE } from '../../../src/holdfast.tokens.js';
+import { startApp } from '../../start-app.js';
+import { operator } from '../admin-app.js';
 
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
 const JOBS = 40;

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
+import { type AdminApp, operator, PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -2,8 +2,8 @@ import { STATUS_CODES } from 'node:http';
 import type { FaultInjector } from '@holdfast/testing';
 import { Controller, HttpException, type INestApplication, Post } from '@nestjs/common';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp, viewer } from './admin-app.js';
-import { addDeadJob, faultyStore } from './test-store.js';
+import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp, viewer } from '../admin-app.js';
+import { addDeadJob, faultyStore } from '../test-store.js';
 
 const ROUTE = '/admin/queues/api/v1/redrives';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -1,8 +1,8 @@
 import type { FaultInjector } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { HoldfastAdminSettings } from '../../src/admin/admin-options.js';
-import { type AdminApp, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
-import { addDeadJob, addRunningJob, faultyStore } from './test-store.js';
+import type { HoldfastAdminSettings } from '../../../src/admin/admin-options.js';
+import { type AdminApp, PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
+import { addDeadJob, addRunningJob, faultyStore } from '../test-store.js';
 
 const ROUTE = '/admin/queues/api/v1/jobs';
 

@@ -8,9 +8,9 @@ import {
 } from '@nestjs/common';
 import { APP_GUARD } from '@nestjs/core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
-import type { AdminContext, AdminIdentity } from '../../src/admin/admin-options.js';
-import { type AdminApp, type AdminAppSetup, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from './admin-app.js';
+import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
+import type { AdminContext, AdminIdentity } from '../../../src/admin/admin-options.js';
+import { type AdminApp, type AdminAppSetup, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from '../admin-app.js';
 
 const EVERYTHING = [
   '/admin/queues',

@@ -2,9 +2,9 @@ import type { ActivityEntry, AdminRole, JobStore } from '@holdfast/contract';
 import { richCodec } from '@holdfast/core';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { HoldfastModule } from '../../src/holdfast.module.js';
-import { PLATFORMS, type Platform } from './admin-app.js';
-import { startRealApp } from './real-app.js';
+import { HoldfastModule } from '../../../src/holdfast.module.js';
+import { PLATFORMS, type Platform } from '../admin-app.js';
+import { startRealApp } from '../real-app.js';
 
 const JOB = { queue: 'eu.mail', name: 'send', payload: '{ "to": "ada@example.org" }' };
 

@@ -1,9 +1,9 @@
 import type { MetaResponse, OverviewResponse } from '@holdfast/contract';
 import type { FaultInjector } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { API_ROUTES } from '../../src/admin/open-api/api-routes.js';
-import { type AdminApp, PLATFORMS, startAdminApp } from './admin-app.js';
-import { addDeadJob, faultyStore } from './test-store.js';
+import { API_ROUTES } from '../../../src/admin/open-api/api-routes.js';
+import { type AdminApp, PLATFORMS, startAdminApp } from '../admin-app.js';
+import { addDeadJob, faultyStore } from '../test-store.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

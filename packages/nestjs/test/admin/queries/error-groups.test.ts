@@ -2,8 +2,8 @@ import type { BulkOperation, JobError, JobStore } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
 import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryDirectory } from '../temporary-directory.js';
-import { startAdminApp } from './admin-app.js';
+import { temporaryDirectory } from '../../temporary-directory.js';
+import { startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

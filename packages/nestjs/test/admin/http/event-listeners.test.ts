@@ -3,8 +3,8 @@ import { get, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { type BeforeApplicationShutdown, Injectable } from '@nestjs/common';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { HoldfastAdminModule } from '../../src/admin/admin.module.js';
-import { PLATFORMS, startAdminApp, viewer } from './admin-app.js';
+import { HoldfastAdminModule } from '../../../src/admin/admin.module.js';
+import { PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
 
 const EVENTS = '/admin/queues/api/v1/events';
 const STREAMS_PER_ACTOR_MAX = 10;

@@ -12,6 +12,7 @@ import type {
 } from '@holdfast/contract';
 import { StoreFailedError, StoreFullError } from '@holdfast/contract';
 import { describe, expect, it, vi } from 'vitest';
+import { operator, PLATFORMS, viewer } from '../admin-app.js';
 import {
   API,
   admin,
@@ -26,7 +27,6 @@ import {
   store,
   useLogStore,
 } from './actions-fixture.js';
-import { operator, PLATFORMS, viewer } from './admin-app.js';
 
 describe.each(PLATFORMS)('job actions on %s', (platform) => {
   useLogStore(platform);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { JobResponse, JobStore } from '@holdfast/contract';
 import { openLogStore, startWorker } from '@holdfast/core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
+import { type AdminApp, operator, PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RequestMethod } from '@nestjs/common';
 import { afterEach, describe, expect, it } from 'vitest';
-import { DashboardFiles } from '../../src/admin/dashboard/dashboard-files.js';
-import { type AdminApp, type AdminAppSetup, PLATFORMS, startAdminApp, viewer } from './admin-app.js';
+import { DashboardFiles } from '../../../src/admin/dashboard/dashboard-files.js';
+import { type AdminApp, type AdminAppSetup, PLATFORMS, startAdminApp, viewer } from '../admin-app.js';
 
 const SCRIPT = '/admin/queues/assets/app-1a2b3c.js';
 const base = (text: string) => /<base href="([^"]*)">/.exec(text)?.[1];

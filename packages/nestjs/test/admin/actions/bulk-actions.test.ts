@@ -11,6 +11,7 @@ import type {
 import { StoreFailedError } from '@holdfast/contract';
 import { FaultInjector } from '@holdfast/testing';
 import { describe, expect, it, vi } from 'vitest';
+import { operator, PLATFORMS } from '../admin-app.js';
 import {
   API,
   admin,
@@ -25,7 +26,6 @@ import {
   store,
   useLogStore,
 } from './actions-fixture.js';
-import { operator, PLATFORMS } from './admin-app.js';
 
 describe.each(PLATFORMS)('bulk operations on %s', (platform) => {
   useLogStore(platform);

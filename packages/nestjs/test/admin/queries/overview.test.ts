@@ -1,8 +1,8 @@
 import type { AttentionResponse, NewJob, OverviewResponse } from '@holdfast/contract';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SNAPSHOT_MAX_AGE_MS } from '../../src/admin/queues/queue-snapshots.js';
-import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from './admin-app.js';
+import { SNAPSHOT_MAX_AGE_MS } from '../../../src/admin/queues/queue-snapshots.js';
+import { type AdminApp, operator, PLATFORMS, SERVER_TIME_MS, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

@@ -11,7 +11,7 @@ import type {
 } from '@holdfast/contract';
 import { openLogStore } from '@holdfast/core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type AdminApp, operator, PLATFORMS, startAdminApp } from './admin-app.js';
+import { type AdminApp, operator, PLATFORMS, startAdminApp } from '../admin-app.js';
 
 const API = '/admin/queues/api/v1';
 const SAME_ORIGIN = { 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
