@@ -60,7 +60,7 @@ export class Database implements SqlDatabase {
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
       sameOf: (connection) => connection.connection ?? connection,
-      ask: (connection) => connection.query({ sql: 'select 1' }),
+      runSql: (connection) => connection.query({ sql: 'select 1' }),
       close: (connection) => connection.destroy(),
     });
   }
@@ -89,7 +89,7 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`. */
-  begun<Answer>(begin: readonly string[], work: (ask: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
+  begun<Answer>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#withRetries(() =>
       this.#connected('open', (connection, enter) => {
         const { rows } = this.#contextOn(connection);
@@ -101,16 +101,16 @@ export class Database implements SqlDatabase {
   /** Reads the latest committed data on a pool connection, outside any transaction's snapshot. */
   get latest(): StepContext {
     const { now, random } = this.#options.environment;
-    return { now, random, rows: (query) => this.ask(query) };
+    return { now, random, rows: (query) => this.runSql(query) };
   }
 
   /** Runs one ad hoc statement. */
-  ask<Row>(query: SqlText): Promise<readonly Row[]> {
+  runSql<Row>(query: SqlText): Promise<readonly Row[]> {
     return this.#in('autocommit', (work) => work.rows<Row>(query));
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
-  connected<Answer>(work: (ask: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
+  connected<Answer>(work: (runSql: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
     return this.#in('autocommit', ({ rows }) => work(rows));
   }
 

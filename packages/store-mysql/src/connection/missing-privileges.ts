@@ -9,8 +9,8 @@ const NEEDED = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE'];
 export async function privilegeAdvice(database: Database, schema: Schema, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
-    const [row] = await database.ask<{ user: string }>(sql`select current_user() as user`);
-    const given = await database.ask<{ name: string }>(sql`
+    const [row] = await database.runSql<{ user: string }>(sql`select current_user() as user`);
+    const given = await database.runSql<{ name: string }>(sql`
       select privilege_type as name from information_schema.user_privileges
       union select privilege_type from information_schema.schema_privileges where replace(table_schema, '\\\\', '') = ${schema.database}`);
     const lacked = NEEDED.filter((right) => !given.some(({ name }) => name === right));

@@ -39,7 +39,7 @@ const PACKET_BYTES_MIN = 4 * STORE_LIMITS.payloadBytesMax;
 /** @throws StoreOpenError if the server's version or settings would break the store's guarantees */
 export async function checkServer(database: Database, acceptDataLoss: boolean): Promise<Server> {
   const { location } = database;
-  const rows = await database.ask<{ Variable_name: string; Value: string }>(
+  const rows = await database.runSql<{ Variable_name: string; Value: string }>(
     sql`show variables where Variable_name in (${NAMES})`,
   );
   const settings: Settings = Object.fromEntries(rows.map(({ Variable_name, Value }) => [Variable_name, Value]));

@@ -76,20 +76,20 @@ export class MysqlLink implements SessionLink {
   }
 
   async #begin(kept: SessionHandle, processId: number): Promise<SessionConnection> {
-    const ask = <Row>(query: SqlText) => this.#ask<Row>(kept, query);
+    const runSql = <Row>(query: SqlText) => this.#runSql<Row>(kept, query);
     const { schema, environment } = this.#options;
     // Makes the server close the connection and release its locks after this long without traffic.
-    await ask(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
+    await runSql(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
     // A connection from a provided pool keeps the settings of its last user.
-    await ask(sql`set session autocommit = 1`);
-    await ask(sql`set session transaction isolation level read committed`);
+    await runSql(sql`set session autocommit = 1`);
+    await runSql(sql`set session transaction isolation level read committed`);
     const own = sql`select get_lock(${this.#lock(processId)}, ${LOCK_S}) as got`;
-    if (Number((await ask<{ got: unknown }[]>(own))[0]?.got) !== 1) throw lockHeld();
-    const { affectedRows } = await ask<{ affectedRows: number }>(
+    if (Number((await runSql<{ got: unknown }[]>(own))[0]?.got) !== 1) throw lockHeld();
+    const { affectedRows } = await runSql<{ affectedRows: number }>(
       sql`delete from hf.process where is_free_lock(concat(${this.#lock('')}, id)) = 1`,
     );
     // After a reconnect, the process already has a row.
-    await ask(
+    await runSql(
       sql`replace into hf.process (id, opened_at_ms, host, pid) values (${processId}, ${environment.now}, ${hostname()}, ${process.pid})`,
     );
     const lead = sql`select get_lock(${schema.lock('lead')}, 0) as leads`;
@@ -98,12 +98,12 @@ export class MysqlLink implements SessionLink {
       queries: {
         run: (name, values) => STEPS[name].run(this.#contextOn(kept), values),
       },
-      leads: async () => Number((await ask<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
+      leads: async () => Number((await runSql<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
       ping: async () => {
-        const [server] = await ask<{ is_read_only: number }[]>(PING);
+        const [server] = await runSql<{ is_read_only: number }[]>(PING);
         if (server?.is_read_only) throw new Error('the server has become read-only');
       },
-      leave: () => ask(sql`delete from hf.process where id = ${processId}`),
+      leave: () => runSql(sql`delete from hf.process where id = ${processId}`),
       end: () => {
         if (this.#kept === kept) this.#kept = undefined;
         kept.connection.destroy();
@@ -115,7 +115,7 @@ export class MysqlLink implements SessionLink {
     const { location, environment } = this.#options;
     const rows = async <Row>(query: SqlText) => {
       try {
-        const answer = await this.#ask<unknown>(kept, query);
+        const answer = await this.#runSql<unknown>(kept, query);
         return (Array.isArray(answer) ? answer : []) as Row[];
       } catch (error) {
         throw callFailure(error, 'sent', location, mysqlErrors);
@@ -125,7 +125,7 @@ export class MysqlLink implements SessionLink {
   }
 
   /** A timeout counts as a lost connection, because later queries would be stuck behind this one. */
-  async #ask<Answer>(kept: SessionHandle, query: SqlText): Promise<Answer> {
+  async #runSql<Answer>(kept: SessionHandle, query: SqlText): Promise<Answer> {
     const { schema, callTimeoutMs } = this.#options;
     const text = schema.qualify(query.text);
     const options = { typeCast: castNumbers, rowsAsArray: false, nestTables: false };

@@ -8,8 +8,8 @@ import type { StepContext } from '../sql/step-context.js';
 /** Identifies the server, whichever address was used. MySQL has `server_uuid`, and MariaDB has `server_uid`. */
 const SERVER = ['server_uuid', 'server_uid', 'hostname', 'port', 'datadir'];
 
-export async function serverName(ask: StepContext['rows']): Promise<string> {
-  const rows = await ask<{ Variable_name: string; Value: string }>(
+export async function serverName(runSql: StepContext['rows']): Promise<string> {
+  const rows = await runSql<{ Variable_name: string; Value: string }>(
     sql`show global variables where Variable_name in (${SERVER})`,
   );
   return rows.map(({ Value }) => Value).join(' ');
@@ -22,11 +22,15 @@ function nextOf(schema: Schema, table: string, column: string): SqlText {
   return sql`cast(greatest(coalesce(${told}, 1), coalesce(${rows}, 1)) as signed) as ${name}`;
 }
 
-export function moveChecks(ask: StepContext['rows'], findSchema: () => Promise<Schema>, location: string): MoveChecks {
+export function moveChecks(
+  runSql: StepContext['rows'],
+  findSchema: () => Promise<Schema>,
+  location: string,
+): MoveChecks {
   return {
     async reach() {
       const schema = await findSchema();
-      const rows = await ask<Omit<StoreCounters, 'next_job_number'> & { readonly next_number: number }>(sql`
+      const rows = await runSql<Omit<StoreCounters, 'next_job_number'> & { readonly next_number: number }>(sql`
         select m.store_id, ${SERVER_NOW} as at_ms, m.processes + 1 as next_process_id, ${nextOf(schema, 'job', 'number')},
           ${nextOf(schema, 'lease', 'token')}, ${nextOf(schema, 'ended', 'end_number')} from hf.meta m`);
       const [reach] = rows;
@@ -34,29 +38,29 @@ export function moveChecks(ask: StepContext['rows'], findSchema: () => Promise<S
       return { ...reach, next_job_number: reach.next_number };
     },
     async heldId() {
-      const [held] = await ask<{ store_id: string }>(sql`
+      const [held] = await runSql<{ store_id: string }>(sql`
         select store_id from hf.meta where exists (select 1 from hf.queue) or exists (select 1 from hf.job)
           or exists (select 1 from hf.request)`);
       return held?.store_id;
     },
-    wasOpened: async () => (await ask(sql`select 1 from hf.meta where opened = 1`)).length > 0,
+    wasOpened: async () => (await runSql(sql`select 1 from hf.meta where opened = 1`)).length > 0,
     async openProcess() {
       const lock = (await findSchema()).lock('of:');
-      const rows = await ask<{ host: string; pid: number }>(
+      const rows = await runSql<{ host: string; pid: number }>(
         sql`select host, pid from hf.process where is_used_lock(concat(${lock}, id)) is not null limit 1`,
       );
       return rows[0];
     },
     async liveLease() {
-      const rows = await ask<{ worker: string; leases: number }>(sql`
+      const rows = await runSql<{ worker: string; leases: number }>(sql`
         select worker, count(*) over () as leases from hf.lease where deadline_ms > ${SERVER_NOW}
         order by deadline_ms desc limit 1`);
       return rows[0];
     },
     tellers: (withinMs) =>
-      ask<HeartbeatRow>(sql`
+      runSql<HeartbeatRow>(sql`
         select process_id, told_at_ms, ${SERVER_NOW} - told_at_ms as ago_ms from hf.crew
         where told_at_ms > ${SERVER_NOW} - ${withinMs} and process_id not in (select id from hf.process)`),
-    pauseAMoment: () => ask(sql`select sleep(0.5)`),
+    pauseAMoment: () => runSql(sql`select sleep(0.5)`),
   };
 }

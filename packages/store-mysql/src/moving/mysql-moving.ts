@@ -35,7 +35,7 @@ export class MysqlMoving implements MovingDatabase {
   readonly #failures: MoveFailures;
   /** Not bound to a schema. */
   readonly #pool: Database;
-  readonly #ask: RunSql;
+  readonly #runSql: RunSql;
   #found: MigrationPlan | undefined;
 
   constructor(options: MysqlConnection, connection: CheckedConnection, location: string, failures: MoveFailures) {
@@ -47,14 +47,14 @@ export class MysqlMoving implements MovingDatabase {
     this.location = location;
     this.end = end;
     this.#pool = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
-    this.#ask = this.#told(async (query) => (await this.#find()).database.ask(query));
-    this.checks = this.#checks(this.#ask);
+    this.#runSql = this.#told(async (query) => (await this.#find()).database.runSql(query));
+    this.checks = this.#checks(this.#runSql);
   }
 
   /** Includes the store id, because a server may disclose too little to identify it. */
   async place(): Promise<string> {
     const { schema } = await this.#find();
-    const server = await serverName(this.#ask);
+    const server = await serverName(this.#runSql);
     const storeId = (await this.isThere()) ? await this.checks.heldId() : undefined;
     return `mysql ${server} ${schema.name} ${storeId ?? ''}`;
   }
@@ -86,14 +86,14 @@ export class MysqlMoving implements MovingDatabase {
   async reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
-      this.#transaction(found, READ, async (ask) => {
-        const checks = this.#checks(ask);
+      this.#transaction(found, READ, async (runSql) => {
+        const checks = this.#checks(runSql);
         const reach = async () => {
           // If the locking connection was lost, other processes may have changed the store.
           await holder(sql`select 1`);
           return checks.reach();
         };
-        return work({ checks: { ...checks, reach }, rows: tableReader(ask) });
+        return work({ checks: { ...checks, reach }, rows: tableReader(runSql) });
       }),
     );
   }
@@ -101,28 +101,28 @@ export class MysqlMoving implements MovingDatabase {
   /** Locks the `meta` row, which blocks any process that opens the store. */
   async writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
     const found = await this.#find();
-    return this.#transaction(found, WRITE, async (ask) => {
-      await this.#locking(() => ask(sql`select 1 from hf.meta for update`));
-      const tables = (atMs: number) => tableWriter({ ...REAL_ENVIRONMENT, rows: ask }, atMs);
-      return work({ checks: this.#checks(ask), rows: tableReader(ask), tables });
+    return this.#transaction(found, WRITE, async (runSql) => {
+      await this.#locking(() => runSql(sql`select 1 from hf.meta for update`));
+      const tables = (atMs: number) => tableWriter({ ...REAL_ENVIRONMENT, rows: runSql }, atMs);
+      return work({ checks: this.#checks(runSql), rows: tableReader(runSql), tables });
     });
   }
 
   #holding<Answer>(
     { database, server, schema }: MigrationPlan,
-    work: (ask: RunSql) => Promise<Answer>,
+    work: (runSql: RunSql) => Promise<Answer>,
   ): Promise<Answer> {
     return database.connected(async (rows) => {
-      const ask = this.#told(rows);
-      await ask(new SqlText(settingsOf(server)));
+      const runSql = this.#told(rows);
+      await runSql(new SqlText(settingsOf(server)));
       const name = schema.lock('move');
       try {
         // The named lock lets an administrator find the connection that holds the tables.
-        const [named] = await ask<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
+        const [named] = await runSql<{ got: unknown }>(sql`select get_lock(${name}, 0) as got`);
         if (Number(named?.got) !== 1) throw storeInUseError(this.location);
         const tables = LOCKED_TABLES.map((table) => `hf.${table} read`).join(', ');
-        await this.#locking(() => ask(new SqlText(`lock tables ${tables}`)));
-        return await work(ask);
+        await this.#locking(() => runSql(new SqlText(`lock tables ${tables}`)));
+        return await work(runSql);
       } finally {
         await rows(sql`unlock tables`).catch(() => {});
         await rows(sql`do release_lock(${name})`).catch(() => {});
@@ -133,7 +133,7 @@ export class MysqlMoving implements MovingDatabase {
   #transaction<Answer>(
     { database, server }: MigrationPlan,
     begin: readonly string[],
-    work: (ask: RunSql) => Promise<Answer>,
+    work: (runSql: RunSql) => Promise<Answer>,
   ): Promise<Answer> {
     return database.begun([settingsOf(server), ...begin], (rows) => work(this.#told(rows)));
   }
@@ -158,8 +158,8 @@ export class MysqlMoving implements MovingDatabase {
     return (query) => this.#failures.told(() => rows(query));
   }
 
-  #checks(ask: RunSql): MoveChecks {
-    return moveChecks(ask, async () => (await this.#find()).schema, this.location);
+  #checks(runSql: RunSql): MoveChecks {
+    return moveChecks(runSql, async () => (await this.#find()).schema, this.location);
   }
 
   /** Settings that could lose jobs matter only for a target. */

@@ -54,41 +54,43 @@ function atMost(limit: number): SqlText {
   return sql`limit ${new SqlText(String(limit))}`;
 }
 
-export function tableReader(ask: StepContext['rows']): TableReader {
+export function tableReader(runSql: StepContext['rows']): TableReader {
   return {
-    counts: () => ask(COUNTS),
-    queues: () => ask<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),
+    counts: () => runSql(COUNTS),
+    queues: () => runSql<Partial<PauseRow> & { readonly name: string }>(sql`select * from hf.queue order by id`),
     sizes: (after, limit) =>
-      ask(sql`select number, payload_size from hf.job force index (primary)
+      runSql(sql`select number, payload_size from hf.job force index (primary)
         where number > ${after} order by number ${atMost(limit)}`),
     async jobs(first, last) {
-      const rows = await ask<ExportRow>(
+      const rows = await runSql<ExportRow>(
         sql`${EXPORT_JOBS} where j.number between ${first} and ${last} order by j.number`,
       );
       return rows.map((row) => ({ ...row, backoff_doubles: Number(row.backoff_doubles) === 1 }));
     },
     attempts: (first, last) =>
-      ask<AttemptRow & NumberedRow>(sql`select * from hf.attempt force index (primary)
+      runSql<AttemptRow & NumberedRow>(sql`select * from hf.attempt force index (primary)
         where number between ${first} and ${last} order by number, token`),
     notes: (first, last) =>
-      ask<AttemptNoteRow & NumberedRow>(sql`select ${NOTE_COLUMNS} from hf.note force index (primary)
+      runSql<AttemptNoteRow & NumberedRow>(sql`select ${NOTE_COLUMNS} from hf.note force index (primary)
         where number between ${first} and ${last} order by number, token`),
     acts: (first, last) =>
-      ask<ActionRow & NumberedRow>(sql`
+      runSql<ActionRow & NumberedRow>(sql`
         select a.*, f.name as from_queue, t.name as to_queue from hf.act a force index (act_of_job)
           left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
         where a.number between ${first} and ${last} order by a.number, a.id`),
     windows: ({ queue_id, key }, limit) =>
-      ask<WindowRow>(sql`
+      runSql<WindowRow>(sql`
         select straight_join q.name as queue, w.queue_id, w.dedupe_key as ${KEY}, w.number, w.until_ms
         from hf.key_window w force index (primary) join hf.queue q force index (primary) on q.id = w.queue_id
         where (w.queue_id > ${queue_id} or (w.queue_id = ${queue_id} and w.dedupe_key > ${key})) and not exists (
           select 1 from hf.job j where j.number = w.number and j.queue_id = w.queue_id and j.dedupe_key = w.dedupe_key)
         order by w.queue_id, w.dedupe_key ${atMost(limit)}`),
     requests: (sinceMs) =>
-      ask(sql`select id, at_ms from hf.request force index (request_age) where at_ms > ${sinceMs} order by at_ms, id`),
+      runSql(
+        sql`select id, at_ms from hf.request force index (request_age) where at_ms > ${sinceMs} order by at_ms, id`,
+      ),
     requestsOf: (ids) =>
-      ask<RequestRow>(sql`
+      runSql<RequestRow>(sql`
         select id, fingerprint, at_ms, answer from hf.request force index (primary) where id in (${ids})`),
   };
 }

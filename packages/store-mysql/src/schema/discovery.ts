@@ -24,10 +24,10 @@ const MARKER = 'uses_own_database';
  * @throws StoreOpenError if there are two stores, or one that this user cannot access
  */
 export function findSchema(database: Database, requested: string | undefined): Promise<Schema> {
-  return database.connected(async (ask) => {
-    if (requested !== undefined) return namedSchema(ask, requested);
-    const shared = await sharedSchema(ask);
-    return shared === undefined ? DEDICATED : choose(ask, shared, database.location);
+  return database.connected(async (runSql) => {
+    if (requested !== undefined) return namedSchema(runSql, requested);
+    const shared = await sharedSchema(runSql);
+    return shared === undefined ? DEDICATED : choose(runSql, shared, database.location);
   });
 }
 
@@ -35,42 +35,44 @@ export function findSchema(database: Database, requested: string | undefined): P
  * Chooses as `findSchema` does, and records the choice under a lock, so that no other process makes a different one.
  */
 export function claimDefaultSchema(database: Database, server: Server): Promise<Schema> {
-  return database.connected(async (ask) => {
-    const shared = await sharedSchema(ask);
+  return database.connected(async (runSql) => {
+    const shared = await sharedSchema(runSql);
     if (shared === undefined) return DEDICATED;
-    return withNamedLock(ask, shared.lock('choose'), database.location, async () => {
-      const schema = await choose(ask, shared, database.location);
-      await createMigrationTable(ask, { database, server, schema });
-      if (schema === DEDICATED) await createMarker(ask, shared);
+    return withNamedLock(runSql, shared.lock('choose'), database.location, async () => {
+      const schema = await choose(runSql, shared, database.location);
+      await createMigrationTable(runSql, { database, server, schema });
+      if (schema === DEDICATED) await createMarker(runSql, shared);
       return schema;
     });
   });
 }
 
 /** Naming the application's database finds a store that already shares it. */
-async function namedSchema(ask: RunSql, name: string): Promise<Schema> {
+async function namedSchema(runSql: RunSql, name: string): Promise<Schema> {
   const [dedicated, shared] = [Schema.dedicated(name), Schema.shared(name)];
-  return (await hasMigrationTable(ask, shared)) && !(await hasMigrationTable(ask, dedicated)) ? shared : dedicated;
+  return (await hasMigrationTable(runSql, shared)) && !(await hasMigrationTable(runSql, dedicated))
+    ? shared
+    : dedicated;
 }
 
-async function sharedSchema(ask: RunSql): Promise<Schema | undefined> {
-  const [row] = await ask<{ name: string | null }>(sql`select database() as name`);
+async function sharedSchema(runSql: RunSql): Promise<Schema | undefined> {
+  const [row] = await runSql<{ name: string | null }>(sql`select database() as name`);
   const name = row?.name ?? DEFAULT_SCHEMA;
   // Drivers would take a question mark in the name for a placeholder.
   return name === DEFAULT_SCHEMA || isSystemSchema(name) || name.includes('?') ? undefined : Schema.shared(name);
 }
 
-async function choose(ask: RunSql, shared: Schema, location: string): Promise<Schema> {
-  const isMarked = await hasMarker(ask, shared);
-  if (await hasMigrationTable(ask, shared)) {
-    if (!isMarked && !(await hasMigrationTable(ask, DEDICATED))) return shared;
+async function choose(runSql: RunSql, shared: Schema, location: string): Promise<Schema> {
+  const isMarked = await hasMarker(runSql, shared);
+  if (await hasMigrationTable(runSql, shared)) {
+    if (!isMarked && !(await hasMigrationTable(runSql, DEDICATED))) return shared;
     throw new StoreOpenError(
       location,
       `there are two stores, in the database ${DEDICATED.name} and in the tables ${shared.name}. ` +
         `Choose one with the option schema: '${DEDICATED.database}' or '${shared.database}'.`,
     );
   }
-  if (await hasPrivilegesOn(ask, DEDICATED)) return DEDICATED;
+  if (await hasPrivilegesOn(runSql, DEDICATED)) return DEDICATED;
   if (!isMarked) return shared;
   throw new StoreOpenError(
     location,
@@ -80,26 +82,26 @@ async function choose(ask: RunSql, shared: Schema, location: string): Promise<Sc
   );
 }
 
-async function createMarker(ask: RunSql, shared: Schema): Promise<void> {
-  if (await hasMarker(ask, shared)) return;
+async function createMarker(runSql: RunSql, shared: Schema): Promise<void> {
+  if (await hasMarker(runSql, shared)) return;
   const comment = `Holdfast keeps the jobs of this application in the database ${DEDICATED.name}.`;
   const text = `create table if not exists hf.${MARKER} (one tinyint primary key) comment '${comment}'`;
-  await ask(new SqlText(shared.qualify(text))).catch((error: unknown) => {
+  await runSql(new SqlText(shared.qualify(text))).catch((error: unknown) => {
     // A store in the dedicated database must open without any privilege on the application's database.
     if (!isDenied(error)) throw error;
   });
 }
 
-async function hasMarker(ask: RunSql, { database }: Schema): Promise<boolean> {
-  const rows = await ask(sql`
+async function hasMarker(runSql: RunSql, { database }: Schema): Promise<boolean> {
+  const rows = await runSql(sql`
     select 1 from information_schema.tables where table_schema = ${database} and table_name = ${TABLE_PREFIX + MARKER}`);
   return rows.length > 0;
 }
 
 /** For this statement, unlike SHOW TABLES on MySQL, both servers check privileges first, including those of roles. */
-async function hasPrivilegesOn(ask: RunSql, { quotedDatabase }: Schema): Promise<boolean> {
+async function hasPrivilegesOn(runSql: RunSql, { quotedDatabase }: Schema): Promise<boolean> {
   try {
-    await ask(new SqlText(`show create database ${quotedDatabase}`));
+    await runSql(new SqlText(`show create database ${quotedDatabase}`));
     return true;
   } catch (error) {
     if (isDenied(error)) return false;

@@ -24,7 +24,7 @@ export function migrationText(migrations: readonly Migration[], plan: MigrationP
 }
 
 export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
-  return missing((query) => plan.database.ask(query), plan);
+  return missing((query) => plan.database.runSql(query), plan);
 }
 
 /**
@@ -34,20 +34,20 @@ export function missingMigrations(plan: MigrationPlan): Promise<Migration[]> {
  */
 export function migrate(plan: MigrationPlan): Promise<readonly Migration[]> {
   const { database, schema } = plan;
-  return database.connected((ask) =>
-    withNamedLock(ask, schema.lock('migrate'), database.location, async () => {
-      const migrations = await missing(ask, plan);
-      for (const text of textsOf(migrations, plan)) await ask(new SqlText(text));
+  return database.connected((runSql) =>
+    withNamedLock(runSql, schema.lock('migrate'), database.location, async () => {
+      const migrations = await missing(runSql, plan);
+      for (const text of textsOf(migrations, plan)) await runSql(new SqlText(text));
       return migrations;
     }),
   );
 }
 
 /** Creates the table by which other processes recognize a store. @throws StoreOpenError as a migration would */
-export async function createMigrationTable(ask: StepContext['rows'], plan: MigrationPlan): Promise<void> {
-  if (await hasMigrationTable(ask, plan.schema)) return;
-  await missing(ask, plan);
-  for (const text of createTexts(plan)) await ask(new SqlText(text));
+export async function createMigrationTable(runSql: StepContext['rows'], plan: MigrationPlan): Promise<void> {
+  if (await hasMigrationTable(runSql, plan.schema)) return;
+  await missing(runSql, plan);
+  for (const text of createTexts(plan)) await runSql(new SqlText(text));
 }
 
 function textsOf(migrations: readonly Migration[], plan: MigrationPlan): string[] {
@@ -78,15 +78,15 @@ function filledIn(text: string, { schema, server }: MigrationPlan): string {
 }
 
 /** @throws StoreOpenError if the schema is from a newer version, or has foreign tables with the store's names */
-async function missing(ask: StepContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
+async function missing(runSql: StepContext['rows'], { schema, database }: MigrationPlan): Promise<Migration[]> {
   const tables = OBJECT_NAMES.map((name) => schema.prefix + name);
-  const found = await ask<{ name: string }>(sql`
+  const found = await runSql<{ name: string }>(sql`
     select table_name as name from information_schema.tables
     where table_schema = ${schema.database} and table_name in (${tables}) order by table_name`);
   if (found.length === 0) return [...MIGRATIONS];
   const names = found.map(({ name }) => name);
-  if (!(await hasMigrationTable(ask, schema))) throw foreignTablesError(database.location, schema.database, names);
-  const rows = await ask<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
+  if (!(await hasMigrationTable(runSql, schema))) throw foreignTablesError(database.location, schema.database, names);
+  const rows = await runSql<{ version: number }>(new SqlText(schema.qualify('select version from hf.migration')));
   const newest = Math.max(0, ...rows.map(({ version }) => version));
   const known = MIGRATIONS.at(-1)?.version ?? 0;
   if (newest > known) {
@@ -97,8 +97,8 @@ async function missing(ask: StepContext['rows'], { schema, database }: Migration
 }
 
 /** The query names both the database and the table, because otherwise the server opens every table. */
-export async function hasMigrationTable(ask: StepContext['rows'], { database, prefix }: Schema): Promise<boolean> {
-  const columns = await ask(sql`
+export async function hasMigrationTable(runSql: StepContext['rows'], { database, prefix }: Schema): Promise<boolean> {
+  const columns = await runSql(sql`
     select 1 from information_schema.columns where table_schema = ${database} and table_name = ${`${prefix}migration`}
       and column_name in ('version', 'what', 'ran_at_ms')`);
   return columns.length === 3;

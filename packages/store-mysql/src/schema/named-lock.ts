@@ -10,16 +10,16 @@ const LOCK_S = 20;
  * @param runSql must run every statement on the same connection
  */
 export async function withNamedLock<Result>(
-  ask: StepContext['rows'],
+  runSql: StepContext['rows'],
   name: string,
   location: string,
   work: () => Promise<Result>,
 ): Promise<Result> {
-  const [row] = await ask<{ got: number | null }>(sql`select get_lock(${name}, ${LOCK_S}) as got`);
+  const [row] = await runSql<{ got: number | null }>(sql`select get_lock(${name}, ${LOCK_S}) as got`);
   if (row?.got !== 1) throw new StoreOpenError(location, 'another process is migrating the schema. Try again.');
   try {
     return await work();
   } finally {
-    await ask(sql`select release_lock(${name})`);
+    await runSql(sql`select release_lock(${name})`);
   }
 }

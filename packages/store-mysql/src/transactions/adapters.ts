@@ -166,7 +166,7 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
     // The mark is preferred, because a job that was only locked or replaced is already visible before the commit.
     const stored = mark === undefined ? sql`hf.job where number = ${number}` : sql`hf.job_change where id = ${mark}`;
     return async () => {
-      const rows = await this.#database.ask(sql`select 1 from ${stored}`);
+      const rows = await this.#database.runSql(sql`select 1 from ${stored}`);
       return rows.length > 0 ? 'committed' : 'open';
     };
   }

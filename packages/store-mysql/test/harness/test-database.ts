@@ -170,16 +170,16 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
   /** Closes all stores and empties the tables, which is faster than recreating them. */
   async empty(): Promise<void> {
     await this.#endAll();
-    await this.connected(async (ask) => {
-      const tables = await ask<{ name: string }>(
+    await this.connected(async (runSql) => {
+      const tables = await runSql<{ name: string }>(
         `select table_name as name from information_schema.tables where table_schema = '${this.schema}'`,
       );
       const kept = ['migration', 'meta', 'listening', 'name_lock', 'settled_changes'].map(
         (name) => this.#tables.prefix + name,
       );
-      for (const { name } of tables) if (!kept.includes(name)) await ask(`delete from ${this.schema}.${name}`);
-      await ask(this.#tables.qualify('update hf.meta set opened = 0'));
-      await ask(this.#tables.qualify('update hf.listening set until_ms = 0'));
+      for (const { name } of tables) if (!kept.includes(name)) await runSql(`delete from ${this.schema}.${name}`);
+      await runSql(this.#tables.qualify('update hf.meta set opened = 0'));
+      await runSql(this.#tables.qualify('update hf.listening set until_ms = 0'));
     });
   }
 
@@ -189,12 +189,12 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
   }
 
   query<Row>(text: string, values: readonly (string | number)[] = []): Promise<Row[]> {
-    return this.connected((ask) => ask<Row>(text, values));
+    return this.connected((runSql) => runSql<Row>(text, values));
   }
 
   /** Runs `work` on a new connection. */
   async connected<Answer>(
-    work: (ask: <Row>(text: string, values?: readonly (string | number)[]) => Promise<Row[]>) => Promise<Answer>,
+    work: (runSql: <Row>(text: string, values?: readonly (string | number)[]) => Promise<Row[]>) => Promise<Answer>,
   ): Promise<Answer> {
     const connection = await mysql.createConnection({ uri: this.url });
     try {
@@ -209,10 +209,10 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
 
   /** Creates the prefixed migration table, so that the store chooses the shared layout. */
   #beginSharedStore(): Promise<void> {
-    return this.connected(async (ask) => {
-      await ask(`create database if not exists ${this.schema}`);
+    return this.connected(async (runSql) => {
+      await runSql(`create database if not exists ${this.schema}`);
       const columns = 'version int primary key, what text, ran_at_ms bigint';
-      await ask(this.#tables.qualify(`create table if not exists hf.migration (${columns})`));
+      await runSql(this.#tables.qualify(`create table if not exists hf.migration (${columns})`));
     });
   }
 
@@ -224,10 +224,10 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
   }
 
   async #locksAreFree(): Promise<void> {
-    await this.connected(async (ask) => {
+    await this.connected(async (runSql) => {
       const text = `select 1 from hf.process where is_used_lock(concat('${this.#tables.lock('of:')}', id)) is not null
         union all select 1 from dual where is_used_lock('${this.#tables.lock('lead')}') is not null`;
-      while ((await ask(this.#tables.qualify(text))).length > 0);
+      while ((await runSql(this.#tables.qualify(text))).length > 0);
     });
   }
 }
