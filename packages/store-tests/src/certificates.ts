@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-export const NO_OPENSSL = 'no openssl, which makes the certificates';
+export const NO_OPENSSL = 'openssl is not installed';
 
 export function hasOpenssl(): boolean {
   return spawnSync('openssl', ['version']).status === 0;

@@ -2,29 +2,29 @@ import type { Enqueued, JobStore, LeasedJob, NewJob } from '@holdfast/contract';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect, vi } from 'vitest';
 
-/** Where one call is made. */
+/** The context of one call. */
 export interface Scene {
-  /** Behind the proxy. */
+  /** Connected through the proxy. */
   readonly store: JobStore;
-  /** Another process, which is never cut off. */
+  /** A second store with a direct connection, used to observe what the call did. */
   readonly witness: SqlStore<unknown>;
   readonly queue: string;
-  /** Of the jobs of this call, and of no others. */
+  /** A job name that is unique to this call. */
   readonly name: string;
 }
 
-/** A call that is ready to be made. */
+/** A call whose preconditions have been set up. */
 export interface PreparedCall {
   make(): Promise<unknown>;
-  /** To how many of its jobs it was done, as the witness sees it. */
+  /** Returns how many of the call's jobs it was applied to, according to the witness. */
   done(): Promise<number>;
-  /** What a caller does next, after which the call is done once. */
+  /** Recovers as a caller would, so that the call ends up applied exactly once. */
   followUp(wasDone: boolean): Promise<void>;
 }
 
 export interface CutCall {
   readonly jobs: number;
-  /** It finds no connection in the pool, so that the cut may meet the handshake and the preparing of statements too. */
+  /** Empties the pool first, so that the cut can also hit the handshake and statement preparation. */
   readonly connects?: boolean;
   prepare(scene: Scene, jobs: number): Promise<PreparedCall>;
 }
@@ -33,7 +33,7 @@ const HOUR_MS = 3_600_000;
 const BRIEF_LEASE_MS = 100;
 const WITHIN = { timeout: 30_000, interval: 20 };
 
-/** By what they are called in the name of a test. */
+/** The calls to interrupt, by description. */
 export const CUT_CALLS: Readonly<Record<string, CutCall>> = {
   'an enqueue': { jobs: 1, prepare: plainEnqueue },
   'an enqueue that has to connect': { jobs: 1, connects: true, prepare: plainEnqueue },
@@ -49,7 +49,7 @@ function newJobs({ queue, name }: Scene, count: number): NewJob[] {
   return Array.from({ length: count }, (_, place) => ({ queue, name, payload: `{"n":${place}}`, backoff }));
 }
 
-/** The jobs of a call are the newest of their queue. */
+/** Returns the ids of this call's jobs, which are the newest in the queue. */
 async function stored({ witness, queue, name }: Scene, state?: string): Promise<string[]> {
   const { rows } = await witness.browse({ queue }, { limit: 10 });
   return idsOf(rows.filter((row) => row.name === name && (state === undefined || row.state === state)));
@@ -59,7 +59,10 @@ function idsOf(jobs: readonly Pick<Enqueued, 'id'>[]): string[] {
   return jobs.map(({ id }) => id).sort();
 }
 
-/** Nothing makes it safe to repeat, so what it left is removed first. Without the repeat the next call would begin by preparing its statement, and have other bytes. */
+/**
+ * A plain enqueue is not idempotent, so any stored jobs are removed before the retry. The retry prepares the statement
+ * again; otherwise the next call would do so and send different bytes.
+ */
 async function plainEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
   const make = () => scene.store.enqueue(newJobs(scene, count));
   const followUp = async (wasDone: boolean) => {
@@ -87,14 +90,14 @@ function repeatable(scene: Scene, make: () => Promise<Enqueued[]>): PreparedCall
   };
 }
 
-/** Leases that nobody got run out, and count as an attempt. */
+/** If the response is lost, the leases expire and count as an attempt. */
 async function claim(scene: Scene, limit: number): Promise<PreparedCall> {
   const { store, witness, queue } = scene;
   const enqueued = await witness.enqueue(newJobs(scene, limit));
   const take = (leaseMs: number) => store.claim({ queues: [queue], limit, leaseMs, worker: 'one' });
   const followUp = async (wasDone: boolean) => {
     const leased: LeasedJob[] = [];
-    // The server may still be undoing a claim that was cut off, and what that has locked is skipped.
+    // The server may still be rolling back the interrupted claim, and new claims skip its locked rows.
     await vi.waitUntil(async () => {
       if (wasDone) await witness.sweepNow();
       return leased.push(...(await take(HOUR_MS))) >= limit;

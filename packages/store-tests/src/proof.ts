@@ -4,19 +4,19 @@ import { SeededRandom } from '@holdfast/testing';
 import { type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
 import { WorkerProcess } from './worker-process.js';
 
-/** What is done to the workers while they work: nothing, SIGKILL of one after the other, or the end of their connections. */
+/** The fault to inject: none, SIGKILL of one worker after another, or termination of their connections. */
 export type Fault = 'none' | 'kill' | 'terminate';
 
-/** A store on a database of its own. */
+/** A store in its own schema. */
 export interface ProofRig extends ReadableStore {
-  /** Opens it in this process, which sweeps ten times a second. */
+  /** Opens the store in this process, sweeping ten times per second. */
   open(): Promise<JobStore>;
-  /** Lets the server end two connections of workers. */
+  /** Makes the server terminate two worker connections. */
   terminate(): Promise<void>;
   readonly worker: WorkerOpening;
 }
 
-/** How a worker process opens the store: the URL of a module, what is called in it, and with what. */
+/** How a worker process opens the store: a module URL, the function to call, and its options. */
 export interface WorkerOpening {
   readonly module: string;
   readonly open: string;
@@ -31,9 +31,9 @@ export interface ProofPlan {
 }
 
 export interface ProofFigures extends StoreAccount {
-  /** As the workers saw them. */
+  /** Job starts, as reported by the workers. */
   readonly starts: number;
-  /** Starts under a token that was seen before: two workers with one lease. */
+  /** Starts with a token that was already used, meaning that two workers shared a lease. */
   readonly sharedLeases: number;
   /** Jobs that were acknowledged with `ok` under more than one token. */
   readonly completedTwice: number;
@@ -53,7 +53,10 @@ const JOB = {
   backoff: { kind: 'fixed', baseMs: 0, maxMs: 0, jitter: 'none' },
 } as const;
 
-/** The arithmetic proof: so many jobs, so many processes, and afterwards every start is accounted for. */
+/**
+ * Processes `plan.jobs` jobs in several worker processes while injecting faults. Returns counts that must account for
+ * every attempt.
+ */
 export async function prove(rig: ProofRig, plan: ProofPlan): Promise<ProofFigures> {
   const store = await rig.open();
   for (let left = plan.jobs; left > 0; left -= ENQUEUE_JOBS) {
@@ -78,7 +81,7 @@ export async function prove(rig: ProofRig, plan: ProofPlan): Promise<ProofFigure
   };
 }
 
-/** The worker processes, and what they say. */
+/** Manages the worker processes and tallies their output. */
 class Crew {
   readonly #rig: ProofRig;
   readonly #plan: ProofPlan;
@@ -102,7 +105,10 @@ class Crew {
     this.#workers = Array.from({ length: this.#plan.workers }, () => this.#hire());
   }
 
-  /** Until the end. @returns how often something was done */
+  /**
+   * Injects faults until `end` is called.
+   * @returns the number of faults injected
+   */
   async trouble(): Promise<number> {
     const { fault } = this.#plan;
     for (let faults = 0; ; faults++) {
@@ -152,19 +158,16 @@ class Crew {
   }
 }
 
-/** What is wrong with the figures, in words; nothing where the proof holds. */
+/** Describes each invariant that the figures violate. Empty if all hold. */
 export function faultsOf(plan: ProofPlan, figures: ProofFigures): string[] {
   const { completed, attempts, expired, unexplained, starts, sharedLeases, completedTwice } = figures;
   const claims: readonly (readonly [boolean, string])[] = [
     [completed === plan.jobs, `${completed} of ${plan.jobs} jobs completed`],
-    [
-      attempts === plan.jobs + expired,
-      `${attempts} attempts, but ${plan.jobs} jobs and ${expired} leases that ran out`,
-    ],
-    [unexplained === 0, `${unexplained} jobs with an attempt that nothing explains`],
+    [attempts === plan.jobs + expired, `${attempts} attempts, but ${plan.jobs} jobs and ${expired} expired leases`],
+    [unexplained === 0, `${unexplained} jobs have an unexplained attempt`],
     [sharedLeases === 0, `${sharedLeases} leases were given to two workers`],
     [completedTwice === 0, `${completedTwice} jobs were completed under two tokens`],
-    // A worker that is killed, or that loses its answer, does not say all that it was given.
+    // A worker that is killed or loses a response does not report every job that it leased.
     [starts <= attempts, `${starts} starts, but ${attempts} attempts`],
     [
       plan.fault !== 'none' || (expired === 0 && starts === plan.jobs),

@@ -4,9 +4,9 @@ export type Direction = 'toServer' | 'toClient';
 
 export interface Cut {
   readonly direction: Direction;
-  /** So many still arrive, counted from now on over all connections. */
+  /** How many more bytes get through, counted over all connections. */
   readonly afterBytes: number;
-  /** The client is told by a reset, and not by an orderly end. */
+  /** Ends the client's connection with a TCP reset instead of an orderly close. */
   readonly resets: boolean;
 }
 
@@ -15,7 +15,7 @@ interface Ends {
   readonly server: net.Socket;
 }
 
-/** Stands between the store and its database, and can cut them off from each other: a restart, a failover, a pulled cable, a firewall. */
+/** A proxy between a store and its database that simulates restarts, failovers and network failures. */
 export class TcpProxy {
   readonly #server = net.createServer((socket) => this.#accept(socket));
   readonly #target: { readonly host: string; readonly port: number };
@@ -30,7 +30,11 @@ export class TcpProxy {
     this.#target = target;
   }
 
-  /** @param usualPort of a server whose URL names none. @returns a proxy before it, and its URL by way of the proxy */
+  /**
+   * Starts a proxy in front of a server.
+   * @param usualPort The default port, for URLs without one.
+   * @returns the proxy, and the server's URL rewritten to go through it
+   */
   static async before(
     serverUrl: string,
     usualPort: number,
@@ -48,7 +52,7 @@ export class TcpProxy {
     return address.port;
   }
 
-  /** Every connection is reset, and none is taken until `up`. */
+  /** Closes all connections and rejects new ones until `up` is called. */
   down(): void {
     this.#isDown = true;
     for (const socket of this.#sockets) socket.destroy();
@@ -58,23 +62,26 @@ export class TcpProxy {
     this.#isDown = false;
   }
 
-  /** From now on nothing that is sent arrives, and nobody is told. */
+  /** Silently drops all traffic from now on. */
   swallow(): void {
     this.#isSwallowing = true;
     for (const socket of this.#sockets) socket.pause();
   }
 
-  /** New connections are carried again. Those that fell silent stay so. */
+  /** Forwards new connections again. Those that went silent stay silent. */
   carry(): void {
     this.#isSwallowing = false;
   }
 
-  /** Sockets that are open: two for a connection. */
+  /** The number of open sockets: two per connection. */
   get sockets(): number {
     return this.#sockets.size;
   }
 
-  /** Counts the bytes of the work, and cuts the connection that carries a certain one of them. Ends when the server has done all that it got. */
+  /**
+   * Runs `work`, counts its bytes and applies `cut`. Resolves once the server has processed everything that it
+   * received.
+   */
   async during<Answer>(work: () => Promise<Answer>, cut?: Cut) {
     const carried = { toServer: 0, toClient: 0 };
     [this.#carried, this.#cut, this.#serverLeft] = [carried, cut, undefined];
@@ -106,7 +113,7 @@ export class TcpProxy {
     from.on('error', () => {});
     from.on('close', () => {
       this.#sockets.delete(from);
-      // One that was cut is left to read what it was sent, and to leave by itself.
+      // After a cut, let the peer read what it was sent and close its own side.
       if (!to.writableEnded) to.destroy();
     });
     if (!this.#isSwallowing) from.on('data', (bytes: Buffer) => this.#pass(ends, direction, bytes));
@@ -119,7 +126,8 @@ export class TcpProxy {
     const left = (cut?.afterBytes ?? Number.POSITIVE_INFINITY) - this.#carried[direction];
     this.#carried[direction] += Math.min(left, bytes.length);
     to.write(bytes.subarray(0, left));
-    // A request is cut behind its last byte too, so that it is done and never answered. An answer loses a byte at least.
+    // A request can be cut after its last byte, so that it is applied but never acknowledged. A response always loses
+    // at least one byte.
     const isReached = direction === 'toServer' ? left <= bytes.length : left < bytes.length;
     if (cut !== undefined && isReached) this.#sever(ends, cut);
   }

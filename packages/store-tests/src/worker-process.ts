@@ -5,16 +5,16 @@ import { fileURLToPath } from 'node:url';
 
 const PROGRAM = fileURLToPath(new URL('worker.js', import.meta.url));
 
-/** None of them outlives this process. */
+/** Killed on exit, so that no worker outlives the test. */
 const alive = new Set<ChildProcess>();
 process.once('exit', () => {
   for (const child of alive) child.kill('SIGKILL');
 });
 
-/** A process of its own that works, and says what it does. */
+/** A child process that runs jobs and reports them on standard output. */
 export class WorkerProcess {
   readonly ended: Promise<void>;
-  /** Resolves with its first line of output, which reports a job. */
+  /** Resolves on the first output from the process. */
   readonly isWorking: Promise<void>;
   readonly #child: ChildProcess;
 
@@ -37,7 +37,7 @@ export class WorkerProcess {
     this.#child.kill('SIGKILL');
   }
 
-  /** Lets it finish what it has. */
+  /** Asks the worker to exit after its current batch. */
   finish(): void {
     this.#child.stdin?.end();
   }

@@ -1,4 +1,4 @@
-// One worker process of the proof. It says each start and each ack, a line each, and ends with its input.
+// A worker process for `prove`. It prints a line for each start and ack, and exits when its standard input ends.
 import process from 'node:process';
 import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore } from '@holdfast/contract';
@@ -32,7 +32,7 @@ while (!stopping) {
 }
 await store.close();
 
-/** Its first connections may be ended like any other. */
+/** Retries, because fault injection may also terminate the first connections. */
 async function opened(openStore: (options: object) => Promise<JobStore>): Promise<JobStore> {
   for (;;) {
     try {

@@ -10,7 +10,7 @@ import { ABUSE, abuseAdminApi } from '../src/suites/abuse.js';
 describe.each([
   { platform: 'Express', Adapter: ExpressAdapter },
   { platform: 'Fastify', Adapter: FastifyAdapter },
-])('over the log store, on $platform', ({ Adapter }) => {
+])('the log store on $platform', ({ Adapter }) => {
   it(ABUSE.name, { timeout: ABUSE.timeoutMs }, async () => {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-abuse-'));
     onTestFinished(() => rm(directory, { recursive: true, force: true }));

@@ -9,7 +9,7 @@ import { send, type WireRequest } from './wire.js';
 
 export interface AbuseSubject {
   readonly store: { readonly location: string; open(): Promise<JobStore> };
-  /** Express where none is given. */
+  /** Default: Express. */
   readonly adapter?: AbstractHttpAdapter;
 }
 
@@ -20,7 +20,7 @@ function authorize({ headers }: AdminContext) {
   return role ? { role: role as AdminRole, actor: String(headers[ACTOR_HEADER]) } : null;
 }
 
-/** An application on this machine's loopback that allows all that can be allowed. */
+/** Starts an application on the loopback interface, with the admin API and cloning enabled. */
 export async function startAbusedServer({ store, adapter }: AbuseSubject) {
   const errors: string[] = [];
   const testing = await Test.createTestingModule({
@@ -37,12 +37,12 @@ export async function startAbusedServer({ store, adapter }: AbuseSubject) {
   const ask = (request: WireRequest) => send(port, '/queues/api/v1', request);
   let actors = 0;
   return {
-    /** What the application has logged as an error. */
+    /** The errors that the application has logged. */
     errors,
     store: app.get<JobStore>(getStoreToken()),
     isFastify: adapter?.getType() === 'fastify',
     ask,
-    /** A request with nothing wrong about it; with a body it is a POST. */
+    /** Sends a valid request, as a POST if there is a body. */
     async askWell<Answer>(path: string, body?: object): Promise<Answer> {
       const headers = { ...OWN_HEADERS, [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: `ada ${actors++}` };
       const method = body === undefined ? 'GET' : 'POST';

@@ -1,7 +1,7 @@
 import type { SeededRandom } from '@holdfast/testing';
 import { BAD_ESCAPES, forged, HOSTILE_JSON, HOSTILE_NUMBERS, hostileText } from './hostile-values.js';
 
-/** What the OpenAPI document uses of JSON Schema. */
+/** The subset of JSON Schema that the OpenAPI document uses. */
 export interface Schema {
   readonly type?: string;
   readonly const?: string;
@@ -15,15 +15,15 @@ export interface Schema {
   readonly maximum?: number;
 }
 
-/** Values that the server would take, by the name of their field. */
+/** Valid values by field name. */
 export type Known = Map<string, readonly string[]>;
 
-/** Few, so that most requests get past the schema with all but one field, and that one reaches the store. */
+/** Kept low, so that most requests have only one hostile field and it gets through to the store. */
 const HOSTILE = 0.25;
 const WRONG_TYPE = 0.04;
 const STRANGE_KEYS = ['__proto__', 'constructor', 'prototype', 'actor', '', '\0', '\ud800', 'queue[a]', 'queue'];
 
-/** Makes values by a schema: most are right, some are hostile. */
+/** Generates values for a schema: mostly valid, sometimes hostile. */
 export class FieldValues {
   readonly #random: SeededRandom;
   readonly #known: Known;
@@ -44,13 +44,13 @@ export class FieldValues {
     return `[${Array.from({ length: 1 + random.below(3) }, () => this.json(items, 'id'))}]`;
   }
 
-  /** For a path or a query. */
+  /** Generates a URL-encoded value for a path or query string. */
   escaped(schema: Schema, field: string): string {
     const text = encodeURIComponent(this.#text(schema, field).toWellFormed());
     return this.#random.chance(WRONG_TYPE) ? `${text}${this.#random.pick(BAD_ESCAPES)}` : text;
   }
 
-  /** All that are required, a few others, and seldom one that nobody knows or that is there already. */
+  /** Picks the required fields, a few optional ones, and occasionally an unknown or duplicate one. */
   fields({ properties = {}, required = [] }: Schema): (readonly [string, Schema])[] {
     const all = Object.entries(properties);
     const share = Math.min(0.5, 2 / all.length);
@@ -71,7 +71,7 @@ export class FieldValues {
 
   #text(schema: Schema, field: string): string {
     const random = this.#random;
-    // The only pattern is that of a number in a query.
+    // The only schemas with a pattern are numbers in query strings.
     if (schema.pattern !== undefined) return this.#number({});
     const choices = schema.const === undefined ? schema.enum : [schema.const];
     const right = random.pick(choices ?? this.#known.get(field) ?? ['some', 'other']);
@@ -81,7 +81,7 @@ export class FieldValues {
     return isGiven && random.chance(0.7) ? forged(right, random) : hostileText(random);
   }
 
-  /** A plan is not signed: its id is JSON that anybody can write. */
+  /** Plan ids are unsigned JSON, so a client can modify them. */
   #forgedPlan(planId: string): string {
     const random = this.#random;
     const plan = JSON.parse(Buffer.from(planId, 'base64url').toString());

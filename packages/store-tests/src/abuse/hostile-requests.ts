@@ -19,7 +19,7 @@ export interface Route extends Operation {
 }
 
 export interface HostileRequest extends WireRequest {
-  /** Whatever else it says. */
+  /** The server must reject this request regardless of its fields. */
   readonly mustBeRefused?: boolean;
 }
 
@@ -33,7 +33,7 @@ export const OWN_HEADERS = {
 
 const ROLES = ['viewer', 'operator', 'admin'];
 const SPOILT = 0.2;
-/** More than either framework takes. */
+/** Above the body limit of both Express and Fastify. */
 const GIANT_BYTES = 1_100_000;
 
 type Spoiler = (request: HostileRequest, route: Route, random: SeededRandom) => HostileRequest;
@@ -49,7 +49,7 @@ const OF_ANY: readonly Spoiler[] = [
   (request, route) =>
     refused(withHeader(request, ROLE_HEADER, ROLES[ROLES.indexOf(route['x-holdfast-role']) - 1] ?? '')),
   (request, _, random) => {
-    // A browser that says `same-origin` is believed, whatever origin it names.
+    // Remove Sec-Fetch-Site, because the server trusts `same-origin` without checking Origin.
     const { 'sec-fetch-site': _site, ...headers } = request.headers;
     return refused(withHeader({ ...request, headers }, 'origin', random.pick(['http://evil.example', 'null', '://'])));
   },
@@ -76,7 +76,7 @@ const OF_POSTS: readonly Spoiler[] = [
   (request) => ({ ...request, hangsUp: true }),
 ];
 
-/** The same JSON, so that nothing but its size speaks against it. */
+/** Pads the JSON with spaces, so that only its size is invalid. */
 function giant(body: Buffer): Buffer {
   return Buffer.concat([body, Buffer.alloc(GIANT_BYTES, ' ')]);
 }
@@ -87,7 +87,7 @@ export function routesOf({ paths }: OpenApiDocument): Route[] {
   );
 }
 
-/** @param actor another one each time, or the rate limit would answer in place of the route */
+/** @param actor Must differ for each request, or the rate limiter would respond instead of the route. */
 export function hostileRequest(route: Route, actor: string, random: SeededRandom, known: Known): HostileRequest {
   const values = new FieldValues(random, known);
   const idField = route.path.startsWith('/bulk') ? 'operation' : 'id';
@@ -110,7 +110,7 @@ function queryOf({ parameters }: Route, values: FieldValues): string {
     properties: Object.fromEntries(inQuery.map(({ name, schema }) => [name, schema])),
     required: inQuery.filter(({ required }) => required).map(({ name }) => name),
   });
-  // Each of the two is refused without the other.
+  // payloadPath is rejected without payloadValue.
   if (fields.some(([name]) => name === 'payloadPath')) fields.push(['payloadValue', {}]);
   const pairs = fields.map(
     ([name, schema]) => `${encodeURIComponent(name.toWellFormed())}=${values.escaped(schema, name)}`,

@@ -1,29 +1,29 @@
 import type { SeededRandom } from '@holdfast/testing';
 
-/** Texts that a database, a file name, a pattern or an object's prototype may take for more than a text. */
+/** Strings with special meaning to databases, file systems, patterns or object prototypes. */
 const HOSTILE_TEXTS: readonly string[] = [
   ...['', ' ', '\0', 'a\0b', '\u00010', '\ud800', 'a\udfffb', '\uffff', '\u202e', '\r\nSet-Cookie: a=b'],
   ...['__proto__', 'constructor', 'toString', '__proto__.x', 'constructor.prototype', 'a..b', '0', 'length'],
   ...["'; drop table job; --", '\\', '"', '%', '_', '?', '$1', 'hf.job', '{a,b}', 'NULL', '(a+)+$', '[', '../../x'],
   ...['holdfast.activity', 'holdfast.operations', 'Holdfast.Activity', 'mail ', 'MAIL', 'İ', '😀'],
   ...[199, 200, 255, 256, 500, 501, 1001].map((length) => 'x'.repeat(length)),
-  // Few enough characters for a schema, and too many bytes for a store.
+  // Within the schema's limit on characters, but above the store's limit on bytes.
   ...[200, 255, 500].flatMap((length) => ['€'.repeat(length), '\0'.repeat(length), '\ud800'.repeat(length)]),
 ];
 
-/** Most often what a database cannot keep as it is. */
+/** Favours strings that a database cannot store unchanged. */
 export function hostileText(random: SeededRandom): string {
   return random.pick(random.chance(0.4) ? ['\0', 'a\0b', 'a\ud800'] : HOSTILE_TEXTS);
 }
 
-/** As JSON and queries write them: around the ends of the integers of databases, and of those of JavaScript. */
+/** Number literals around the integer limits of databases and JavaScript. */
 export const HOSTILE_NUMBERS: readonly string[] = [
   ...['0', '-0', '-1', '1', '0.5', '1e3', '1e-320', '1e308', '1e999', '-1e999', '255', '256', '32768', '65535'],
   ...['65536', '2147483647', '2147483648', '-2147483649', '4294967295', '4294967296', '253402300800000'],
   ...['8640000000000000', '9007199254740991', '9007199254740993', '9223372036854775808', '9'.repeat(400)],
 ];
 
-/** JSON of whatever kind, as text: some of it no value can be turned into. */
+/** Unusual JSON documents. They are strings because JSON.stringify cannot produce some of them. */
 export const HOSTILE_JSON: readonly string[] = [
   ...['null', 'true', '[]', '{}', '[[]]', '[null]', '{"length":1e9}', '{"toString":1,"valueOf":1}', '{"$ne":null}'],
   ...['{"__proto__":{"polluted":true}}', '{"constructor":{"prototype":{"polluted":true}}}'],
@@ -31,12 +31,12 @@ export const HOSTILE_JSON: readonly string[] = [
   JSON.stringify(Array.from({ length: 1001 }, String)),
 ];
 
-/** Not UTF-8, or not percent-encoding at all. */
+/** Invalid percent-encoding, or escapes that are not valid UTF-8. */
 export const BAD_ESCAPES: readonly string[] = ['%', '%f', '%zz', '%ff', '%c0%80', '%ed%a0%80', '%e2%82', '%u0041'];
 
 const PIECES = ['', '0', '1', '-', '.', '-1', '\0', '1-1', '2-1', ...[6, 7, 10, 12, 13, 40].map((n) => 'z'.repeat(n))];
 
-/** An id, a cursor or a moment that the server gave, changed so little that it may pass for one. */
+/** Slightly alters an id, cursor or `asOf` that the server issued, so that it still looks valid. */
 export function forged(given: string, random: SeededRandom): string {
   const piece = random.chance(0.7) ? random.pick(PIECES) : random.pick(HOSTILE_NUMBERS);
   const parts = given.split(/([.-])/);

@@ -17,10 +17,13 @@ const RUNS_QUEUE = 'holdfast.operation-runs';
 const JOB = { queue: 'mail', name: 'send', payload: '{"to":"x"}' };
 const HOUR_MS = 3_600_000;
 const WITHIN = { timeout: 30_000, interval: 20 };
-/** Jobs a second. A slower operation would be waited for. */
+/** Jobs per second. Slower operations are aborted, because waiting for them would take too long. */
 const QUICK = 200;
 
-/** Puts jobs of every state in place of those that are there, and holds bulk operations back: from now on only requests change anything. */
+/**
+ * Replaces all jobs with a fresh set in various states, and pauses bulk operations so that only requests change
+ * anything.
+ */
 export async function restock(server: AbusedServer): Promise<Known> {
   const { store } = server;
   await store.pause(RUNS_QUEUE, BY);
@@ -60,26 +63,26 @@ async function fill(store: JobStore): Promise<string[]> {
   await store.ack(leased.slice(0, 1).map(({ id, token }) => ({ id, token, result: '"sent"' })));
   const deaths = leased.slice(1, 5).map(({ id, token }, place) => {
     const error = { class: place === 0 ? 'RangeError' : 'TypeError', message: 'some error' };
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     return { id, token, error, then: 'dead' } as const;
   });
   await store.fail(deaths);
   return jobs.map(({ id }) => id);
 }
 
-/** All that a request can change, but the activity: that notes an act that was refused by the store, too. */
+/** Reads everything that a request can change, except the activity log, which also records rejected actions. */
 export async function stockOf(store: JobStore) {
   const { rows } = await store.browse({}, { limit: 200 });
   const queues = await store.queues();
   return {
     jobs: rows.map(({ id, queue, state, priority, attempts }) => `${id} ${queue} ${state} ${priority} ${attempts}`),
-    // A pause with an end may be over during any request.
+    // Timed pauses are excluded, because they can end during any request.
     paused: queues.filter(({ paused }) => paused !== undefined && paused.untilMs === undefined).map(({ name }) => name),
     operations: queues.find(({ name }) => name === NOTES_QUEUE)?.counts.scheduled,
   };
 }
 
-/** Lets the operations run that were taken. One with a forged plan may fail, but not by the store, and none goes on for ever. */
+/** Runs the accepted bulk operations to their end. One with a forged plan may fail, but never with a store error. */
 export async function workOffOperations(server: AbusedServer): Promise<void> {
   const listed = async () => (await server.askWell<BulkOperationsResponse>('/bulk/operations')).operations;
   for (const { id, status, ratePerSecond } of await listed()) {

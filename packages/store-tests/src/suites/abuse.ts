@@ -7,9 +7,9 @@ import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } f
 import { restock, stockOf, workOffOperations } from '../abuse/stock.js';
 import type { WireAnswer } from '../abuse/wire.js';
 
-/** By hand: HOLDFAST_RUNS=40. */
+/** Set HOLDFAST_RUNS=40 for a longer run. */
 const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 1);
-/** Of a round: so many for each route, and as many again for each field of it, up to the most. */
+/** Requests per round for each route and each of its fields, up to the maximum per route. */
 const REQUESTS_EACH = 2;
 const REQUESTS_EACH_MAX = 12;
 const BODY_BYTES_TAKEN = 100_000;
@@ -17,11 +17,11 @@ const URL_BYTES_TAKEN = 15_000;
 const SEED = chooseSeed();
 
 export const ABUSE = {
-  name: `the admin API refuses hostile requests in its own words, and they change nothing (HOLDFAST_SEED=${SEED})`,
+  name: `the admin API rejects hostile requests with problem details and changes nothing (HOLDFAST_SEED=${SEED})`,
   timeoutMs: 120_000 + ROUNDS * 20_000,
 };
 
-/** Sends every route of the OpenAPI document requests that are wrong, forged, broken off, repeated or not allowed. */
+/** Fuzzes every route in the OpenAPI document with invalid, forged, truncated, repeated and unauthorized requests. */
 export async function abuseAdminApi(subject: AbuseSubject): Promise<void> {
   const server = await startAbusedServer(subject);
   const statuses: Record<string, number> = {};
@@ -37,7 +37,7 @@ export async function abuseAdminApi(subject: AbuseSubject): Promise<void> {
     await server.close();
   }
   expect({}).not.toHaveProperty('polluted');
-  if (process.env.HOLDFAST_RUNS !== undefined) console.log('Requests by their status:', statuses);
+  if (process.env.HOLDFAST_RUNS !== undefined) console.log('Requests by status:', statuses);
 }
 
 class Round {
@@ -53,7 +53,7 @@ class Round {
     this.#statuses = statuses;
   }
 
-  /** @returns what went wrong */
+  /** @returns a description of each failure */
   async run(known: Known): Promise<string[]> {
     const random = new SeededRandom(this.#seed);
     const routes = routesOf(await this.#server.askWell<OpenApiDocument>('/openapi.json'));
@@ -100,18 +100,18 @@ class Round {
   }
 }
 
-/** The two acts that are safe to repeat only with a request id. */
+/** Cloning and starting a bulk operation are idempotent only with a request id. */
 function makesAnother({ path, body }: HostileRequest): boolean {
   return /(\/clone|\/bulk\/operations)(\?|$)/.test(path) && !body.includes('"requestId"');
 }
 
 function faultOf(request: HostileRequest, answer: WireAnswer | undefined, isFastify: boolean): string | undefined {
-  // A server that refuses a request before it has read all of it may close the connection over its own answer.
+  // A server that rejects a request before reading all of it may close the connection before its response arrives.
   const isUnread = request.body.length > BODY_BYTES_TAKEN || request.path.length > URL_BYTES_TAKEN;
-  if (answer === undefined) return request.hangsUp || isUnread ? undefined : 'got no answer';
-  if (answer.status < 300) return request.mustBeRefused ? 'was not refused' : undefined;
-  if (answer.status >= 500 && !answer.text.includes('"NOT_SUPPORTED"')) return 'failed the server';
-  // Node refuses a head that is too long, and Fastify a path that it cannot decode, before the application hears of them.
+  if (answer === undefined) return request.hangsUp || isUnread ? undefined : 'got no response';
+  if (answer.status < 300) return request.mustBeRefused ? 'was not rejected' : undefined;
+  if (answer.status >= 500 && !answer.text.includes('"NOT_SUPPORTED"')) return 'caused a server error';
+  // Node rejects oversized headers, and Fastify undecodable paths, before the application sees the request.
   if (answer.status === 431 || (isFastify && answer.text.includes('FST_ERR_BAD_URL'))) return undefined;
   return isProblem(answer) ? undefined : 'got no problem document';
 }

@@ -9,27 +9,29 @@ export type ReadableRig<Transaction> = TrialRig<Transaction> & ReadableStore;
 
 export interface AtOnceSuite<Transaction> {
   readonly overRig: (name: string, test: (rig: ReadableRig<Transaction>) => Promise<void>, timeoutMs?: number) => void;
-  /** Lets the server end some connections of this store's. */
+  /** Makes the server terminate some of this store's connections. */
   readonly endConnections: (rig: ReadableRig<Transaction>) => Promise<void>;
 }
 
 const QUEUES = ['mail', 'print', 'scan'] as const;
 const PROCESSES = 4;
 const LOOPS_EACH = 4;
-/** By hand: HOLDFAST_AT_ONCE_SECONDS=60. A seed repeats the calls of each loop, not how they meet. */
+/**
+ * Set HOLDFAST_AT_ONCE_SECONDS=60 for a longer run. A seed reproduces each loop's calls, but not their interleaving.
+ */
 const SECONDS = Number(process.env.HOLDFAST_AT_ONCE_SECONDS ?? 2);
 const TEST_MS = SECONDS * 1000 + 60_000;
 const TROUBLE_EVERY_MS = 150;
 const LIVE_MAX = 400;
-/** So few are kept that some are forgotten all the time. */
+/** Low limits, so that retention is constantly deleting jobs. */
 const RETENTION = { completed: { count: 20 }, cancelled: { count: 20 }, dead: { count: 20 } };
 const BY = { actor: 'olga' };
 
-/** Everything at once that takes jobs from one place to another, and afterwards every job is in one place, and every count is right. */
+/** Runs all state-changing calls concurrently, then checks that the tables and counts are consistent. */
 export function exerciseAtOnce<Transaction>({ overRig, endConnections }: AtOnceSuite<Transaction>): void {
   const seed = chooseSeed();
   overRig(
-    `every call at once leaves each job in one place, and every count right (HOLDFAST_SEED=${seed})`,
+    `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
     async (rig) => {
       const crowd = new Crowd(rig, seed);
       await crowd.run(SECONDS * 1000);
@@ -41,7 +43,7 @@ export function exerciseAtOnce<Transaction>({ overRig, endConnections }: AtOnceS
   );
 
   overRig(
-    `every call at once, and connections that end in the middle of them (HOLDFAST_SEED=${seed})`,
+    `concurrent calls leave the tables consistent when connections are terminated (HOLDFAST_SEED=${seed})`,
     async (rig) => {
       const crowd = new Crowd(rig, seed);
       await crowd.run(SECONDS * 1000, () => endConnections(rig));
@@ -52,7 +54,7 @@ export function exerciseAtOnce<Transaction>({ overRig, endConnections }: AtOnceS
   );
 }
 
-/** Callers that know of each other's jobs, and of nothing that became of them. */
+/** Concurrent callers that share job ids but do not know the jobs' current states. */
 class Crowd {
   readonly surprises: string[] = [];
   readonly #rig: ReadableRig<unknown>;
@@ -70,7 +72,7 @@ class Crowd {
     this.#seed = seed;
   }
 
-  /** @param trouble what is done again and again meanwhile */
+  /** @param trouble Injects a fault. Called repeatedly during the run. */
   async run(forMs: number, trouble?: () => Promise<void>): Promise<void> {
     this.#isTroubled = trouble !== undefined;
     const stores: JobStore<unknown>[] = [];
@@ -85,16 +87,18 @@ class Crowd {
     await Promise.all([...loops, trouble === undefined ? undefined : this.#makeTrouble(trouble)]);
   }
 
-  /** One after the other: what makes trouble has a connection too. Over when the calls are, so that nothing troubles the account afterwards. */
+  /**
+   * Injects one fault at a time, since that needs a connection too. Stops with the calls, so that the final checks run
+   * undisturbed.
+   */
   async #makeTrouble(trouble: () => Promise<void>): Promise<void> {
     while (performance.now() < this.#untilMs) {
       await trouble().catch(() => {});
-      // How often, not until when.
       await pause(TROUBLE_EVERY_MS);
     }
   }
 
-  /** What the store says it did, beside what its callers were told. Right only where no call failed. */
+  /** Compares the store's totals with what the callers observed. Valid only if no call failed. */
   async miscounts(): Promise<string[]> {
     const { schema } = this.#rig;
     const found: string[] = [];
@@ -118,7 +122,7 @@ class Crowd {
       try {
         await random.pick(calls).call(this, store, random);
       } catch (error) {
-        // Whoever lost a connection knows only that the call may be done.
+        // STORE_FAILED is expected while connections are being terminated.
         const isLost = this.#isTroubled && error instanceof HoldfastError && error.code === 'STORE_FAILED';
         if (!isLost) this.surprises.push(String((error as Error).stack));
       }
@@ -143,7 +147,7 @@ class Crowd {
       this.#note(answers);
     } catch (error) {
       await rollback().catch(() => {});
-      // What the caller's own library says: a deadlock, or that the connection is lost.
+      // The driver's own errors are expected: a deadlock or a lost connection.
       if (!(error instanceof HoldfastError) && (this.#isTroubled || /deadlock/i.test(String(error)))) return;
       throw error;
     }
@@ -161,7 +165,7 @@ class Crowd {
     const leases = await store.claim({ queues, limit: 1 + random.below(8), leaseMs, worker: `w${random.below(3)}` });
     this.#counted.claimed += leases.length;
     for (const lease of leases) {
-      if (this.#tokens.has(lease.token)) this.surprises.push(`token ${lease.token} was given out twice`);
+      if (this.#tokens.has(lease.token)) this.surprises.push(`token ${lease.token} was issued twice`);
       if (this.#completed.has(lease.id)) this.surprises.push(`${lease.id} was leased after it completed`);
       if (!(queues as readonly string[]).includes(lease.queue))
         this.surprises.push(`${lease.id} came from ${lease.queue}`);
@@ -184,7 +188,7 @@ class Crowd {
     } else {
       const ends = leases.map((lease) => {
         const end = random.pick(['backoff', 'dead', 'cancel'] as const);
-        // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+        // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
         return { ...lease, error, then: end };
       });
       await store.fail(ends);
@@ -218,7 +222,7 @@ class Crowd {
 
   #note(answers: readonly { readonly id: string; readonly outcome: string }[]): void {
     const created = answers.filter(({ outcome }) => outcome === 'created').map(({ id }) => id);
-    // One job of a call may replace another one of it, which then was never stored.
+    // Count distinct ids, because a job may replace another in the same call.
     this.#counted.enqueued += new Set(created).size;
     this.#ids.push(...created);
   }
@@ -257,7 +261,7 @@ function jobOf(random: SeededRandom): NewJob {
   };
 }
 
-/** A key that begins with `once` never has two live jobs: see `disagreements`. */
+/** A key that starts with `once` must never have two unfinished jobs: see `disagreements`. */
 function keyedJobOf(random: SeededRandom): NewJob {
   const isOnce = random.chance(0.7);
   const onConflict = isOnce ? random.pick(['keep', 'replace', 'replace'] as const) : ('runOnceMore' as const);

@@ -7,22 +7,22 @@ import type { TrialRig } from './trial-rig.js';
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const WITHIN = { timeout: 15_000, interval: 20 };
-/** A server that is asked more often than every 100 ms who waits for a lock (InnoDB) answers what it found the first time. */
+/** InnoDB keeps returning cached lock waits if they are queried more often than every 100 ms. */
 const SELDOM = { timeout: 15_000, interval: 250 };
 
 export interface ConnectionSuite<Rig> {
-  /** Of a server whose URL names none. */
+  /** The default port, for URLs without one. */
   readonly port: number;
-  /** Whether the database lets one process tell another something at once. */
+  /** Whether the database supports notifications between processes. */
   readonly tells: boolean;
-  /** Ends the connection that a store keeps, as the server can. */
+  /** Makes the server terminate the store's session connection. */
   endSession(rig: Rig): Promise<unknown>;
-  /** Locks what an enqueue with a request id comes to. */
+  /** Takes a lock that blocks an enqueue with a request id. */
   hold(rig: Rig): Promise<Hold>;
 }
 
 interface Hold {
-  /** How many wait for it. */
+  /** Returns the number of connections waiting for the lock. */
   readonly waiting: () => Promise<number>;
   readonly release: () => Promise<unknown>;
 }
@@ -41,9 +41,9 @@ export function exerciseConnection<Transaction, Rig extends ReadableRig<Transact
       }
     });
 
-  overProxy('a connection that was lost is made again, and a claim that waits goes on waiting', expectReconnected);
+  overProxy('reconnects after a lost connection while a claim keeps waiting', expectReconnected);
 
-  overRig('a connection that the server ends is made again, and no lease is lost with it', async (rig) => {
+  overRig('reconnects without losing leases after the server terminates its session', async (rig) => {
     const store = await rig.open();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
@@ -54,20 +54,18 @@ export function exerciseConnection<Transaction, Rig extends ReadableRig<Transact
     expect(await store.claim(CLAIM)).toHaveLength(1);
   });
 
-  overRig('a queue that a failover has lost is made again', (rig) => expectQueueMadeAgain(rig, () => endSession(rig)));
+  overRig('recreates a queue that was lost in a failover', (rig) => expectQueueMadeAgain(rig, () => endSession(rig)));
 
-  overProxy(
-    'a call that a network swallows in the middle of a transaction fails in its time, and the store can be closed',
-    (rig, url, proxy) => expectNotHeldUp(rig, url, proxy, () => hold(rig)),
+  overProxy('times out a transaction whose packets are dropped, and can still close', (rig, url, proxy) =>
+    expectNotHeldUp(rig, url, proxy, () => hold(rig)),
+  );
+
+  overProxy('gives up a silent connection on both sides, hands over leadership and recovers', (rig, url, proxy) =>
+    expectSilenceEnded(rig, url, proxy, tells),
   );
 
   overProxy(
-    'a connection that falls silent is given up by both sides: another process leads, and the store is back when it can be',
-    (rig, url, proxy) => expectSilenceEnded(rig, url, proxy, tells),
-  );
-
-  overProxy(
-    'a call that is cut off before its commit leaves nothing behind, and can be made again',
+    'leaves nothing behind when a call is interrupted before its commit, so it can be retried',
     (rig, url, proxy) => expectNothingLeft(rig, url, proxy, () => hold(rig)),
   );
 }
@@ -113,7 +111,7 @@ async function expectReconnected(rig: TrialRig<unknown>, url: string, proxy: Tcp
   const store = await rig.open({ connectionString: url, pollMs: 500 });
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const waiting = store.claim({ ...CLAIM, waitMs: 30_000 });
-  // Two answers later the claim has looked once and waits.
+  // After two round trips, the claim has queried once and is waiting.
   for (let answer = 0; answer < 2; answer++) await store.queues();
   proxy.down();
   await vi.waitFor(() => expect(store.health().status).toBe('failed'), WITHIN);
@@ -129,10 +127,10 @@ async function expectReconnected(rig: TrialRig<unknown>, url: string, proxy: Tcp
   await store.close();
 }
 
-/** The least that a store waits for a connection to say something, so that the trial is short. */
+/** The shortest timeout for a silent connection that a store allows, to keep the test short. */
 const SILENCE_MS = 3000;
 
-/** Neither side is told that the other one is gone, as where a machine loses its power, or a firewall forgets a connection. */
+/** Neither side learns that the other is gone, as when a machine loses power or a firewall drops the connection. */
 async function expectSilenceEnded(rig: TrialRig<unknown>, url: string, proxy: TcpProxy, tells: boolean): Promise<void> {
   const options = { callTimeoutMs: SILENCE_MS, sweepMs: 100, ...(tells ? { pollMs: 60_000 } : {}) };
   const silent = await rig.open({ ...options, connectionString: url });
@@ -141,7 +139,7 @@ async function expectSilenceEnded(rig: TrialRig<unknown>, url: string, proxy: Tc
   await other.enqueue([JOB]);
   await other.claim({ ...CLAIM, leaseMs: 100 });
   proxy.swallow();
-  // Only the leader ends a lease that ran out.
+  // Only the leader expires leases.
   await vi.waitFor(async () => expect(await other.leases(1)).toEqual([]), WITHIN);
   await vi.waitFor(() => expect(silent.health().status).toBe('failed'), WITHIN);
   proxy.carry();

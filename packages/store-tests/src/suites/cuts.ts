@@ -6,20 +6,25 @@ import { CUT_CALLS, type CutCall } from '../cut-calls.js';
 import { type Cut, type Direction, TcpProxy } from '../tcp-proxy.js';
 import type { AtOnceSuite, ReadableRig } from './at-once.js';
 
-/** By hand: HOLDFAST_CUTS=all. A number says at how many bytes of each direction a call is cut, beside the last ones. */
+/**
+ * The number of random cut positions per direction, in addition to the last bytes. HOLDFAST_CUTS=all tries every byte.
+ */
 const CUTS = process.env.HOLDFAST_CUTS ?? '2';
 const TEST_MS = process.env.HOLDFAST_CUTS === undefined ? 120_000 : 4 * 3_600_000;
 const DIRECTIONS: readonly Direction[] = ['toServer', 'toClient'];
 const WITHIN = { timeout: 15_000, interval: 20 };
-/** The last byte of a call is known from the one before, whose numbers may have had fewer digits. */
+/**
+ * A call's last byte is estimated from the previous call, whose numbers may be shorter, so hitting it can take several
+ * tries.
+ */
 const AIMS_MAX = 10;
 const SWEEP_EVERY = 100;
-/** All jobs stay, to be counted. */
+/** Retains all jobs, so that they can be counted. */
 const KEPT = { count: 1_000_000, ageMs: null };
 
 type Ending = 'answered' | 'rejected' | 'unknown, done' | 'unknown, not done';
 
-/** @param port of a server whose URL names none */
+/** @param port The default port, for URLs without one. */
 export function exerciseCuts<Transaction>(overRig: AtOnceSuite<Transaction>['overRig'], port: number): void {
   const seed = chooseSeed();
   const trial = async (rig: ReadableRig<Transaction>) => {
@@ -33,7 +38,11 @@ export function exerciseCuts<Transaction>(overRig: AtOnceSuite<Transaction>['ove
       await proxy.close();
     }
   };
-  overRig(`a call that is cut at any byte says truly what became of it (HOLDFAST_SEED=${seed})`, trial, TEST_MS);
+  overRig(
+    `a call whose connection is cut at any byte reports its outcome correctly (HOLDFAST_SEED=${seed})`,
+    trial,
+    TEST_MS,
+  );
 }
 
 function openSockets(): number {
@@ -41,11 +50,11 @@ function openSockets(): number {
 }
 
 async function cutAll(rig: ReadableRig<unknown>, url: string, proxy: TcpProxy, random: SeededRandom): Promise<void> {
-  // With one connection, a place in the pool that is not given back stops the next call.
+  // With a single connection, a leaked pool slot would block the next call.
   const options = { session: false, connectionsMax: 1, retention: { completed: KEPT } };
   const witness = await rig.open(options);
   const store = await rig.open({ ...options, connectionString: url });
-  // From now on neither sweeps by itself: the bytes are those of the calls, and leases end when they are told to.
+  // `sweepNow` turns off automatic sweeps, so only the calls cause traffic and leases expire only on request.
   for (const each of [witness, store]) await each.sweepNow();
   for (const [queue, call] of Object.entries(CUT_CALLS)) {
     await new CutSeries({ store, witness, proxy, random, queue, call }).run();
@@ -64,7 +73,7 @@ interface SeriesParts {
   readonly call: CutCall;
 }
 
-/** One kind of call, made again and again, and cut at another byte each time. */
+/** Repeats one kind of call, cutting its connection at a different byte each time. */
 class CutSeries {
   readonly #parts: SeriesParts;
   readonly #endings: Partial<Record<Ending, number>> = {};
@@ -75,7 +84,7 @@ class CutSeries {
   }
 
   async run(): Promise<void> {
-    // The first one makes the queue, and is longer by that.
+    // The first call also creates the queue, so its byte counts are not typical.
     await this.#make();
     const bytes = await this.#loseLastAnswer();
     for (const direction of DIRECTIONS) {
@@ -85,17 +94,20 @@ class CutSeries {
     if (process.env.HOLDFAST_CUTS !== undefined) console.log(this.#parts.queue, bytes, this.#endings);
   }
 
-  /** The server has committed, and the caller is not told. @returns the bytes of a whole call */
+  /**
+   * Cuts a call after the server has committed, but before the response is complete.
+   * @returns the byte counts of an uninterrupted call
+   */
   async #loseLastAnswer(): Promise<Record<Direction, number>> {
     for (let aims = 0; aims < AIMS_MAX; aims++) {
       const { carried } = await this.#make();
       const { ending } = await this.#make(this.#cutAt('toClient', carried.toClient - 1));
       if (ending === 'unknown, done') return carried;
     }
-    throw new Error(`No cut of ${this.#parts.queue} came between its commit and the answer.`);
+    throw new Error(`No cut of ${this.#parts.queue} fell between its commit and its response.`);
   }
 
-  /** Until a call is over before its cut: calls grow longer with the numbers of their jobs. */
+  /** Continues until a call finishes before its cut, because calls get longer as job numbers grow. */
   async #cutEverywhere(direction: Direction): Promise<void> {
     let place = 0;
     while ((await this.#make(this.#cutAt(direction, place))).wasCut) place++;
@@ -103,7 +115,7 @@ class CutSeries {
 
   async #cutSomewhere(direction: Direction, bytes: number): Promise<void> {
     const drawn = Array.from({ length: Number(CUTS) }, () => this.#parts.random.below(bytes));
-    // A request that lacks its last byte, and one that is whole and never answered.
+    // Also cuts just before and just after the last byte of the request.
     const last = direction === 'toServer' ? [bytes - 1, bytes] : [];
     for (const place of [...drawn, ...last]) await this.#make(this.#cutAt(direction, place));
   }
@@ -125,12 +137,12 @@ class CutSeries {
     const allowed = { answered: [call.jobs], rejected: [0] }[ending as string] ?? [0, call.jobs];
     expect(allowed, `${what} is ${ending}`).toContain(done);
     await prepared.followUp(done > 0);
-    expect(await prepared.done(), `${what} is done once in the end`).toBe(call.jobs);
+    expect(await prepared.done(), `${what} is applied exactly once`).toBe(call.jobs);
     if (wasCut) this.#endings[ending] = (this.#endings[ending] ?? 0) + 1;
     return { ending, wasCut, carried };
   }
 
-  /** What was not there when it was looked for has not come since. */
+  /** Checks that no interrupted call was applied after it had been found unapplied. */
   async #expectNothingLate(): Promise<void> {
     const { witness, queue, call } = this.#parts;
     const [summary] = await witness.queues([queue]);

@@ -26,7 +26,7 @@ const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Se
 const JOB = { name: 'send', payload: '{"to":"x"}' };
 const WITHIN = { timeout: 20_000, interval: 50 };
 
-/** One server of several: an application with nothing in it but the dashboard. */
+/** Starts an application that serves only the admin API. */
 async function startServer<Transaction>(rig: TrialRig<Transaction>) {
   const authorize = () => ({ role: 'admin', actor: 'ada' }) as const;
   const testing = await Test.createTestingModule({
@@ -65,7 +65,7 @@ async function die<Transaction>(
   await store.enqueue(Array.from({ length: count }, () => ({ ...JOB, queue })));
   const leased = await store.claim({ queues: [queue], limit: count, leaseMs: 30_000, worker: 'w1' });
   const error = { class: 'TypeError', message };
-  // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+  // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
   await store.fail(leased.map(({ id, token }) => ({ id, token, error, then: 'dead' })));
   return leased.map(({ id }) => id);
 }
@@ -80,13 +80,17 @@ function ended(server: Server, id: string): Promise<BulkOperation> {
 
 interface Around {
   readonly rig: TrialRig<unknown>;
-  /** What the storage page calls the store. */
+  /** The store kind that the storage report should show. */
   readonly kind: string;
 }
 
-/** By what they show. */
+/** The tests, by title. */
 const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>, around: Around) => Promise<void>>> = {
-  async 'the dashboard has everything but latencies, and shows what another process does'(server, store, { kind }) {
+  async 'the dashboard supports all features except latency, and shows the work of other processes'(
+    server,
+    store,
+    { kind },
+  ) {
     expect((await server.get<MetaResponse>('meta')).features).toMatchObject({
       search: true,
       deadGroups: true,
@@ -141,7 +145,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
     await waiting;
   },
 
-  async 'a bulk operation does what was planned, also where its server ends on the way'(first, store, { rig }) {
+  async 'a bulk operation completes its plan even if its server stops partway'(first, store, { rig }) {
     const ids = await die(store, 30, 'full');
     const target = { act: { kind: 'redrive' }, selection: { filter: { state: 'dead', errorText: 'FULL' } } };
     const { planId, plan } = await first.post<BulkPlanResponse>('bulk/plans', target);
@@ -175,7 +179,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
     }
   },
 
-  async 'jobs go to another queue, one or all that match'(server, store) {
+  async 'transfers one job or all matching jobs to another queue'(server, store) {
     const [first, second] = await store.enqueue(Array.from({ length: 3 }, () => ({ ...JOB, queue: 'mail' })));
     const { job } = await server.post<JobActionResponse>(`jobs/${first?.id}/acts/transfer`, { queue: 'slow' });
     expect(job).toMatchObject({ id: first?.id, queue: 'slow', state: 'ready' });
@@ -192,7 +196,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
     expect(moved.job.acts).toMatchObject([{ act: 'transfer', actor: 'ada', fromQueue: 'mail', toQueue: 'slow' }]);
   },
 
-  async 'its event stream tells of jobs that other processes take'(server, store) {
+  async 'the event stream reports jobs that other processes enqueue'(server, store) {
     const stop = new AbortController();
     const response = await fetch(server.url('events'), { signal: stop.signal });
     let text = '';
@@ -207,7 +211,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
   },
 };
 
-/** The dashboard over servers of their own, none of which does a job. */
+/** Tests the admin API on servers that run no workers. */
 export function exerciseDashboard<Transaction>(overRig: OverRig<Transaction>, kind: string): void {
   for (const [name, trial] of Object.entries(TRIALS)) {
     overRig(name, async (rig) => {

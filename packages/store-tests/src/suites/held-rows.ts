@@ -12,29 +12,29 @@ const HOUR_MS = 3_600_000;
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: HOUR_MS, worker: 'one' };
 
-/** A caller's transaction stays open until the sweep has ended, so a sweep that waits for it fails. */
+/** Each test keeps a transaction open until the sweep has finished, so a sweep that blocks on it fails. */
 export function exerciseHeldRows(overRig: OverRig): void {
-  overRig('a sweep forgets old events beside one that is not committed', besideEvent);
-  overRig('a sweep leaves an expired request id to the transaction that uses it again', besideRequest);
-  overRig('a sweep leaves an expired window to the transaction that takes its key', besideWindow);
-  overRig('a sweep ends leases and forgets jobs beside an ack that is not committed', besideAck);
-  overRig('extensions and notes do not wait for an ack that is not committed, and its lease is not lost', pastAck);
-  overRig('extensions and notes that meet at one lease are all kept', amongNotes);
+  overRig('a sweep deletes old events despite an uncommitted one', besideEvent);
+  overRig('a sweep skips an expired request id that a transaction is reusing', besideRequest);
+  overRig('a sweep skips an expired window whose key a transaction is taking', besideWindow);
+  overRig('a sweep expires leases and deletes jobs despite an uncommitted ack', besideAck);
+  overRig('extensions and notes neither block on an uncommitted ack nor lose its lease', pastAck);
+  overRig('concurrent extensions and notes on one lease are all applied', amongNotes);
   for (const count of [1, 40]) {
-    overRig(`a sweep does what is due beside new jobs and acks that are not committed (${count} due)`, (rig) =>
+    overRig(`a sweep processes due work despite uncommitted jobs and acks (${count} due)`, (rig) =>
       besideNewJobs(rig, count),
     );
   }
   for (const delayMs of [0, HOUR_MS]) {
-    overRig(`a sweep moves jobs beside one that is being replaced (delay: ${delayMs})`, (rig) =>
+    overRig(`a sweep moves other jobs while one is being replaced (delay: ${delayMs})`, (rig) =>
       besideReplace(rig, delayMs),
     );
   }
-  overRig('one sweep forgets more events than fit into a piece', manyEvents);
-  overRig('a sweep forgets the oldest requests where they stand for too many jobs', manyRequests);
+  overRig('one sweep deletes more than one batch of events', manyEvents);
+  overRig('a sweep deletes the oldest requests when they cover too many jobs', manyRequests);
 }
 
-/** The first sweep of a process leaves nothing out. Afterwards it does not sweep by itself. */
+/** Opens a store and runs its first sweep, which performs every task. It does not sweep automatically afterwards. */
 async function swept(rig: Rig, options: TrialOptions = {}) {
   const store = await rig.open(options);
   await store.sweepNow();
@@ -127,7 +127,7 @@ async function amongNotes(rig: Rig): Promise<void> {
   expect((await store.job(id))?.attemptLog[0]?.lines).toHaveLength(5);
 }
 
-/** How a server finds rows, and which others it reads on the way, depends on how many there are. */
+/** The query plan, and with it the rows that get locked, depends on the number of rows. */
 async function besideNewJobs(rig: Rig, count: number): Promise<void> {
   const store = await swept(rig);
   const jobs = (name: string, delayMs = 0) =>

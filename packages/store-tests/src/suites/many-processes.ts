@@ -6,10 +6,11 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const BY = { actor: 'olga' };
 const WITHIN = { timeout: 15_000, interval: 20 };
 
-/** By what they show. `tells`: whether the database lets one process tell another something at once. */
+/** The tests, by title. `notifies`: whether the database supports notifications between processes. */
 const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) => Promise<void>>> = {
-  async 'a claim that waits in one process is woken by what another one makes ready, or soon finds it'(rig, tells) {
-    // So slow that only a notification can have woken anybody; or so often that nobody is waited for long.
+  async 'a waiting claim receives a job that another process makes ready'(rig, tells) {
+    // With notifications, polling is too slow to explain a wake-up. Without them, it is fast enough to keep the test
+    // short.
     const pollMs = tells ? 60_000 : 200;
     const [one, other] = [await rig.open({ pollMs }), await rig.open({ pollMs })];
     for (const make of [
@@ -29,18 +30,18 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     }
   },
 
-  async 'a job that another process cancels or settles is known to be so by its worker'(rig, tells) {
+  async 'a worker learns that another process has cancelled or settled its job'(rig, tells) {
     const [worker, operator] = [await rig.open(), await rig.open()];
     await worker.enqueue([JOB, JOB]);
     const [cancelled, frozen] = (await worker.claim(CLAIM)).map(({ id, token }) => ({ id, token }));
-    if (cancelled === undefined || frozen === undefined) throw new Error('There were two jobs.');
+    if (cancelled === undefined || frozen === undefined) throw new Error('Expected two jobs.');
     const told: unknown[] = [];
     const stop = worker.onLeasesCancelled((leases) => told.push(...leases));
     await operator.cancel({ ids: [cancelled.id] }, BY);
     if (tells) await vi.waitFor(() => expect(told).toEqual([cancelled]), WITHIN);
     stop();
     expect(await worker.extend([{ ...cancelled, leaseMs: 1000 }])).toEqual(['cancelled']);
-    // The lease of a worker that was frozen runs out, somebody else does the job, and the worker comes back to life.
+    // A frozen worker's lease expires, another worker completes the job, and the first one resumes.
     await worker.extend([{ ...frozen, leaseMs: 100 }]);
     await vi.waitFor(async () => expect(await operator.leases(10)).toEqual([]), WITHIN);
     await operator.runNow({ ids: [frozen.id] }, BY);
@@ -48,13 +49,13 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     expect(again).toMatchObject({ id: frozen.id, attempt: 2 });
     expect(await operator.ack([{ id: frozen.id, token: again?.token ?? '' }])).toEqual(['ok']);
     const error = { class: 'E', message: 'late' };
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     expect(await worker.fail([{ ...frozen, error, then: 'dead' }])).toEqual(['stale']);
     expect(await worker.ack([frozen])).toEqual(['stale']);
     expect(await worker.job(frozen.id)).toMatchObject({ state: 'completed', attempts: 2 });
   },
 
-  async 'events of all processes are heard in each'(rig) {
+  async 'each process receives the events of the others'(rig) {
     const [one, other] = [await rig.open(), await rig.open()];
     const stop = new AbortController();
     const seen: string[] = [];
@@ -64,16 +65,16 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     })();
     await one.enqueue([JOB, JOB]);
     const [first, second] = (await other.claim(CLAIM)).map(({ id, token }) => ({ id, token }));
-    if (first === undefined || second === undefined) throw new Error('There were two jobs.');
+    if (first === undefined || second === undefined) throw new Error('Expected two jobs.');
     await other.ack([first]);
-    // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
+    // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
     await other.fail([{ ...second, error: { class: 'E', message: 'no' }, then: 'dead' }]);
     await vi.waitFor(() => expect(seen).toEqual(['completed', 'dead']), WITHIN);
     stop.abort();
     await listening;
   },
 
-  async 'another process does what is due when the leader is gone'(rig) {
+  async 'another process takes over the sweeps when the leader is gone'(rig) {
     const leader = await rig.open({ sweepMs: 100 });
     await vi.waitFor(async () => expect(await rig.leaders()).toBe(1), WITHIN);
     const next = await rig.open({ sweepMs: 100 });
@@ -83,7 +84,7 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     await vi.waitFor(async () => expect(await next.leases(1)).toEqual([]), WITHIN);
   },
 
-  async 'workers of all processes are known, also of one that ended without a word'(rig) {
+  async 'lists the workers of all processes, including one that crashed'(rig) {
     const [one, other] = [await rig.open(), await rig.open()];
     await one.enqueue([JOB, { ...JOB, queue: 'print' }]);
     await other.claim({ ...CLAIM, queues: ['print'], worker: 'gone' });
@@ -99,10 +100,10 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     }, WITHIN);
   },
 
-  async 'sixteen loops of four processes with cancels beside them give no job away twice'(rig) {
+  async 'sixteen claim loops in four processes never share a job, despite concurrent cancels'(rig) {
     const stores = await Promise.all([rig.open(), rig.open(), rig.open(), rig.open()]);
     const [first] = stores;
-    if (first === undefined) throw new Error('There are four.');
+    if (first === undefined) throw new Error('Expected four stores.');
     const jobs = await first.enqueue(Array.from({ length: 400 }, (_, index) => ({ ...JOB, priority: index % 3 })));
     const tokens = new Set<string>();
     const acked: string[] = [];
@@ -126,7 +127,7 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     })();
     await Promise.all([...stores, ...stores, ...stores, ...stores].map(loop));
     const cancelled = await cancelling;
-    // Claims skip what another one holds at that moment, so a last look may find some.
+    // Claims skip locked rows, so some jobs may be left.
     await loop(first);
     expect(new Set(acked).size).toBe(acked.length);
     expect(await first.queues()).toMatchObject([
@@ -135,7 +136,7 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
     expect(acked.length + cancelled).toBe(jobs.length);
   },
 
-  async 'without a session everything works by polling'(rig) {
+  async 'works by polling alone when it has no session'(rig) {
     const [one, other] = [
       await rig.open({ session: false, pollMs: 100, sweepMs: 100 }),
       await rig.open({ session: false }),
@@ -147,7 +148,7 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
   },
 };
 
-/** Several processes over one store: each is another that has it open. */
+/** Tests several processes on one store. Each open store stands for a process. */
 export function exerciseManyProcesses<Transaction>(
   overRig: OverRig<Transaction>,
   { tells }: { readonly tells: boolean },

@@ -12,15 +12,15 @@ export interface MovingRig<Transaction> extends TrialRig<Transaction> {
 }
 
 export interface MovingSuite<Rig> {
-  /** Of a server whose URL names none. */
+  /** The default port, for URLs without one. */
   readonly port: number;
-  /** @param url another way to the server */
+  /** @param url An alternative URL of the server, such as a proxy. */
   movable(rig: Rig, url?: string): MovableStore;
-  /** Changes the row of a ready job, and gives up soon where it has to wait. @throws then */
+  /** Updates the row of a ready job. Throws after a short wait if it is locked. */
   change(rig: Rig): Promise<unknown>;
-  /** Works with a store that is read at this moment, in whatever way that can be done. */
+  /** Interferes with a store while it is being read, in whatever way the database allows. */
   disturb(rig: Rig): Promise<unknown>;
-  /** What that is noticed as. */
+  /** The error code that `disturb` causes. */
   readonly disturbed: 'MOVE_REFUSED' | 'MOVE_INTERRUPTED';
 }
 
@@ -36,7 +36,7 @@ async function fill(rig: TrialRig<unknown>): Promise<void> {
   await store.close();
 }
 
-/** What the tests of one suite move with. */
+/** Opens and closes movable stores for the tests. */
 class Mover<Rig extends MovingRig<unknown>> {
   readonly suite: MovingSuite<Rig>;
 
@@ -44,7 +44,7 @@ class Mover<Rig extends MovingRig<unknown>> {
     this.suite = suite;
   }
 
-  /** Opens the stores for moves, by another way to their server if one is given, and closes them. */
+  /** Opens each store, through `url` if given, runs `work` and closes them. */
   async moving<Answer>(
     rigs: readonly { readonly rig: Rig; readonly url?: string }[],
     work: (...stores: MovableStore[]) => Promise<Answer>,
@@ -91,7 +91,7 @@ const showsOneMoment: Test = async (mover, source, target) => {
 
 const keepsNothingOfARefusedCopy: Test = async (mover, source, target) => {
   await fill(source);
-  const reason = new Error('not as it should be');
+  const reason = new Error('verification failed');
   const refuse = async (copy: StoreContents) => {
     expect(await jobsOf(copy)).toHaveLength(JOBS);
     throw reason;
@@ -160,7 +160,7 @@ const countsOnBehindTheSource: Test = async (mover, source, target) => {
   await source.query(`delete from ${source.schema}.crew`);
   await mover.between(source, target, async (from, to) => {
     await from.readWhole((contents) => to.take(contents, async () => {}));
-    // The copy is as far as the source, so what is made of the copy is too.
+    // The copy's counters must equal the source's, so that a later move of the copy preserves them too.
     const reach = async (store: MovableStore) => {
       const { rankFloorMs: _, ...counted } = await store.readWhole(async ({ identity }) => identity);
       return counted;
@@ -220,17 +220,17 @@ const tellsALossFromAWrongAddress: Test = async (mover, source, target) => {
 };
 
 const TESTS: readonly (readonly [name: string, test: Test])[] = [
-  ['lets nobody change a job while it reads, also who holds no session', keepsOthersOut],
-  ['shows all jobs of one moment in the order of their numbers, and notices who works meanwhile', showsOneMoment],
-  ['keeps nothing of a copy that is refused, and passes the reason on', keepsNothingOfARefusedCopy],
-  ['refuses another one that would fill the same schema', refusesASecondFiller],
-  ['refuses a schema that a process has open, though nothing is in it and that keeps no session', refusesWhatIsOpen],
-  ['says what to do with a schema whose own row is gone or is none of a store', tellsOfALostIdentity],
-  ['counts on behind all that the source gave out, also to jobs that are gone', countsOnBehindTheSource],
-  ['tells a server that is lost midway from one whose address is wrong', tellsALossFromAWrongAddress],
+  ['blocks changes to jobs while reading, even from a process without a session', keepsOthersOut],
+  ['reads a consistent snapshot in job order and detects concurrent use', showsOneMoment],
+  ['discards a copy that fails verification and rethrows the error', keepsNothingOfARefusedCopy],
+  ['rejects a concurrent move into the same schema', refusesASecondFiller],
+  ['rejects an empty target that a process has open without a session', refusesWhatIsOpen],
+  ['explains what to do if the meta row is missing or invalid', tellsOfALostIdentity],
+  ['continues the counters of the source, including those of deleted jobs', countsOnBehindTheSource],
+  ['distinguishes a connection lost midway from an unreachable address', tellsALossFromAWrongAddress],
 ];
 
-/** @param overRigs registers a test over two places, in which nothing is yet */
+/** @param overRigs Registers a test that receives two empty schemas. */
 export function exerciseMoving<Rig extends MovingRig<unknown>>(
   overRigs: (name: string, test: (source: Rig, target: Rig) => Promise<void>) => void,
   suite: MovingSuite<Rig>,

@@ -19,10 +19,10 @@ class Sums {
   }
 }
 
-/** Longer than the worker's first attempts to go on. */
+/** Long enough for the worker's first retries to fail. */
 const OUTAGE_MS = 1500;
 
-/** An application over a store, as one process of several. */
+/** Starts a Nest application on the store. */
 async function startApp<Transaction>(rig: TrialRig<Transaction>, url: string) {
   const app = await Test.createTestingModule({
     imports: [HoldfastModule.forRoot({ store: rig.source(url) }), HoldfastModule.registerQueue({ name: 'sums' })],
@@ -32,9 +32,9 @@ async function startApp<Transaction>(rig: TrialRig<Transaction>, url: string) {
   return { app, queue: app.get<Queue<SumJobs, Transaction>>(getQueueToken('sums')) };
 }
 
-/** @param port of a server whose URL names none */
+/** @param port The default port, for URLs without one. */
 export function exerciseNestModule<Transaction>(overRig: OverRig<Transaction>, port: number): void {
-  overRig('the Nest module works over it: a producer, a processor, a transaction, and an outage', async (rig) => {
+  overRig('the Nest module enqueues, processes, joins a transaction and survives an outage', async (rig) => {
     const { proxy, url } = await TcpProxy.before(rig.url, port);
     const { app, queue } = await startApp(rig, url);
     try {
@@ -47,7 +47,7 @@ export function exerciseNestModule<Transaction>(overRig: OverRig<Transaction>, p
       await commit();
       expect(await queue.waitFor(second.id)).toBe(7);
 
-      // Nobody restarts the application: its worker claims again by itself.
+      // The worker must resume claiming without a restart.
       proxy.down();
       await pause(OUTAGE_MS);
       proxy.up();

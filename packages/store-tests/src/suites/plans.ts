@@ -5,12 +5,13 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
-/** What the conformance suite cannot ask of plans: it knows no transactions. */
+/** Tests of plans that involve transactions, which the conformance suite does not cover. */
 export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void {
-  overRig('a plan does not touch what was committed after it, whenever it was begun', async (rig) => {
+  overRig('a plan excludes jobs committed after it, even by an older transaction', async (rig) => {
     const store = await rig.open();
     const [before] = await store.enqueue([JOB]);
-    // Both have their number before the plan; the later one commits first, so the plan sees it and not the earlier one.
+    // Both jobs are numbered before the plan. The later one commits first, so the plan includes it but not the earlier
+    // one.
     const [early, late] = [await rig.begin(), await rig.begin()];
     for (const { transaction } of [early, late]) await store.enqueue([JOB], { transaction });
     await late.commit();
@@ -27,7 +28,7 @@ export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void 
     expect((await store.job(after?.id ?? ''))?.state).toBe('ready');
   });
 
-  overRig('a plan is none the poorer for transactions that were rolled back', async (rig) => {
+  overRig('a plan is unaffected by rolled-back transactions', async (rig) => {
     const store = await rig.open();
     for (let index = 0; index < 3; index++) {
       const { transaction, rollback } = await rig.begin();
@@ -40,7 +41,7 @@ export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void 
     expect(await store.cancel({ all: ALL, asOf, limit: 100 }, BY)).toEqual({ matched: 3, done: 3, skipped: {} });
   });
 
-  overRig('a moment that has not been yet is refused', async (rig) => {
+  overRig('rejects an asOf in the future', async (rig) => {
     const store = await rig.open();
     const { asOf } = await store.plan({ all: ALL });
     const [place, base] = asOf.split('.');
@@ -50,7 +51,7 @@ export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void 
     );
   });
 
-  overRig('a moment that no plan writes so is refused, and is no failure of the database', async (rig) => {
+  overRig('rejects a malformed asOf as an invalid argument, not a database failure', async (rig) => {
     const store = await rig.open();
     await store.enqueue([JOB]);
     const [place, base] = (await store.plan({ all: ALL })).asOf.split('.');

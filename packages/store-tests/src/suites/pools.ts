@@ -7,8 +7,8 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const KEYED = { ...JOB, dedupe: { key: 'k' } };
 
 /**
- * The pools that a store makes for itself.
- * @param port of a server whose URL names none
+ * Tests the connection pools that a store creates itself.
+ * @param port The default port, for URLs without one.
  */
 export function exercisePools<Transaction>(overRig: OverRig<Transaction>, port: number): void {
   const overProxy = (name: string, test: (rig: TrialRig<Transaction>, url: string, proxy: TcpProxy) => Promise<void>) =>
@@ -18,9 +18,9 @@ export function exercisePools<Transaction>(overRig: OverRig<Transaction>, port: 
       await test(rig, url, proxy).finally(() => proxy.close());
     });
 
-  overRig('a call waits for a busy pool for longer than a connection may take to be made', expectPatience);
-  overProxy('calls that stand in line for a silent server fail together, not one after the other', expectNoLine);
-  overProxy('a store that was closed while its server was silent does not keep the process alive', expectNoSockets);
+  overRig('a call waits for a busy pool beyond connectTimeoutMs', expectPatience);
+  overProxy('calls queued for an unresponsive server fail together, not one at a time', expectNoLine);
+  overProxy('closing a store with an unresponsive server leaves no socket open', expectNoSockets);
 }
 
 async function expectPatience<Transaction>(rig: TrialRig<Transaction>): Promise<void> {
@@ -34,7 +34,7 @@ async function expectPatience<Transaction>(rig: TrialRig<Transaction>): Promise<
   expect(await calls).toMatchObject([{ status: 'fulfilled' }, { status: 'fulfilled' }]);
 }
 
-/** One after the other they would take longer than a test may. */
+/** If the calls timed out one at a time, the test would exceed its own timeout. */
 async function expectNoLine(rig: TrialRig<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
   const store = await rig.open({ connectionString, connectionsMax: 1, connectTimeoutMs: 1000, callTimeoutMs: 1000 });
   proxy.swallow();

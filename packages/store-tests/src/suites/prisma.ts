@@ -10,22 +10,22 @@ import type { Library } from './transactions.js';
 
 const INSTALLED = fileURLToPath(new URL('../../prisma/node_modules/', import.meta.url));
 
-/** Why nothing can be tried with Prisma: the reason of a skip. `undefined` where it can. */
+/** The reason to skip the Prisma tests, or `undefined` if they can run. */
 export const NO_PRISMA = existsSync(join(INSTALLED, 'prisma'))
   ? undefined
-  : 'Prisma is not installed in packages/store-tests/prisma: `node scripts/test.mjs prisma` does it, where a registry answers';
+  : 'Prisma is not installed in packages/store-tests/prisma. Run `node scripts/test.mjs prisma`, which needs access to the npm registry.';
 
 export interface PrismaApplication {
   readonly provider: 'postgresql' | 'mysql';
-  /** The store's own package, as the application has it installed. */
+  /** The store package to link into the application. */
   readonly store: { readonly name: string; readonly folder: string };
   /** TypeScript that exports `open`, and imports the generated client from `./generated/client.js`. */
   readonly source: string;
 }
 
 /**
- * An application of its own in which Prisma generates its client, compiled against the types of that client. Nothing but npm packages is
- * needed: the client compiles its queries by WebAssembly, and talks to the database through a driver.
+ * Builds a temporary application with a generated Prisma client, and type-checks it against that client. It needs only
+ * npm packages: the client compiles queries with WebAssembly and connects through a driver.
  */
 export function prismaLibrary<Transaction>(application: PrismaApplication): Library<Transaction> {
   return async (url) => {
@@ -83,7 +83,7 @@ model Purchase {
 
 function generate(root: string): Promise<void> {
   return runNode(root, join(INSTALLED, 'prisma', 'build', 'index.js'), ['generate', '--schema', 'schema.prisma'], {
-    // Its command line will not start without a program for migrations, which it would download. Generating does not run it: any file will do.
+    // The Prisma CLI downloads its migration engine unless this is set. `generate` never runs it, so any file will do.
     PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
     CHECKPOINT_DISABLE: '1',
     PRISMA_HIDE_UPDATE_MESSAGE: '1',

@@ -10,8 +10,8 @@ interface Transaction<Value, Answer> {
 }
 
 /**
- * What happens between the look at a key and the replace of its job.
- * @param takesJob matches the statement that locks a ready job to replace it
+ * Tests races between reading a dedupe key and replacing its job.
+ * @param takesJob Matches the statement that locks a ready job in order to replace it.
  */
 export function exerciseReplacing<Value, Answer>(overRig: OverRig<Transaction<Value, Answer>>, takesJob: RegExp): void {
   const overtaken = (transaction: Transaction<Value, Answer>, meanwhile: () => Promise<void>): typeof transaction => ({
@@ -21,25 +21,22 @@ export function exerciseReplacing<Value, Answer>(overRig: OverRig<Transaction<Va
     },
   });
 
-  overRig(
-    'a job that went to another queue and back before it could be replaced has given up its key, and stays as it was',
-    async (rig) => {
-      const store = await rig.open();
-      const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
-      const id = (await store.enqueue([keyed]))[0]?.id ?? '';
-      const { transaction, commit } = await rig.begin();
-      const detour = ['other', 'mail'];
-      const late = overtaken(transaction, async () => {
-        for (const queue of detour.splice(0)) await store.transfer({ ids: [id] }, queue, BY);
-      });
-      const [answer] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
-      await commit();
-      expect(await store.enqueue([keyed])).toMatchObject([{ id: answer?.id, outcome: 'replaced' }]);
-      expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
-    },
-  );
+  overRig('does not replace a job that lost its key by being transferred away and back', async (rig) => {
+    const store = await rig.open();
+    const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
+    const id = (await store.enqueue([keyed]))[0]?.id ?? '';
+    const { transaction, commit } = await rig.begin();
+    const detour = ['other', 'mail'];
+    const late = overtaken(transaction, async () => {
+      for (const queue of detour.splice(0)) await store.transfer({ ids: [id] }, queue, BY);
+    });
+    const [answer] = await store.enqueue([{ ...keyed, payload: '{"new":true}' }], { transaction: late });
+    await commit();
+    expect(await store.enqueue([keyed])).toMatchObject([{ id: answer?.id, outcome: 'replaced' }]);
+    expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
+  });
 
-  overRig('a replace of many jobs comes to an end though a worker is always one job ahead', async (rig) => {
+  overRig('finishes replacing many jobs even if a worker always claims the next one first', async (rig) => {
     const store = await rig.open();
     const jobs = Array.from({ length: 51 }, (_, key) => ({
       ...JOB,

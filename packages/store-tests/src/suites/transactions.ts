@@ -3,17 +3,17 @@ import type { SqlStore } from '@holdfast/sql-store';
 import { expect } from 'vitest';
 import type { OverRig } from './trial-rig.js';
 
-/** With what libraries may take for parameters. */
+/** The payload contains sequences that libraries may mistake for parameters. */
 const JOB = { queue: 'mail', name: 'send', payload: '{"a":"it\'s ?$1 ?? :a"}' };
 const KEYED = { ...JOB, dedupe: { key: 'once' } };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
 class Undone extends Error {}
 
-/** Does the work in a transaction, and commits it unless the work throws. */
+/** Runs `work` in a transaction, and commits unless it throws. */
 export type InTransaction<Transaction> = (work: (transaction: Transaction) => Promise<void>) => Promise<void>;
 
-/** What each library calls a transaction. @returns how to work in one, and how to let go of the library */
+/** Connects a database library. `run` executes a transaction, and `end` disconnects. */
 export type Library<Transaction> = (
   url: string,
 ) => Promise<{ readonly run: InTransaction<Transaction>; readonly end: () => Promise<unknown> }>;
@@ -21,25 +21,27 @@ export type Library<Transaction> = (
 interface Processes<Transaction> {
   readonly producer: SqlStore<Transaction>;
   readonly worker: SqlStore<Transaction>;
-  /** The one of them that hears of the commit. */
+  /** Whichever of the two is notified of the commit. */
   readonly waiter: SqlStore<Transaction>;
 }
 
 export interface TransactionSuite<Transaction> {
   readonly libraries: Readonly<Record<string, Library<Transaction>>>;
-  /** What makes a transaction of that of the driver: named where something else is given. */
+  /**
+   * The name of the function that wraps a driver's transaction. The error for an invalid transaction must mention it.
+   */
   readonly adapter: string;
-  /** Who hears at once of what another process has committed: everybody, or only the one that stored it. */
+  /** Which processes learn of a commit immediately: all of them, or only the one that enqueued. */
   readonly hears: 'everybody' | 'producer';
 }
 
-/** The rigs poll so seldom that only the commit can have woken anybody. */
+/** The harnesses must poll so rarely that only the commit can wake a waiting claim. */
 export function exerciseTransactions<Transaction>(
   overRig: OverRig<Transaction>,
   { libraries, adapter, hears }: TransactionSuite<Transaction>,
 ): void {
   for (const [name, library] of Object.entries(libraries)) {
-    overRig(`${name}: what is rolled back was never there, and a commit wakes who waits`, async (rig) => {
+    overRig(`${name}: a rollback leaves nothing behind, and a commit wakes waiting claims`, async (rig) => {
       const { run, end } = await library(rig.url);
       try {
         const [producer, worker] = [await rig.open(), await rig.open()];
@@ -58,10 +60,10 @@ export function exerciseTransactions<Transaction>(
     });
   }
 
-  overRig('transactions that are reached through one object do not take turns', async (rig) => {
+  overRig('does not serialize different transactions that share a source object', async (rig) => {
     const store = await rig.open();
     const [one, other] = [await rig.begin(), await rig.begin()];
-    // As a proxy is that finds the transaction of the current request.
+    // Like a proxy object that resolves to the transaction of the current request.
     const source = {};
     await store.enqueue([KEYED], { transaction: { ...one.transaction, source } });
     const waiting = store.enqueue([KEYED], { transaction: { ...other.transaction, source } });
@@ -73,7 +75,7 @@ export function exerciseTransactions<Transaction>(
     await other.commit();
   });
 
-  overRig('refuses what is no transaction', async (rig) => {
+  overRig('rejects an invalid transaction', async (rig) => {
     const store = await rig.open();
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
     await expect(enqueued).rejects.toThrow(new RegExp(`enqueue\\.transaction.*${adapter}`));
@@ -108,7 +110,7 @@ async function expectCommit<Transaction>(
     expect(answers.map(({ outcome }) => outcome)).toEqual(['created', 'created', 'duplicate', 'created']);
     expect(answers.map(({ state }) => state)).toEqual(['ready', 'ready', 'ready', 'scheduled']);
     ids.push(...answers.map(({ id }) => id));
-    // Nobody can see them yet.
+    // The jobs are invisible until the commit.
     expect(await worker.claim(CLAIM)).toEqual([]);
     expect(taken).toBeUndefined();
   });
@@ -166,7 +168,7 @@ async function expectCallsAtOnce<Transaction>(
     payload: `${priority}`,
   }));
   await run(async (transaction) => {
-    // A copy for each, as where the adapter is called anew for each job.
+    // Each call gets its own copy, as if the application called the adapter once per job.
     await Promise.all(jobs.map((job) => producer.enqueue([job], { transaction: { ...transaction } })));
   });
   const claimed = await worker.claim({ ...CLAIM, queues: ['acks'] });

@@ -1,7 +1,7 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import type { SqlStore } from '@holdfast/sql-store';
 
-/** A transaction of the caller's that is open, on a connection that ends with it. */
+/** An open application transaction. Its connection closes when it ends. */
 export interface OpenTransaction<Transaction> {
   readonly transaction: Transaction;
   commit(): Promise<void>;
@@ -9,7 +9,7 @@ export interface OpenTransaction<Transaction> {
 }
 
 export interface TrialOptions {
-  /** Another way to the server. */
+  /** An alternative URL of the server, such as a proxy. */
   readonly connectionString?: string;
   readonly connectionsMax?: number;
   readonly connectTimeoutMs?: number;
@@ -20,18 +20,18 @@ export interface TrialOptions {
   readonly retention?: RetentionOptions;
 }
 
-/** A place of its own on a server, in which a store is opened again and again. */
+/** A private schema on a test server, in which a store can be opened any number of times. */
 export interface TrialRig<Transaction> {
-  /** Of the server. */
+  /** The server's URL. */
   readonly url: string;
-  /** One more process, as it were. */
+  /** Opens the store again, which simulates another process. */
   open(options?: TrialOptions): Promise<SqlStore<Transaction>>;
   begin(): Promise<OpenTransaction<Transaction>>;
-  /** How many processes lead: none, or one. */
+  /** Returns the number of leader processes: 0 or 1. */
   leaders(): Promise<number>;
-  /** The same store for a Nest application, at this address. */
+  /** Returns the store as a Nest module option, optionally through another URL. */
   source(url?: string): { readonly location: string; open(): Promise<SqlStore<Transaction>> };
 }
 
-/** Registers a test that gets a rig of its own, or one that was emptied, and is skipped with a reason where no server answers. */
+/** Registers a test that receives an empty harness. The test is skipped if no server is available. */
 export type OverRig<Transaction> = (name: string, test: (rig: TrialRig<Transaction>) => Promise<void>) => void;
