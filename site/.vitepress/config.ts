@@ -7,7 +7,7 @@ import { linksToPages } from './links-to-pages.js';
 const root = join(import.meta.dirname, '../..');
 const { version } = JSON.parse(readFileSync(join(root, 'packages/core/package.json'), 'utf8')) as { version: string };
 
-/** The pages are those of the repository, where they are: a page says the same on the site and beside the code. */
+/** Builds the site from the repository's Markdown files in place, so that each page has a single source. */
 export default defineConfig({
   title: 'Holdfast',
   description: 'A durable job queue for Node and NestJS that needs no server',
@@ -15,14 +15,13 @@ export default defineConfig({
   srcDir: '..',
   outDir: './dist',
   cacheDir: './.vitepress/cache',
-  // Only files that are read here: no fonts, no counters, no search service.
   cleanUrls: false,
   srcExclude: ['**/CHANGELOG.md', '.changeset/**', 'site/reference/_media/**', '**/.test-results/**', '**/dist/**'],
   rewrites: (page) => page.replace(/^site\/reference\//, 'reference/').replace(/README\.md$/, 'index.md'),
   markdown: {
     config: (markdown) => markdown.use(linksToPages, root),
   },
-  // The pages lie above this folder, where nothing else needs Vue.
+  // The pages are outside this package, where Vue cannot be resolved.
   vite: {
     resolve: {
       alias: ['vue/server-renderer', 'vue'].map((find) => ({
@@ -35,15 +34,16 @@ export default defineConfig({
     search: { provider: 'local' },
     outline: [2, 3],
     nav: [
-      { text: 'Guide', link: '/docs/nestjs' },
-      { text: 'Operating', link: '/docs/operating' },
-      { text: 'Reference', link: '/reference/' },
+      { text: 'Guide', link: '/docs/tutorial' },
+      { text: 'Operations', link: '/docs/operations/deployment' },
+      { text: 'Reference', link: '/docs/reference/options' },
+      { text: 'API', link: '/reference/' },
       { text: version, link: '/packages/nestjs/' },
     ],
     sidebar: {
       '/reference/': [
         {
-          text: 'Reference',
+          text: 'API',
           items: ['core', 'nestjs', 'testing', 'store-postgres', 'store-mysql', 'contract'].map((name) => ({
             text: `@holdfast/${name}`,
             link: posix.join('/reference/@holdfast', name, '/'),
@@ -54,73 +54,79 @@ export default defineConfig({
         {
           text: 'Start',
           items: [
-            { text: 'What it is', link: '/' },
-            { text: 'Quick start with NestJS', link: '/packages/nestjs/' },
-            { text: 'Examples', link: '/examples/' },
-            { text: 'The demo', link: '/apps/demo/' },
-            { text: 'Moving from BullMQ', link: '/docs/moving-from-bullmq' },
+            { text: 'Introduction', link: '/' },
+            { text: 'Tutorial', link: '/docs/tutorial' },
+            { text: 'Concepts', link: '/docs/concepts' },
             { text: 'Choosing a store', link: '/docs/choosing-a-store' },
-            { text: 'Moving a store', link: '/docs/moving-stores' },
-            { text: 'Export and import', link: '/docs/export-import' },
-            { text: 'Compared with others', link: '/docs/comparison' },
+            { text: 'Comparison', link: '/docs/comparison' },
           ],
         },
         {
           text: 'Guides',
           items: [
-            { text: 'NestJS', link: '/docs/nestjs' },
-            { text: 'How a job runs and ends', link: '/docs/workers' },
-            { text: 'Payloads, codecs and schemas', link: '/docs/payloads' },
-            { text: 'Handlers in threads and processes', link: '/docs/isolation' },
-            { text: 'Testing', link: '/packages/testing/' },
-            { text: 'Metrics, traces and health', link: '/docs/telemetry' },
-          ],
-        },
-        {
-          text: 'Examples',
-          items: [
-            { text: 'Without NestJS', link: '/examples/quick-start/' },
-            { text: 'Mail', link: '/examples/nest-mail/' },
-            { text: 'Webhooks', link: '/examples/nest-webhooks/' },
-            { text: 'A job in a transaction', link: '/examples/postgres-outbox/' },
-            { text: 'Killed in the midst', link: '/examples/crash-demo/' },
+            { text: 'Enqueueing jobs', link: '/docs/guides/enqueueing' },
+            { text: 'Payloads', link: '/docs/guides/payloads' },
+            { text: 'Workers', link: '/docs/guides/workers' },
+            { text: 'Isolating handlers', link: '/docs/guides/isolation' },
+            { text: 'Retries', link: '/docs/guides/retries' },
+            { text: 'Delays and expiry', link: '/docs/guides/delays' },
+            { text: 'Deduplication', link: '/docs/guides/deduplication' },
+            { text: 'Transactions', link: '/docs/guides/transactions' },
+            { text: 'NestJS integration', link: '/docs/guides/nestjs' },
+            { text: 'Testing', link: '/docs/guides/testing' },
+            { text: 'Moving from BullMQ', link: '/docs/guides/moving-from-bullmq' },
           ],
         },
         {
           text: 'Recipes',
           items: [
-            { text: 'Outbox', link: '/docs/recipes/outbox' },
+            { text: 'Transactional outbox', link: '/docs/recipes/outbox' },
             { text: 'Idempotent handlers', link: '/docs/recipes/idempotent-handlers' },
             { text: 'Webhooks', link: '/docs/recipes/webhooks' },
             { text: 'One mail per order', link: '/docs/recipes/one-mail-per-order' },
             { text: 'Long jobs', link: '/docs/recipes/long-jobs' },
             { text: 'Repeating jobs', link: '/docs/recipes/repeating-jobs' },
+            { text: 'Examples', link: '/examples/' },
+            { text: 'Demo', link: '/apps/demo/' },
           ],
         },
         {
-          text: 'Operating',
+          text: 'Operations',
           items: [
-            { text: 'Running it in production', link: '/docs/operating' },
-            { text: 'The dashboard', link: '/docs/dashboard' },
-            { text: 'REST API', link: '/docs/admin-api' },
-            { text: 'Command line', link: '/docs/cli' },
-            { text: 'The PostgreSQL store', link: '/docs/postgres-store' },
-            { text: 'The MySQL and MariaDB store', link: '/docs/mysql-store' },
-            { text: 'Recovery', link: '/docs/recovery' },
+            { text: 'Deployment', link: '/docs/operations/deployment' },
+            { text: 'The log store', link: '/docs/operations/log-store' },
+            { text: 'PostgreSQL', link: '/docs/operations/postgres' },
+            { text: 'MySQL and MariaDB', link: '/docs/operations/mysql' },
+            { text: 'The dashboard', link: '/docs/operations/dashboard' },
+            { text: 'Monitoring', link: '/docs/operations/monitoring' },
+            { text: 'Backup and restore', link: '/docs/operations/backup' },
+            { text: 'Moving to another store', link: '/docs/operations/moving-stores' },
+            { text: 'Export and import', link: '/docs/operations/export-import' },
+            { text: 'Troubleshooting', link: '/docs/operations/troubleshooting' },
           ],
         },
         {
-          text: 'How it is built and proved',
+          text: 'Reference',
+          items: [
+            { text: 'Options', link: '/docs/reference/options' },
+            { text: 'Errors', link: '/docs/reference/errors' },
+            { text: 'CLI', link: '/docs/reference/cli' },
+            { text: 'REST API', link: '/docs/reference/rest-api' },
+            { text: 'Glossary', link: '/docs/reference/glossary' },
+          ],
+        },
+        {
+          text: 'Internals',
           items: [
             { text: 'Architecture', link: '/ARCHITECTURE' },
-            { text: 'Life of a job', link: '/docs/job-lifecycle' },
-            { text: 'Log format', link: '/docs/log-format' },
-            { text: 'Reliability report', link: '/docs/reliability' },
-            { text: 'Promises and their tests', link: '/docs/proofs' },
-            { text: 'Performance', link: '/docs/performance' },
-            { text: 'Notes on performance', link: '/docs/performance-notes' },
-            { text: 'Writing a store', link: '/docs/stores' },
-            { text: 'Dependencies', link: '/docs/dependencies' },
+            { text: 'Job lifecycle', link: '/docs/internals/job-lifecycle' },
+            { text: 'Log format', link: '/docs/internals/log-format' },
+            { text: 'Durability and recovery', link: '/docs/internals/recovery' },
+            { text: 'SQL stores', link: '/docs/internals/sql-stores' },
+            { text: 'Writing a store', link: '/docs/internals/writing-a-store' },
+            { text: 'Test strategy', link: '/docs/internals/testing' },
+            { text: 'Benchmarks', link: '/docs/internals/benchmarks' },
+            { text: 'Dependencies', link: '/docs/internals/dependencies' },
             { text: 'Contributing', link: '/CONTRIBUTING' },
           ],
         },

@@ -2,17 +2,17 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { MarkdownRenderer } from 'vitepress';
 
-/** What VitePress hands to a renderer of Markdown about the page. */
+/** The page information that VitePress passes to the Markdown renderer. */
 interface PageEnvironment {
   readonly realPath?: string;
   readonly path: string;
 }
 
 /**
- * Makes the links of the repository those of the site: a folder with a README is that page, and a file that is no page (source, licence)
- * is named but not linked, because the site does not hold it.
+ * Converts repository links to site links. A folder links to its README. A link to a file that the site does not
+ * contain, such as source code, becomes plain text.
  *
- * @param root folder of the repository
+ * @param root the repository's root directory
  */
 export function linksToPages(markdown: MarkdownRenderer, root: string): void {
   markdown.core.ruler.push('links-to-pages', (state) => {
@@ -23,28 +23,28 @@ export function linksToPages(markdown: MarkdownRenderer, root: string): void {
         if (token.type === 'link_open') {
           const target = pageTarget(token.attrGet('href') ?? '', page.realPath ?? page.path, root);
           unlinked.push(target === undefined);
-          if (target === undefined) becomesPlain(token);
+          if (target === undefined) convertToText(token);
           else token.attrSet('href', target);
-        } else if (token.type === 'link_close' && unlinked.pop() === true) becomesPlain(token);
+        } else if (token.type === 'link_close' && unlinked.pop() === true) convertToText(token);
       }
     }
   });
 }
 
-function becomesPlain(token: { type: string; tag: string; attrs: [string, string][] | null }): void {
+function convertToText(token: { type: string; tag: string; attrs: [string, string][] | null }): void {
   token.type = 'text';
   token.tag = '';
   token.attrs = null;
 }
 
-/** @returns what the link has to say on the site; `undefined`: the site has no such page */
+/** @returns the link's target on the site, or `undefined` if the target is not a page */
 function pageTarget(href: string, from: string, root: string): string | undefined {
   if (/^([a-z]+:|#|\/)/i.test(href)) return href;
   const [path = '', fragment] = href.split('#', 2);
   const target = resolve(dirname(from), decodeURI(path));
   const file = existsSync(target) && statSync(target).isDirectory() ? join(target, 'README.md') : target;
   if (!file.endsWith('.md')) return undefined;
-  // A page that is missing stays a link: the build stops there.
+  // Keep links to missing pages, so that the build reports them.
   if (!existsSync(file)) return target === file ? href : undefined;
   const inside = relative(root, file);
   return `/${inside.replace(/README\.md$/, 'index.md')}${fragment === undefined ? '' : `#${fragment}`}`;
