@@ -1,7 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 
-/** Every TypeScript block of a page, by the file that its first line names. `page` is relative to this folder. */
+/**
+ * Returns the `ts` code blocks of a Markdown page, keyed by the `// src/…` path on their first line. Fails if a block
+ * has no path or repeats one. Fragments that should not be compiled use the language `typescript` instead.
+ *
+ * @param page path relative to this folder
+ */
 export function sourcesOf(page: string): Map<string, string> {
   const text = readFileSync(new URL(page, import.meta.url), 'utf8');
   const blocks = [...text.matchAll(/^```ts\n\/\/ (src\/\S+)\n([\s\S]*?)^```$/gm)];

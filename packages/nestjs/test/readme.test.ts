@@ -1,11 +1,15 @@
+import { readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { type AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { ChildProgram } from './child-program.js';
 import { compileProgram } from './compile-program.js';
 import { sourcesOf } from './page-sources.js';
 import { temporaryDirectory } from './temporary-directory.js';
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
 async function freePort(): Promise<number> {
   const server = createServer();
@@ -15,31 +19,52 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-it('the quick start of the README compiles, takes an order, works on it and ends on SIGTERM', async () => {
-  const built = await compileProgram(sourcesOf('../README.md'));
+/** The SQL stores are not dependencies of this package, so examples import them by path. */
+function withStorePaths(source: string): string {
+  return source.replace(/'@holdfast\/(store-\w+)'/g, (_, name) =>
+    JSON.stringify(join(ROOT, 'packages', name, 'dist', 'index.js')),
+  );
+}
+
+it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops the application', async () => {
+  const built = await compileProgram(sourcesOf('../../../docs/tutorial.md'));
   const port = await freePort();
-  const QUEUE_DIRECTORY = temporaryDirectory();
-  const program = new ChildProgram(join(built, 'main.js'), { PORT: String(port), QUEUE_DIRECTORY });
-  // What Nest itself says before it listens is too early.
-  await program.said(/Orders are taken at/);
-  const answer = await fetch(`http://127.0.0.1:${port}/orders`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ orderId: 'o-1', email: 'ada@example.org' }),
-  });
-  expect([answer.status, await answer.json()]).toEqual([
-    201,
-    { id: expect.any(String), state: 'ready', outcome: 'created' },
-  ]);
-  await program.said(/Receipt of o-1 sent to ada@example.org, attempt 1/);
+  const origin = `http://127.0.0.1:${port}`;
+  const environment = { PORT: String(port), QUEUE_DIRECTORY: temporaryDirectory() };
+  const program = new ChildProgram(join(built, 'main.js'), environment);
+  await program.said(/^Listening on /);
+
+  for (const order of [
+    { orderId: 'o-1', email: 'ada@example.org' },
+    { orderId: 'o-2', email: 'bob@down.example' },
+  ]) {
+    const headers = { 'content-type': 'application/json' };
+    const response = await fetch(`${origin}/orders`, { method: 'POST', headers, body: JSON.stringify(order) });
+    expect(response.status).toBe(201);
+    expect(await response.json()).toEqual({ id: expect.any(String), state: 'ready', outcome: 'created' });
+  }
+  await program.said(/Sent receipt o-1 to ada@example.org on attempt 2/);
+  const deadLetters = async () => (await fetch(`${origin}/admin/queues/api/v1/dead/groups`)).text();
+  await expect.poll(deadLetters, { timeout: 20_000, interval: 200 }).toContain('Mail server unavailable');
+
   program.signal('SIGTERM');
   expect(await program.ended).toBe('SIGTERM');
 }, 60_000);
 
-it.each(['moving-from-bullmq.md', 'nestjs.md', 'operating.md', 'telemetry.md'])(
-  'the examples of docs/%s compile',
-  async (page) => {
-    await compileProgram(sourcesOf(`../../../docs/${page}`));
-  },
-  60_000,
-);
+it('compiles the examples in the guides, the operations pages and the package READMEs', async () => {
+  const pagesIn = (folder: string) => readdirSync(join(ROOT, folder)).map((name) => `${folder}/${name}`);
+  const packages = ['core', 'nestjs', 'store-mysql', 'store-postgres', 'testing'];
+  const pages = [
+    'docs/concepts.md',
+    ...pagesIn('docs/guides'),
+    ...pagesIn('docs/operations'),
+    ...packages.map((name) => `packages/${name}/README.md`),
+  ];
+  // One compiler run for all pages, with a folder for each.
+  const sources = pages.flatMap((page) =>
+    [...sourcesOf(`../../../${page}`)].map(
+      ([path, source]) => [path.replace('src', `src/${page}`), withStorePaths(source)] as const,
+    ),
+  );
+  await compileProgram(new Map(sources));
+}, 120_000);

@@ -18,7 +18,7 @@ const pathOf = (page: string) => `../../../docs/recipes/${page}.md`;
 
 let built: string;
 let removeBuilt = () => {};
-/** Why the pages that need PostgreSQL cannot be run here. */
+/** The reason to skip the recipes that need PostgreSQL, if it is unavailable. */
 let noServer: string | undefined;
 
 beforeAll(async () => {
@@ -33,13 +33,13 @@ beforeAll(async () => {
   noServer = await new pg.Pool({ connectionString: SERVER, connectionTimeoutMillis: 3000 })
     .query('SELECT 1')
     .then(() => undefined)
-    .catch((error: unknown) => `no PostgreSQL answers at ${SERVER}: ${error}`);
+    .catch((error: unknown) => `PostgreSQL is unreachable at ${SERVER}: ${error}`);
 }, 120_000);
 
 afterAll(() => removeBuilt());
 
-/** A schema of its own with the tables of the page. Answers the address that leads into it. */
-async function schemaOf(page: string, more = ''): Promise<string> {
+/** Creates a temporary schema with the page's tables, and returns a connection URL that uses it. */
+async function schemaOf(page: string, extraSql = ''): Promise<string> {
   const schema = `recipe_${Date.now()}_${process.pid}_${page.replaceAll('-', '_')}`;
   const client = new pg.Client({ connectionString: SERVER });
   await client.connect();
@@ -47,22 +47,22 @@ async function schemaOf(page: string, more = ''): Promise<string> {
     await client.query(`DROP SCHEMA ${schema} CASCADE`);
     await client.end();
   });
-  await client.query(`CREATE SCHEMA ${schema}; SET search_path TO ${schema}; ${more}`);
+  await client.query(`CREATE SCHEMA ${schema}; SET search_path TO ${schema}; ${extraSql}`);
   for (const statements of statementsOf(page, 'PostgreSQL')) await client.query(statements);
   return `${SERVER}?options=${encodeURIComponent(`-c search_path=${schema}`)}`;
 }
 
-/** Those for MySQL and MariaDB say so in their first line. */
+/** Returns the page's SQL blocks for one database. MySQL blocks start with a comment that marks them. */
 function statementsOf(page: string, kind: 'PostgreSQL' | 'MySQL'): string[] {
   const text = readFileSync(new URL(pathOf(page), import.meta.url), 'utf8');
   const blocks = [...text.matchAll(/^```sql\n([\s\S]*?)^```$/gm)].map(([, statements]) => statements!);
   return blocks.filter((statements) => statements.startsWith('-- MySQL, MariaDB') === (kind === 'MySQL'));
 }
 
-/** A database of its own with the tables of the page, or why there is none. */
+/** Creates a temporary MySQL database with the page's tables, or returns the reason to skip. */
 async function mysqlDatabaseOf(page: string): Promise<{ readonly url: string } | { readonly missing: string }> {
   const connection = await mysql.createConnection({ uri: MYSQL, connectTimeout: 3000 }).catch(String);
-  if (typeof connection === 'string') return { missing: `no MySQL or MariaDB answers at ${MYSQL}: ${connection}` };
+  if (typeof connection === 'string') return { missing: `MySQL or MariaDB is unreachable at ${MYSQL}: ${connection}` };
   const name = `recipe_${Date.now()}_${process.pid}_${page.replaceAll('-', '_')}`;
   onTestFinished(async () => {
     await connection.query(`DROP DATABASE ${name}`);
@@ -77,47 +77,47 @@ async function mysqlDatabaseOf(page: string): Promise<{ readonly url: string } |
   return { url: url.href };
 }
 
-/** Runs a program to its end and answers the JSON behind a word that it says. */
+/** Runs a program to completion, and parses the JSON on the output line that starts with `word`. */
 async function run(program: string, word: string, environment: Record<string, string>): Promise<unknown> {
   const child = new ChildProgram(join(built, `run-${program}.js`), environment);
   expect(await child.ended, child.lines.join('\n')).toBe(0);
   return JSON.parse((await child.said(new RegExp(`^${word} `))).slice(word.length + 1));
 }
 
-describe('the recipe', () => {
-  it('outbox: each order has one job, whenever the process is ended; what is rolled back has none', async (context) => {
+describe('recipes', () => {
+  it('outbox: stores one job per committed order despite crashes, and none after a rollback', async (context) => {
     context.skip(noServer !== undefined, noServer);
     const DATABASE_URL = await schemaOf('outbox', 'CREATE TABLE orders (id text PRIMARY KEY, email text NOT NULL)');
     const environment = { DATABASE_URL, QUEUE_DIRECTORY: temporaryDirectory() };
     const script = join(built, 'run-outbox.js');
     const placing = new ChildProgram(script, { ...environment, STEP: 'place' });
     expect(await placing.ended, placing.lines.join('\n')).toBe(0);
-    await placing.said(/^refused: .*duplicate key/);
+    await placing.said(/^rejected: .*duplicate key/);
     const killed = new ChildProgram(script, { ...environment, STEP: 'killed before delete' });
     expect(await killed.ended, killed.lines.join('\n')).toBe('SIGKILL');
-    expect(await run('outbox', 'carried', { ...environment, STEP: 'carry' })).toEqual({ jobs: 21, orders: 21 });
+    expect(await run('outbox', 'relayed', { ...environment, STEP: 'relay' })).toEqual({ jobs: 21, orders: 21 });
   }, 120_000);
 
-  it('outbox: the tables of the page are those that the functions make', () => {
+  it('outbox: shows the same tables that the SQL functions return', () => {
     expect(statementsOf('outbox', 'PostgreSQL')).toEqual([`${pgOutboxTable('outbox')}\n`]);
     expect(statementsOf('outbox', 'MySQL')).toEqual([`-- MySQL, MariaDB\n${mysqlOutboxTable('outbox')}\n`]);
   });
 
-  it('outbox on MySQL and MariaDB: the same', async (context) => {
+  it('outbox on MySQL and MariaDB: stores one job per committed order despite crashes', async (context) => {
     const database = await mysqlDatabaseOf('outbox');
     if ('missing' in database) return context.skip(database.missing);
     const environment = { DATABASE_URL: database.url, QUEUE_DIRECTORY: temporaryDirectory() };
     const script = join(built, 'run-outbox-mysql.js');
     const placing = new ChildProgram(script, { ...environment, STEP: 'place' });
     expect(await placing.ended, placing.lines.join('\n')).toBe(0);
-    await placing.said(/^refused: .*Duplicate entry/);
+    await placing.said(/^rejected: .*Duplicate entry/);
     const killed = new ChildProgram(script, { ...environment, STEP: 'killed before delete' });
     expect(await killed.ended, killed.lines.join('\n')).toBe('SIGKILL');
-    const carried = { jobs: 121, orders: 121 };
-    expect(await run('outbox-mysql', 'carried', { ...environment, STEP: 'carry' })).toEqual(carried);
+    const relayed = { jobs: 121, orders: 121 };
+    expect(await run('outbox-mysql', 'relayed', { ...environment, STEP: 'relay' })).toEqual(relayed);
   }, 120_000);
 
-  it('idempotent handlers: a payment counts once, and a late write is refused', async (context) => {
+  it('idempotent handlers: applies a payment once and rejects a late write', async (context) => {
     context.skip(noServer !== undefined, noServer);
     const DATABASE_URL = await schemaOf('idempotent-handlers');
     expect(await run('accounts', 'accounts', { DATABASE_URL })).toEqual({
@@ -129,18 +129,18 @@ describe('the recipe', () => {
     });
   }, 60_000);
 
-  it('long jobs: the next attempt goes on at the checkpoint', async (context) => {
+  it('long jobs: the next attempt resumes at the checkpoint', async (context) => {
     context.skip(noServer !== undefined, noServer);
     const DATABASE_URL = await schemaOf('long-jobs');
     expect(await run('exports', 'exports', { DATABASE_URL })).toEqual({
       failed: 1,
       completed: 1,
-      asked: [0, 100, 200, 200, 250],
+      requested: [0, 100, 200, 200, 250],
       exported: 250,
     });
   }, 60_000);
 
-  it('webhooks: tried again under the same key while the receiver is down, and dead at once when it is gone', async () => {
+  it('webhooks: retries with the same key after a 503, and gives up after a 410', async () => {
     expect(await run('webhooks', 'webhooks', {})).toEqual({
       calls: ['/down o-1', '/down o-1', '/down o-1', '/gone o-2'],
       down: { failed: 2, completed: 1, dead: 0 },
@@ -148,8 +148,8 @@ describe('the recipe', () => {
     });
   }, 60_000);
 
-  it('repeating jobs: one for each tick however often it is told, and a chain that goes on over a failure and a start', async () => {
-    // The sum of the night, and fetches at 0, 5, 10 and 15 minutes, one of which is tried twice.
+  it('repeating jobs: stores one job per tick, and continues a chain after a failure and a restart', async () => {
+    // One nightly sum, and fetches at 0, 5, 10 and 15 minutes, one of which is retried.
     expect(await run('schedules', 'schedules', {})).toEqual({
       sums: 1,
       completed: 5,

@@ -10,7 +10,7 @@ import { temporaryDirectory } from './temporary-directory.js';
 
 const PACKAGE = fileURLToPath(new URL('..', import.meta.url));
 
-/** Tests, compiled, in a project of their own: runners do not look into `node_modules`. */
+/** Compiles tests into a separate project, because test runners ignore files under `node_modules`. */
 async function projectOf(sources: ReadonlyMap<string, string>): Promise<string> {
   const root = temporaryDirectory();
   cpSync(await compileProgram(sources), root, { recursive: true });
@@ -34,17 +34,17 @@ function binaryOf(name: string, path: string): string {
   return join(dirname(createRequire(import.meta.url).resolve(`${name}/package.json`)), path);
 }
 
-const README = '../../testing/README.md';
+const GUIDE = '../../../docs/guides/testing.md';
 
-it('Vitest runs the tests of the README and exits by itself', async () => {
-  const root = await projectOf(sourcesOf(README));
+it('Vitest runs the examples of the testing guide and exits', async () => {
+  const root = await projectOf(sourcesOf(GUIDE));
   const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, ['run', '--root', root]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
-  await program.said(/Tests +7 passed \(7\)/);
+  await program.said(/Tests +8 passed \(8\)/);
   expect(program.lines.join('\n')).not.toMatch(/close timed out|hanging/i);
 }, 120_000);
 
-/** Answers what Jest says at its end. Without --forceExit: a handle that is left open would keep it from ending, and be told of. */
+/** Returns Jest's summary line. Runs without --forceExit, so that a leaked handle fails the test. */
 async function runJest(root: string): Promise<string> {
   for (const name of readdirSync(root).filter((file) => file.endsWith('.test.js'))) {
     const source = readFileSync(join(root, name), 'utf8');
@@ -57,11 +57,11 @@ async function runJest(root: string): Promise<string> {
   return program.said(/^Tests: /);
 }
 
-it('Jest runs the tests of the README and exits by itself', async () => {
-  expect(await runJest(await projectOf(sourcesOf(README)))).toMatch(/ 7 passed, 7 total/);
+it('Jest runs the examples of the testing guide and exits', async () => {
+  expect(await runJest(await projectOf(sourcesOf(GUIDE)))).toMatch(/ 8 passed, 8 total/);
 }, 120_000);
 
-it('T14: after odd lifecycles on a log store Jest exits by itself', async () => {
+it('Jest exits after unusual application lifecycles on a log store', async () => {
   const source = readFileSync(new URL('programs/odd-lifecycles.ts', import.meta.url), 'utf8');
   const root = await projectOf(new Map([['src/odd-lifecycles.test.ts', source]]));
   expect(await runJest(root)).toMatch(/ 6 passed, 6 total/);

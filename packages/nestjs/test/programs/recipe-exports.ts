@@ -1,4 +1,4 @@
-// The export of docs/recipes/long-jobs.md, which fails on the way.
+// Runs the export in docs/recipes/long-jobs.md, with one failure halfway.
 import 'reflect-metadata';
 import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
@@ -8,11 +8,11 @@ import { ExportsModule } from './exports/exports.module.js';
 import { Customers } from './exports/exports.processor.js';
 
 const all = Array.from({ length: 250 }, (_, index) => index + 1);
-const asked: number[] = [];
+const requested: number[] = [];
 const customers = {
   async after(position: number, limit: number) {
-    asked.push(position);
-    if (asked.length === 3) throw new Error('The customers do not answer.');
+    requested.push(position);
+    if (requested.length === 3) throw new Error('The data source is unavailable.');
     return all.filter((customer) => customer > position).slice(0, limit);
   },
 };
@@ -25,5 +25,5 @@ await app.init();
 await app.get(getQueueToken('exports')).enqueue('customers', null);
 const { failed, completed } = await app.get(HoldfastTesting).advance(60_000);
 const { rows } = await app.get(Pool).query('SELECT count(*)::int AS exported FROM exported');
-console.log(`exports ${JSON.stringify({ failed, completed, asked, ...rows[0] })}`);
+console.log(`exports ${JSON.stringify({ failed, completed, requested, ...rows[0] })}`);
 await app.close();

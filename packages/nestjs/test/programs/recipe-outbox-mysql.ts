@@ -1,4 +1,4 @@
-// The outbox of docs/recipes/outbox.md on MySQL and MariaDB, and its process ended between enqueue and delete.
+// Runs docs/recipes/outbox.md on MySQL or MariaDB. STEP selects where the process crashes.
 import 'reflect-metadata';
 import { getQueueToken, getStoreToken, HoldfastModule, type JobStore, logStore, type Queue } from '@holdfast/nestjs';
 import { Module } from '@nestjs/common';
@@ -35,22 +35,22 @@ const app = await NestFactory.createApplicationContext(AppModule, { logger: ['er
 const orders = new MysqlOrders(pool, app.get<Queue>(getQueueToken('receipts')));
 
 if (STEP === 'place') {
-  // Ended between commit and enqueue: what was committed is never carried over.
+  // Simulates a crash between commit and enqueue: no relay runs.
   await orders.relay.close();
   for (let number = 1; number <= ORDERS; number++) await orders.place(`o-${number}`, 'ada@example.org');
-  // The order is there already, so the transaction is rolled back, and its job with it.
-  await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`refused: ${error}`));
+  // A duplicate order, so the transaction is rolled back together with its job.
+  await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`rejected: ${error}`));
 }
 if (STEP !== 'place') {
-  if (STEP === 'carry') await orders.place('o-live', 'ada@example.org');
+  if (STEP === 'relay') await orders.place('o-live', 'ada@example.org');
   while ((await pool.query<RowDataPacket[]>('SELECT 1 FROM outbox LIMIT 1'))[0].length !== 0) {
-    await new Promise((go) => setTimeout(go, 20));
+    await new Promise((done) => setTimeout(done, 20));
   }
   const store = app.get<JobStore>(getStoreToken());
   const { rows } = await store.browse({ queue: 'receipts' }, { limit: 200 });
   const jobs = await Promise.all(rows.map(({ id }) => store.job(id)));
   const ids = jobs.map((job) => JSON.parse(String(job?.payload)).orderId);
-  console.log(`carried ${JSON.stringify({ jobs: ids.length, orders: new Set(ids).size })}`);
+  console.log(`relayed ${JSON.stringify({ jobs: ids.length, orders: new Set(ids).size })}`);
 }
 await orders.relay.close();
 await pool.end();

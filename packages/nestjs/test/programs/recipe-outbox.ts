@@ -1,4 +1,4 @@
-// The outbox of docs/recipes/outbox.md, and its process ended at each place that the page names.
+// Runs docs/recipes/outbox.md on PostgreSQL. STEP selects where the process crashes.
 import 'reflect-metadata';
 import { getStoreToken, HoldfastModule, type JobStore, logStore } from '@holdfast/nestjs';
 import { Module } from '@nestjs/common';
@@ -18,7 +18,7 @@ class AppModule {}
 
 const ORDERS = 20;
 const { STEP } = process.env;
-// Ended between commit and enqueue: what was committed is never carried over.
+// Simulates a crash between commit and enqueue: no relay runs.
 if (STEP === 'place') ReceiptsOutbox.prototype.onApplicationBootstrap = () => {};
 if (STEP === 'killed before delete') {
   const query: (...args: unknown[]) => unknown = pg.Client.prototype.query;
@@ -35,23 +35,23 @@ const orders = app.get(Orders);
 const pool = app.get(pg.Pool);
 if (STEP === 'place') {
   for (let number = 1; number <= ORDERS; number++) await orders.place(`o-${number}`, 'ada@example.org');
-  // The order is there already, so the transaction is rolled back, and its job with it.
-  await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`refused: ${error}`));
+  // A duplicate order, so the transaction is rolled back together with its job.
+  await orders.place('o-1', 'bob@example.org').catch((error: unknown) => console.log(`rejected: ${error}`));
 }
-if (STEP === 'carry') await loseIdleConnection();
+if (STEP === 'relay') await loseIdleConnection();
 if (STEP !== 'place') {
-  if (STEP === 'carry') await orders.place('o-live', 'ada@example.org');
+  if (STEP === 'relay') await orders.place('o-live', 'ada@example.org');
   while ((await pool.query('SELECT 1 FROM outbox LIMIT 1')).rowCount !== 0)
-    await new Promise((go) => setTimeout(go, 20));
+    await new Promise((done) => setTimeout(done, 20));
   const { rows } = await app.get<JobStore>(getStoreToken()).browse({ queue: 'receipts' }, { limit: 200 });
   const stored = await Promise.all(rows.map(({ id }) => app.get<JobStore>(getStoreToken()).job(id)));
   const ids = stored.map((job) => JSON.parse(String(job?.payload)).orderId);
-  console.log(`carried ${JSON.stringify({ jobs: ids.length, orders: new Set(ids).size })}`);
+  console.log(`relayed ${JSON.stringify({ jobs: ids.length, orders: new Set(ids).size })}`);
 }
 await app.close();
 console.log('ended');
 
-/** As when the database is restarted between two looks of the relay. */
+/** Simulates a database restart between two polls of the relay. */
 async function loseIdleConnection(): Promise<void> {
   const [lost, other] = [await pool.connect(), await pool.connect()];
   const { rows } = await lost.query('SELECT pg_backend_pid() AS pid');

@@ -1,4 +1,4 @@
-// The schedules of docs/recipes/repeating-jobs.md: ticks that come twice, and a chain in which a job fails once.
+// Runs docs/recipes/repeating-jobs.md with a repeated tick, and with one failure in the chain.
 import 'reflect-metadata';
 import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
@@ -12,7 +12,7 @@ const app = await Test.createTestingModule({ imports: [root, SchedulesModule, Ho
 let calls = 0;
 app.get(Feed).fetch = async () => {
   calls++;
-  if (calls === 2) throw new Error('no answer');
+  if (calls === 2) throw new Error('Timeout');
 };
 await app.init();
 const jobs = app.get(HoldfastTesting);

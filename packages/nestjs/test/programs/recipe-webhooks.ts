@@ -1,4 +1,4 @@
-// The webhooks of docs/recipes/webhooks.md, and receivers that are down and gone.
+// Runs docs/recipes/webhooks.md against one endpoint that returns 503 twice and one that returns 410.
 import 'reflect-metadata';
 import { createServer } from 'node:http';
 import { type AddressInfo } from 'node:net';
@@ -6,6 +6,9 @@ import { getQueueToken, HoldfastModule, logStore } from '@holdfast/nestjs';
 import { HoldfastTesting, HoldfastTestingModule } from '@holdfast/nestjs/testing';
 import { Test } from '@nestjs/testing';
 import { WebhooksModule } from './webhooks/webhooks.module.js';
+
+// Keeps the virtual clock from reaching the recipe's timeout during a slow request.
+const PATIENCE = { patienceMs: 20_000 };
 
 const calls: string[] = [];
 const receiver = createServer((request, response) => {
@@ -22,9 +25,9 @@ await app.init();
 const webhooks = app.get(getQueueToken('webhooks'));
 const jobs = app.get(HoldfastTesting);
 await webhooks.enqueue('order-placed', { url: `${origin}/down`, orderId: 'o-1' });
-const down = await jobs.advance(3600_000);
+const down = await jobs.advance(3600_000, PATIENCE);
 await webhooks.enqueue('order-placed', { url: `${origin}/gone`, orderId: 'o-2' });
-const gone = await jobs.advance(3600_000);
+const gone = await jobs.advance(3600_000, PATIENCE);
 const counts = ({ failed, completed, dead }: typeof down) => ({ failed, completed, dead });
 console.log(`webhooks ${JSON.stringify({ calls, down: counts(down), gone: counts(gone) })}`);
 await app.close();
