@@ -253,8 +253,9 @@ it('documents the type, labels and meaning of every metric', () => {
 });
 
 it('uses only existing metrics in the documented alert rules', () => {
-  const page = readFileSync(new URL('../../../../docs/operations/deployment.md', import.meta.url), 'utf8');
-  const named = new Set(page.match(/\bholdfast_\w*[a-z]\b/g)?.map((name) => name.replace(/_bucket$/, '')));
+  const page = readFileSync(new URL('../../../../docs/operations/monitoring.md', import.meta.url), 'utf8');
+  const rules = page.slice(page.indexOf('## Alerts'));
+  const named = new Set(rules.match(/\bholdfast_\w*[a-z]\b/g)?.map((name) => name.replace(/_bucket$/, '')));
   expect(named.size).toBeGreaterThan(8);
   expect([...named].filter((name) => !METRICS.some((metric) => metric.name === name))).toEqual([]);
 });
