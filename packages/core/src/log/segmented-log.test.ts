@@ -536,22 +536,22 @@ function endedWhileRetiring(step: number): boolean {
 }
 
 it('removes retired segments only when the header that retires them is durable', () => {
-  for (let chance = 0; chance < 3; chance++) {
+  for (let round = 0; round < 3; round++) {
     for (let step = 0; ; step++) {
       let opening = 0;
       let opened = false;
       for (; !opened; opening++) {
-        system = new SimFileSystem(new SimDisk(), new SeededRandom(chance));
+        system = new SimFileSystem(new SimDisk(), new SeededRandom(round));
         if (!endedWhileRetiring(step)) break;
-        system = new SimFileSystem(system.disk, new SeededRandom(chance), { atStep: opening, fault: 'end' });
+        system = new SimFileSystem(system.disk, new SeededRandom(round), { atStep: opening, fault: 'end' });
         try {
           open();
           opened = true;
         } catch {
           // Expected. The crash below may lose both what recovery wrote and what it read.
         }
-        system.disk.crash(new SeededRandom(100 * chance + opening));
-        system = new SimFileSystem(system.disk, new SeededRandom(chance));
+        system.disk.crash(new SeededRandom(100 * round + opening));
+        system = new SimFileSystem(system.disk, new SeededRandom(round));
         const found: string[] = [];
         open(found);
         expect(found.slice(-2).map((text) => text.replaceAll('.', ''))).toEqual(['first', 'second']);

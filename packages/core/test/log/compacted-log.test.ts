@@ -83,7 +83,7 @@ describe.each([
   it('rejects a flipped bit without writing, or drops only commits not proven durable', {
     timeout: 300_000,
   }, () => {
-    const answers = { refused: 0, cut: 0, unread: 0 };
+    const results = { rejected: 0, cut: 0, unread: 0 };
     for (const file of sample.files) {
       for (const at of positions(file)) {
         const damaged = file.bytes.slice();
@@ -91,17 +91,17 @@ describe.each([
         const found = jobsOf(sample, { [file.name]: damaged });
         const what = `${file.name}, byte ${at}`;
         const isUnread = isRetired(file) && at >= SEGMENT_HEADER_BYTES;
-        const expected = file === tail ? afterFlip(sample, tail, at) : 'refused';
-        let state = expected === 'refused' ? expected : stateBefore(expected.cutAt!);
+        const expected = file === tail ? afterFlip(sample, tail, at) : 'rejected';
+        let state = expected === 'rejected' ? expected : stateBefore(expected.cutAt!);
         if (isUnread) state = whole;
         if (found !== state) expect(found, what).toBe(state);
-        if (isUnread) answers.unread++;
-        else answers[expected === 'refused' ? 'refused' : 'cut']++;
+        if (isUnread) results.unread++;
+        else results[expected === 'rejected' ? 'rejected' : 'cut']++;
       }
     }
-    console.log(`a flipped bit, every ${STEP_BYTES} bytes, in a store that was ${name}: ${JSON.stringify(answers)}`);
-    expect(answers.refused).toBeGreaterThan(answers.cut);
-    expect(answers.unread > 0).toBe(sample.files[0] !== first);
+    console.log(`a flipped bit, every ${STEP_BYTES} bytes, in a store that was ${name}: ${JSON.stringify(results)}`);
+    expect(results.rejected).toBeGreaterThan(results.cut);
+    expect(results.unread > 0).toBe(sample.files[0] !== first);
   });
 
   it("rejects a truncated file without writing, or keeps the last segment's complete commits", {
@@ -110,9 +110,9 @@ describe.each([
     for (const file of sample.files) {
       for (const length of positions(file)) {
         const found = jobsOf(sample, { [file.name]: file.bytes.slice(0, length) });
-        const expected = file === tail ? afterCut(sample, tail, length) : 'refused';
+        const expected = file === tail ? afterCut(sample, tail, length) : 'rejected';
         const wholeFrames = tail.frames.findLast(({ end }) => end <= length)?.end;
-        let state = expected === 'refused' ? expected : stateBefore(wholeFrames ?? tail.frames[0]!.header.offset);
+        let state = expected === 'rejected' ? expected : stateBefore(wholeFrames ?? tail.frames[0]!.header.offset);
         if (isRetired(file) && length >= SEGMENT_HEADER_BYTES) state = whole;
         if (found !== state) expect(found, `${file.name}, ${length} bytes`).toBe(state);
       }
@@ -132,7 +132,7 @@ function jobsOf(sample: LogSample, changed: Record<string, Uint8Array> = {}): st
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;
     if (!isSame(before, disk.contents())) throw new Error('a rejected open modified the disk');
-    return 'refused';
+    return 'rejected';
   }
 }
 

@@ -34,20 +34,20 @@ describe.each([
   });
 
   it('rejects a flipped bit, or truncates the commit if nothing proves it durable', { timeout: 300_000 }, () => {
-    const answers = { refused: 0, cut: 0 };
+    const results = { rejected: 0, cut: 0 };
     for (const file of sample.files) {
       for (let bit = 0; bit < file.bytes.length * 8; bit += stepBits) {
         const damaged = file.bytes.slice();
         damaged[bit >> 3]! ^= 1 << (bit & 7);
-        const expected = file === tail ? afterFlip(sample, tail, bit >> 3) : 'refused';
+        const expected = file === tail ? afterFlip(sample, tail, bit >> 3) : 'rejected';
         const found = open(sample, { [file.name]: damaged });
         if (!isSame(found, expected)) expect(found, `${file.name}, bit ${bit}`).toEqual(expected);
-        answers[found === 'refused' ? 'refused' : 'cut']++;
+        results[found === 'rejected' ? 'rejected' : 'cut']++;
       }
     }
-    console.log(`bits of a log ${name}, every ${stepBits}: ${JSON.stringify(answers)}`);
-    expect(answers.refused).toBeGreaterThan(answers.cut);
-    expect(answers.cut).toBeGreaterThan(0);
+    console.log(`bits of a log ${name}, every ${stepBits}: ${JSON.stringify(results)}`);
+    expect(results.rejected).toBeGreaterThan(results.cut);
+    expect(results.cut).toBeGreaterThan(0);
   });
 
   it('reports an ambiguous tail whenever records are lost, and strictTail rejects exactly those logs', () => {
@@ -58,9 +58,9 @@ describe.each([
       const changed = { [tail.name]: damaged };
       let isAmbiguous = false;
       const found = open(sample, changed, { opened: ({ ambiguousTail }) => (isAmbiguous = ambiguousTail === true) });
-      if (found === 'refused') continue;
+      if (found === 'rejected') continue;
       if (found.records < sample.records) expect(isAmbiguous, `byte ${byte}`).toBe(true);
-      expect(open(sample, changed, { strictTail: true }), `byte ${byte}`).toEqual(isAmbiguous ? 'refused' : found);
+      expect(open(sample, changed, { strictTail: true }), `byte ${byte}`).toEqual(isAmbiguous ? 'rejected' : found);
       if (isAmbiguous) doubted++;
     }
     expect(doubted > 0).toBe(name !== 'closed cleanly');
@@ -70,7 +70,7 @@ describe.each([
   it('rejects a truncated sealed segment, and keeps the complete frames of a truncated tail', () => {
     for (const file of sample.files) {
       for (let length = 0; length < file.bytes.length; length++) {
-        const expected = file === tail ? afterCut(sample, tail, length) : 'refused';
+        const expected = file === tail ? afterCut(sample, tail, length) : 'rejected';
         const found = open(sample, { [file.name]: file.bytes.slice(0, length) });
         if (!isSame(found, expected)) expect(found, `${file.name}, ${length} bytes`).toEqual(expected);
       }
@@ -90,7 +90,7 @@ it.each([
     const opened = vi.fn();
     open(sample, { [name]: damaged }, { opened });
     expect(opened).toHaveBeenCalledWith(expect.objectContaining({ ambiguousTail: true }));
-    expect(open(sample, { [name]: damaged }, { strictTail: true })).toBe('refused');
+    expect(open(sample, { [name]: damaged }, { strictTail: true })).toBe('rejected');
   }
 });
 
@@ -122,12 +122,12 @@ function open(
   } catch (error) {
     if (!(error instanceof LogCorruptError)) throw error;
     if (system.steps > 0) throw new Error('a rejected open wrote to the disk');
-    return 'refused';
+    return 'rejected';
   }
 }
 
 function isSame(one: Expected, other: Expected): boolean {
-  if (one === 'refused' || other === 'refused') return one === other;
+  if (one === 'rejected' || other === 'rejected') return one === other;
   return one.cutAt === other.cutAt && one.records === other.records;
 }
 

@@ -33,9 +33,9 @@ function commit(log: SegmentedLog): number {
   return log.syncNow();
 }
 
-function failureOf(act: () => unknown): StoreFailedError {
+function failureOf(operation: () => unknown): StoreFailedError {
   try {
-    act();
+    operation();
   } catch (error) {
     if (error instanceof StoreFailedError) return error;
     throw error;
@@ -68,17 +68,17 @@ function replaceDirectory(): void {
   cpSync(join(root, 'former'), directory, { recursive: true });
 }
 
-describe.each(CHANGES)('a log when %s', (_, deed, name) => {
+describe.each(CHANGES)('a log when %s', (_, change, name) => {
   it.each([
     ['write', (log: SegmentedLog) => commit(log)],
     ['sync', (log: SegmentedLog) => log.sync(() => {})],
     ['close', (log: SegmentedLog) => log.close()],
-  ])('is poisoned by the next %s and names the affected file', (_call, act) => {
+  ])('is poisoned by the next %s and names the affected file', (_call, operation) => {
     const log = open();
     commit(log);
-    deed();
+    change();
     nowMs += 100;
-    const failure = failureOf(() => act(log));
+    const failure = failureOf(() => operation(log));
     expect(failure.outcome).toBe('unknown');
     expect(failure.message).toContain(`${join(directory, name)} was removed, moved or replaced`);
     expect(failureOf(() => commit(log))).toBe(failure);

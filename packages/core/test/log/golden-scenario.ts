@@ -131,11 +131,11 @@ function dedupe(rig: EngineHarness): void {
 }
 
 function remember(rig: EngineHarness, request: { readonly id: string; readonly fingerprint: string }): void {
-  const answer = newCapture();
+  const result = newCapture();
   const jobs = [{ shape: SHAPE, payload: '"asked for once"', delayMs: YEAR_MS }];
-  rig.engine.enqueue(inColumns(jobs), captureIn(answer), request);
+  rig.engine.enqueue(inColumns(jobs), captureIn(result), request);
   rig.settle();
-  resultOf(answer);
+  resultOf(result);
 }
 
 /** Opens the given segment files with the current engine. */

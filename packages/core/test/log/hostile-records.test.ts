@@ -28,17 +28,17 @@ it(`rejects or safely serves a log with altered records and valid checksums (see
   const random = new SeededRandom(seed);
   const rig = runGoldenScenario();
   const files = filesOf(rig);
-  const answers = { refused: 0, served: 0 };
+  const results = { rejected: 0, served: 0 };
   for (const places of placesByKind(rig).values()) {
     for (let tries = 0; tries < TRIES_PER_KIND; tries++) {
       const place = oneOf(random, places);
       const changed = new Map(files).set(place.name, forged(files.get(place.name)!, place, random));
       const opened = unlessDamaged(() => openFiles(changed, rig.clock.now()));
       if (opened !== undefined) readAndCompact(opened);
-      answers[opened === undefined ? 'refused' : 'served']++;
+      results[opened === undefined ? 'rejected' : 'served']++;
     }
   }
-  expect(Math.min(answers.refused, answers.served)).toBeGreaterThan(0);
+  expect(Math.min(results.rejected, results.served)).toBeGreaterThan(0);
 });
 
 function placesByKind(rig: EngineHarness): Map<number, Place[]> {

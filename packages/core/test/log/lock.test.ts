@@ -46,9 +46,9 @@ function open(): SegmentedLog {
 it("rejects a second process with the first one's PID until the first is killed", async () => {
   const holder = await startHolder('hold');
   for (let round = 0; round < 3; round++) {
-    const refused = expectLocked();
-    expect(refused.holderPid).toBe(holder.pid);
-    expect(refused.message).toContain(`process ${holder.pid}`);
+    const rejected = expectLocked();
+    expect(rejected.holderPid).toBe(holder.pid);
+    expect(rejected.message).toContain(`process ${holder.pid}`);
   }
   holder.kill('SIGKILL');
   await once(holder, 'exit');

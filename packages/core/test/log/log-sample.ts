@@ -26,7 +26,7 @@ export interface LogSample {
 /**
  * The expected result of opening a damaged log: rejection, or truncation of the tail at `cutAt` with `records` left.
  */
-export type Expected = 'refused' | { readonly cutAt: number | undefined; readonly records: number };
+export type Expected = 'rejected' | { readonly cutAt: number | undefined; readonly records: number };
 
 /** The last segment with frames. */
 export function tailOf(sample: LogSample): FileFacts {
@@ -35,16 +35,16 @@ export function tailOf(sample: LogSample): FileFacts {
 
 /** A frame is proven durable by a later frame written after its sync. Damage past the last frame loses nothing. */
 export function afterFlip(sample: LogSample, tail: FileFacts, position: number): Expected {
-  if (position < SEGMENT_HEADER_BYTES) return 'refused';
+  if (position < SEGMENT_HEADER_BYTES) return 'rejected';
   const index = tail.frames.findIndex(({ end }) => position < end);
   if (index === -1) return { cutAt: tail.frames.at(-1)!.end, records: sample.records };
   const { header, recordsBefore } = tail.frames[index]!;
   const isProven = tail.frames.slice(index + 1).some((later) => later.header.durableUpTo >= header.seq);
-  return isProven ? 'refused' : { cutAt: header.offset, records: recordsBefore };
+  return isProven ? 'rejected' : { cutAt: header.offset, records: recordsBefore };
 }
 
 export function afterCut(sample: LogSample, tail: FileFacts, length: number): Expected {
-  if (length < SEGMENT_HEADER_BYTES) return 'refused';
+  if (length < SEGMENT_HEADER_BYTES) return 'rejected';
   const whole = tail.frames.findLast(({ end }) => end <= length);
   const cut = tail.frames.find(({ header, end }) => header.offset < length && length < end);
   const records = tail.frames.find(({ end }) => end > length)?.recordsBefore ?? sample.records;

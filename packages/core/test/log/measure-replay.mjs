@@ -42,7 +42,7 @@ function open() {
 /** @param {any} engine @param {(done: (error: Error | undefined, answer: any) => void) => void} start @returns {Promise<any>} */
 function call(engine, start) {
   const resultOf = new Promise((resolve, reject) => {
-    start((error, answer) => (error === undefined ? resolve(answer) : reject(error)));
+    start((error, result) => (error === undefined ? resolve(result) : reject(error)));
   });
   engine.endTurn();
   return resultOf;

@@ -66,9 +66,9 @@ function claimAndAck() {
   const claim = { queues: ['measure'], limit: PER_CLAIM, leaseMs: 30_000, waitMs: 0, worker: 'measure' };
   /** @type {any} */
   let batch;
-  handlers.claim(claim, (/** @type {unknown} */ error, /** @type {any} */ answer) => {
+  handlers.claim(claim, (/** @type {unknown} */ error, /** @type {any} */ result) => {
     if (error !== undefined) throw error;
-    batch = answer;
+    batch = result;
   });
   engine.endTurn();
   const leases = leasesIn(batch);

@@ -31,13 +31,13 @@ const engine = LogEngine.open({
 
 /** @param {(done: (error: Error | undefined, answer: any) => void) => void} call */
 function answerOf(call) {
-  const answer = new Promise((resolve, reject) =>
+  const result = new Promise((resolve, reject) =>
     call((/** @type {any} */ error, /** @type {any} */ value) =>
       error === undefined ? resolve(value) : reject(error),
     ),
   );
   engine.endTurn();
-  return answer;
+  return result;
 }
 
 /** @param {string[]} queues */
@@ -64,9 +64,9 @@ async function drain(queues) {
 }
 
 /** @param {() => unknown} act */
-async function timed(act) {
+async function timed(operation) {
   const startMs = performance.now();
-  await act();
+  await operation();
   return performance.now() - startMs;
 }
 

@@ -33,7 +33,7 @@ export class CrashStateStats {
   duringOpen = 0;
   openedTwice = 0;
   damaged = 0;
-  refused = 0;
+  rejected = 0;
   continued = 0;
   /** The number of I/O events at which a crash was simulated, by kind. */
   readonly events = new Map<string, number>();
@@ -111,8 +111,8 @@ export class CrashStates {
     }
     const last = Math.max(...[...this.#trail.keys()].filter((seq) => seq <= foundSeq));
     const wanted = this.#trail.get(last);
-    const say = () => `commit ${foundSeq} (known: ${last}) had\n${wanted}\nand an open finds\n${text}`;
-    checks.that(loss === 'kept' ? 'compaction changes nothing' : 'committed prefix', wanted === text, say);
+    const describeFailure = () => `commit ${foundSeq} (known: ${last}) had\n${wanted}\nand an open finds\n${text}`;
+    checks.that(loss === 'kept' ? 'compaction changes nothing' : 'committed prefix', wanted === text, describeFailure);
   }
 
   /**
@@ -158,9 +158,9 @@ export class CrashStates {
       const foundSeq = Math.min(found.view.foundSeq, wanted.foundSeq);
       const view = { ...found.view, foundSeq };
       checkReopened(ledger, { ...found, view });
-      const say = () => `an open that crashed at step ${step} turned\n${wanted.text}\ninto\n${view.text}`;
+      const describeFailure = () => `an open that crashed at step ${step} turned\n${wanted.text}\ninto\n${view.text}`;
       if (foundSeq < wanted.foundSeq) this.#compareTrail(world, view, 'unsynced');
-      else world.checks.that('committed prefix', view.text === wanted.text, say);
+      else world.checks.that('committed prefix', view.text === wanted.text, describeFailure);
     }
   }
 
@@ -177,11 +177,11 @@ export class CrashStates {
     try {
       const { view } = openAndInspect(world, 'kept');
       // The open can succeed if the segment is retired, because its frames are not read.
-      const say = () => `${name} is damaged, and an open finds\n${view.text}\nin place of\n${wanted.text}`;
-      checks.that('corruption detection', view.text === wanted.text, say);
+      const describeFailure = () => `${name} is damaged, and an open finds\n${view.text}\nin place of\n${wanted.text}`;
+      checks.that('corruption detection', view.text === wanted.text, describeFailure);
     } catch (error) {
       if (!isLogRejection(error)) throw error;
-      this.tally.refused++;
+      this.tally.rejected++;
       const isSame = [...disk.contents()].every(([path, bytes]) => damaged.get(path) === bytes);
       checks.that('corruption detection', isSame, () => `an open rejected ${name} but wrote to the disk`);
     }

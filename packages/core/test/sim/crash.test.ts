@@ -19,26 +19,26 @@ interface Tally {
 /** Repeatedly crashes one log, during both normal operation and recovery. */
 function runWithCrashes(seed: number, tally: Tally): void {
   const random = new SeededRandom(seed);
-  const life = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
+  const run = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
   for (let process = 0; process < PROCESSES; process++) {
     const plan = random.chance(0.9) ? { atStep: random.below(STEPS), fault: random.pick(FAULTS) } : undefined;
     // With few turns, the fault often hits the open.
-    const { end } = life.live(random.pick([0, 3, 30]), plan);
+    const { end } = run.runProcess(random.pick([0, 3, 30]), plan);
     tally.ends[end] = (tally.ends[end] ?? 0) + 1;
   }
-  expectSameTwice(life);
-  tally.opens += life.opens;
-  tally.torn += life.torn;
-  tally.rotations += life.rotations;
+  expectSameTwice(run);
+  tally.opens += run.opens;
+  tally.torn += run.torn;
+  tally.rotations += run.rotations;
 }
 
 /** Checks that an open finds every guaranteed record, and that the next open finds the same after a power failure. */
-function expectSameTwice(life: LogRun): void {
-  expect(life.live(0).recovery).toBeDefined();
-  const { values } = life;
-  life.powerLost();
-  expect(life.live(0).recovery).toBeDefined();
-  expect(life.values).toEqual(values);
+function expectSameTwice(run: LogRun): void {
+  expect(run.runProcess(0).recovery).toBeDefined();
+  const { values } = run;
+  run.powerLost();
+  expect(run.runProcess(0).recovery).toBeDefined();
+  expect(run.values).toEqual(values);
 }
 
 it('loses no durable record and never mistakes a crash for corruption', () => {
@@ -82,12 +82,12 @@ it('recovers from a crash at any step of recovery', () => {
 function interruptEachStep(seed: number): number {
   for (let step = 0; ; step++) {
     const random = new SeededRandom(seed);
-    const life = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
-    life.live(30);
-    life.live(10, { atStep: 10 + random.below(20), fault: 'end' });
-    const { steps } = life.live(0, { atStep: step, fault: 'end' });
+    const run = new LogRun(new SimDisk(), random, random.pick([600, 2000, 6000]));
+    run.runProcess(30);
+    run.runProcess(10, { atStep: 10 + random.below(20), fault: 'end' });
+    const { steps } = run.runProcess(0, { atStep: step, fault: 'end' });
     // The planned step was past the end of the open, so every step has been covered.
     if (steps <= step) return step;
-    expectSameTwice(life);
+    expectSameTwice(run);
   }
 }

@@ -69,7 +69,7 @@ export class KeyedClients {
       delayMs: random.chance(0.2) ? random.below(1000) : 0,
       dedupe: { key, onConflict, forMs },
     }));
-    const done = process.answer<EnqueueResult>(
+    const done = process.callback<EnqueueResult>(
       ({ firstId, each }) => {
         for (const [index, spec] of specs.entries()) {
           keys.confirmed(
@@ -94,7 +94,7 @@ export class KeyedClients {
   }
 
   #claim(process: SimProcess, limit: number, waitMs: number): void {
-    const done = process.answer<readonly ClaimedJob[]>((jobs) => {
+    const done = process.callback<readonly ClaimedJob[]>((jobs) => {
       for (const { id, token, payload } of jobs) {
         process.ledger.keys.delivered(id, String(payload));
         this.#leases.push({ id, token });
@@ -111,8 +111,8 @@ export class KeyedClients {
       how === 'release' || how === 'backoff'
         ? () => ledger.keys.waitsAgain(lease.id)
         : ledger.keys.endRequested(lease.id, how === 'ack' ? 'ack' : 'drop');
-    const done = process.answer<readonly SettleResult[]>(([answer]) => {
-      if (answer === 'ok') confirm();
+    const done = process.callback<readonly SettleResult[]>(([result]) => {
+      if (result === 'ok') confirm();
     });
     if (how === 'ack') engine.ack([lease], done);
     else if (how === 'release') engine.release([{ ...lease, delayMs: 0 }], done);
@@ -123,7 +123,7 @@ export class KeyedClients {
   #act(process: SimProcess, id: number, act: JobAction): void {
     const { engine, ledger } = process;
     const confirm = act.kind === 'cancel' || act.kind === 'remove' ? ledger.keys.endRequested(id, 'drop') : undefined;
-    const done = process.answer<ActionOutcome>((outcome) => {
+    const done = process.callback<ActionOutcome>((outcome) => {
       if (outcome.done > 0) confirm?.();
     });
     engine.act(act, { ids: [formatId(engine.storeTag, id)] }, { actor: 'olga' }, done);

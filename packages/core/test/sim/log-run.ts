@@ -50,7 +50,7 @@ export class LogRun {
   }
 
   /** Runs one process: opens the log, works and ends at random. Returns how it ended and what recovery found. */
-  live(turns: number, plan?: FaultPlan): { end: End; recovery: LogRecovery | undefined; steps: number } {
+  runProcess(turns: number, plan?: FaultPlan): { end: End; recovery: LogRecovery | undefined; steps: number } {
     const system = new SimFileSystem(this.disk, this.random, plan);
     system.shortWrites = this.random.chance(0.2);
     this.opens++;

@@ -83,12 +83,12 @@ export function runShare({ seed, states, minutes }: Share): SimulationStats {
     try {
       simulation.runOnce();
     } catch (error) {
-      say(inspect(error));
+      printProgress(inspect(error));
     }
     if (performance.now() - saidMs < PROGRESS_MS) continue;
     saidMs = performance.now();
     const { states: tally, violations } = simulation;
-    say(
+    printProgress(
       `seed ${seed}: ${tally.states} states after ${seconds(saidMs - startMs)} s, ${violations.size} kinds of violations`,
     );
   }
@@ -96,7 +96,7 @@ export function runShare({ seed, states, minutes }: Share): SimulationStats {
 }
 
 /** Writes directly to stderr, because a worker's console needs the event loop and the simulation never yields. */
-function say(line: string): void {
+function printProgress(line: string): void {
   writeSync(STDERR, `${line}\n`);
 }
 

@@ -110,7 +110,7 @@ export class SimClients {
   #enqueue(process: SimProcess, specs: readonly JobSpec[]): void {
     const { ledger, world } = process;
     const open = ledger.enqueueBegins(specs);
-    const done = process.answer<EnqueueResult>(
+    const done = process.callback<EnqueueResult>(
       ({ firstId }) => ledger.enqueueConfirmed(open, firstId, ledger.durableSeq),
       ({ outcome }) => ledger.enqueueFailed(open, outcome),
     );
@@ -123,7 +123,7 @@ export class SimClients {
     const nowMs = world.clock.now();
     request.firstWallMs = Math.min(request.firstWallMs, nowMs);
     const open = request.firstId === undefined ? ledger.enqueueBegins(request.specs) : undefined;
-    const done = process.answer<EnqueueResult>(
+    const done = process.callback<EnqueueResult>(
       ({ firstId }) => {
         if (open !== undefined && request.firstId === undefined)
           ledger.enqueueConfirmed(open, firstId, ledger.durableSeq);
@@ -141,7 +141,7 @@ export class SimClients {
     const leaseMs = random.pick([50, 400, 3000, 30_000]);
     const { ledger } = process;
     ledger.openClaims++;
-    const done = process.answer<readonly ClaimedJob[]>(
+    const done = process.callback<readonly ClaimedJob[]>(
       (jobs) => {
         ledger.openClaims--;
         for (const job of jobs) this.#take(process, job, leaseMs);
@@ -150,7 +150,7 @@ export class SimClients {
         if (outcome === 'rejected') ledger.openClaims--;
       },
     );
-    const whole = {
+    const fullRequest = {
       queues: random.pick([['mail'], ['sms'], ['mail', 'sms']]),
       names: random.chance(0.2) ? [random.pick(NAMES)] : undefined,
       limit: 1 + random.below(4),
@@ -159,8 +159,8 @@ export class SimClients {
       worker: `worker-${random.below(3)}`,
       ...request,
     };
-    const pending = process.engine.claim({ ...whole, leaseMs }, done);
-    if (whole.waitMs > 0 || random.chance(0.05)) this.#waiting.push(pending);
+    const pending = process.engine.claim({ ...fullRequest, leaseMs }, done);
+    if (fullRequest.waitMs > 0 || random.chance(0.05)) this.#waiting.push(pending);
   }
 
   #take(process: SimProcess, job: ClaimedJob, leaseMs: number): void {
@@ -192,10 +192,10 @@ export class SimClients {
     const end = () => {
       if (job !== undefined && ending !== undefined) ledger.end(job, ending);
     };
-    const done = process.answer<readonly SettleResult[]>(
-      ([answer]) => {
+    const done = process.callback<readonly SettleResult[]>(
+      ([result]) => {
         end();
-        settled(ledger, id, token, call, answer!, process.moment);
+        settled(ledger, id, token, call, result!, process.moment);
       },
       ({ outcome }) => {
         if (outcome === 'rejected') end();
@@ -244,7 +244,7 @@ export class SimClients {
     const { kind } = act;
     ledger.begin(job, kind);
     const text = `${process.engine.storeTag}-${job.id.toString(36)}`;
-    const done = process.answer<ActionOutcome>(
+    const done = process.callback<ActionOutcome>(
       (outcome) => {
         // The next open checks the outcome.
         if (process.isClosing) return;
@@ -278,7 +278,7 @@ export class SimClients {
     const isLast = () => this.#lastPause.get(queue) === order;
     this.#lastPause.set(queue, order);
     if (isPause) {
-      const done = process.answer<QueuePause>(() => {
+      const done = process.callback<QueuePause>(() => {
         // The pause may have expired before its result arrived.
         const isOver = untilMs !== undefined && untilMs <= world.latestWallMs;
         if (isLast() && !isOver) ledger.paused.set(queue, { untilMs });
@@ -286,7 +286,7 @@ export class SimClients {
       engine.pause({ queue, forMs, by: BY }, done);
       return;
     }
-    const done = process.answer<boolean>(() => {
+    const done = process.callback<boolean>(() => {
       if (isLast()) ledger.paused.delete(queue);
     });
     engine.resume({ queue, by: BY }, done);
@@ -330,7 +330,7 @@ export class SimClients {
       isClone: true,
     };
     const open = ledger.enqueueBegins([copy]);
-    const done = process.answer<CloneResult>(
+    const done = process.callback<CloneResult>(
       ({ id }) => {
         if (id === undefined) ledger.enqueueFailed(open, 'rejected');
         else ledger.enqueueConfirmed(open, id, ledger.durableSeq);

@@ -169,11 +169,11 @@ export class SimFileSystem implements FileSystem {
   }
 
   /** Runs one step, or injects the planned fault. `broken` applies the step's partial effect. */
-  step(kind: StepKind, path: string, whole: () => void, broken?: (fault: Fault) => void): void {
+  step(kind: StepKind, path: string, apply: () => void, broken?: (fault: Fault) => void): void {
     this.alive();
     this.watch?.(kind, false);
     if (this.steps++ !== this.plan?.atStep) {
-      whole();
+      apply();
       return;
     }
     const { fault } = this.plan;
@@ -263,10 +263,10 @@ class SimLogFile implements LogFile {
   /** Returns how many bytes fit. A full disk accepts a prefix of the write or throws ENOSPC. */
   #asFits(position: number, wanted: number): number {
     const { disk, random } = this.#system;
-    const room = this.#inode.current.length + (disk.freeBytes ?? Number.POSITIVE_INFINITY) - position;
-    if (wanted <= room) return wanted;
-    if (room <= 0 || random.chance(0.5)) throw this.#system.failure('write', 'ENOSPC', this.#path);
-    return room;
+    const freeBytes = this.#inode.current.length + (disk.freeBytes ?? Number.POSITIVE_INFINITY) - position;
+    if (wanted <= freeBytes) return wanted;
+    if (freeBytes <= 0 || random.chance(0.5)) throw this.#system.failure('write', 'ENOSPC', this.#path);
+    return freeBytes;
   }
 
   makeRoom(bytes: number, position: number): number {

@@ -18,12 +18,12 @@ export class SimProcess {
   /** Set after a disk error that the engine must treat as fatal. */
   diskFailed = false;
   /** When the engine sent the first liveness ping that the application has not yet replied to. */
-  #askedMs: number | undefined;
+  #pingedMs: number | undefined;
   /** A hash of all results. The same seed must give the same hash. */
   transcript = 0;
   calls = 0;
   rejectedAsFull = 0;
-  #unanswered = 0;
+  #pendingCalls = 0;
   #writtenSeq = 0;
   #closing = false;
 
@@ -38,7 +38,7 @@ export class SimProcess {
         this.fatal = error;
       },
       onLeasesDue: () => {
-        this.#askedMs ??= world.clock.monotonicMs();
+        this.#pingedMs ??= world.clock.monotonicMs();
       },
     });
   }
@@ -48,7 +48,7 @@ export class SimProcess {
   }
 
   get leasesDue(): boolean {
-    return this.#askedMs !== undefined;
+    return this.#pingedMs !== undefined;
   }
 
   get isClosing(): boolean {
@@ -69,15 +69,18 @@ export class SimProcess {
   }
 
   /** Returns a completion callback that checks the result, then passes it to the success or failure handler. */
-  answer<Answer>(heard: (answer: Answer) => void, failed: (error: HoldfastError) => void = () => {}): Done<Answer> {
-    let answers = 0;
+  callback<Result>(
+    onResult: (result: Result) => void,
+    failed: (error: HoldfastError) => void = () => {},
+  ): Done<Result> {
+    let results = 0;
     const { checks } = this.ledger;
     this.calls++;
-    this.#unanswered++;
-    return (error, answer) => {
-      this.#unanswered--;
-      checks.that('liveness', ++answers === 1, () => `a call completed ${answers} times`);
-      this.note(error?.code ?? JSON.stringify(answer));
+    this.#pendingCalls++;
+    return (error, result) => {
+      this.#pendingCalls--;
+      checks.that('liveness', ++results === 1, () => `a call completed ${results} times`);
+      this.note(error?.code ?? JSON.stringify(result));
       if (error !== undefined) {
         if (error.code === 'STORE_FULL') this.rejectedAsFull++;
         failed(error);
@@ -85,7 +88,7 @@ export class SimProcess {
       }
       checks.that('poison', !this.diskFailed, () => 'a call succeeded after the disk had failed');
       this.#noteDurable();
-      heard(answer as Answer);
+      onResult(result as Result);
     };
   }
 
@@ -115,11 +118,11 @@ export class SimProcess {
     this.world.clock.advanceNow(ms);
     this.world.noteWall();
     this.#noteDurable();
-    if (this.fatal === undefined && !this.diskFailed) this.#checkAsked();
+    if (this.fatal === undefined && !this.diskFailed) this.#checkPinged();
   }
 
   /** Checks that the engine pings the application as soon as a lease is overdue, even if there are no claims. */
-  #checkAsked(): void {
+  #checkPinged(): void {
     const { monotonicMs } = this.moment;
     const over = this.ledger.leased.find(
       ({ deadlineMs, openCalls }) => deadlineMs < monotonicMs && openCalls.length === 0,
@@ -133,11 +136,11 @@ export class SimProcess {
 
   /** Replies to the ping in a separate turn, which expires the leases that were overdue when it was sent. */
   expireLeases(): number {
-    const askedMs = this.#askedMs ?? Number.NEGATIVE_INFINITY;
-    this.#askedMs = undefined;
+    const pingedMs = this.#pingedMs ?? Number.NEGATIVE_INFINITY;
+    this.#pingedMs = undefined;
     this.engine.expireLeases();
     this.endTurn();
-    return this.fatal === undefined ? leasesExpired(this.ledger, askedMs, this.moment) : 0;
+    return this.fatal === undefined ? leasesExpired(this.ledger, pingedMs, this.moment) : 0;
   }
 
   /** Closes the store. Returns whether that succeeded. */
@@ -157,7 +160,7 @@ export class SimProcess {
 
   /** Call this after the engine has closed or failed. */
   checkAllCompleted(): void {
-    this.ledger.checks.that('liveness', this.#unanswered === 0, () => `${this.#unanswered} calls never completed`);
+    this.ledger.checks.that('liveness', this.#pendingCalls === 0, () => `${this.#pendingCalls} calls never completed`);
   }
 
   note(text: string): void {

@@ -67,12 +67,12 @@ export class SimRun {
     if (hasKeys) this.#tally.withKeys++;
     if (largeBytes !== undefined) this.#tally.withLargePayloads++;
     const processes = largeBytes === undefined ? PROCESSES : LARGE_PROCESSES;
-    for (let count = 0; count < processes; count++) this.#live(true);
-    this.#live(false);
+    for (let count = 0; count < processes; count++) this.#runProcess(true);
+    this.#runProcess(false);
   }
 
   /** Runs one process, from its attempts to open the store until it ends. */
-  #live(withFaults: boolean): void {
+  #runProcess(withFaults: boolean): void {
     let process: SimProcess | undefined;
     for (let tries = 0; process === undefined; tries++) process = this.#open(withFaults && tries < 3);
     const opened = process;
@@ -88,7 +88,7 @@ export class SimRun {
     const { world } = this;
     const ledger = this.#ledger;
     this.#tally.processes++;
-    this.#lookAhead();
+    this.#checkRecoverable();
     const files = this.#files(withFaults);
     let process: SimProcess | undefined;
     this.#unlessEnded(files, () => {
@@ -124,7 +124,7 @@ export class SimRun {
   }
 
   /** Checks a fork's recoverable state first, because the real open may itself crash. */
-  #lookAhead(): void {
+  #checkRecoverable(): void {
     const { world } = this;
     const found = openAndInspect(world.fork(), this.#loss);
     checkReopened(this.#ledger, found);
@@ -193,7 +193,7 @@ export class SimRun {
   #turn(process: SimProcess): void {
     const { random } = this.world;
     const clients = this.#clients;
-    if (this.world.settings.reserveBytes > 0 && random.chance(0.08)) this.#changeRoom();
+    if (this.world.settings.reserveBytes > 0 && random.chance(0.08)) this.#changeFreeSpace();
     for (let calls = 1 + random.below(4); calls > 0; calls--) clients.call(process);
     process.endTurn();
     if (random.chance(0.6)) process.finishSyncs();
@@ -207,7 +207,7 @@ export class SimRun {
   }
 
   /** Simulates other programs filling or freeing the disk. */
-  #changeRoom(): void {
+  #changeFreeSpace(): void {
     const { random, disk, settings } = this.world;
     const freeBytes = random.pick([0, random.below(settings.reserveBytes), Number.POSITIVE_INFINITY]);
     this.#tally.count(Number.isFinite(freeBytes) ? 'disk filled externally' : 'disk space freed');

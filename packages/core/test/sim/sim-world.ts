@@ -69,7 +69,7 @@ export class SimWorld {
   }
 
   /** @throws any error from opening the store */
-  open(files: SimFileSystem, heard: Pick<EngineOptions, 'onFatal' | 'onLeasesDue'>): LogEngine {
+  open(files: SimFileSystem, onResult: Pick<EngineOptions, 'onFatal' | 'onLeasesDue'>): LogEngine {
     const { segmentBytes, reserveBytes, compactionStepJobs, completedKept } = this.settings;
     return LogEngine.open({
       log: { directory: DIRECTORY, segmentBytes, reserveBytes },
@@ -78,7 +78,7 @@ export class SimWorld {
       random: this.random,
       retention: retainLast(completedKept),
       compactionStepJobs,
-      ...heard,
+      ...onResult,
     });
   }
 }

@@ -16,7 +16,7 @@ it(`keeps every invariant in ${STATES} crash states (seed ${seed})`, { timeout: 
   // Check that the faults were frequent enough. A short simulation may fall below these thresholds by chance.
   if (STATES < 20_000) return;
   expect(states.duringOpen).toBeGreaterThan(STATES / 50);
-  expect(states.refused).toBeGreaterThan(STATES / 1000);
+  expect(states.rejected).toBeGreaterThan(STATES / 1000);
   expect(states.continued).toBeGreaterThan(STATES / 5000);
   expect(runs.movedJobs).toBeGreaterThan(STATES / 1000);
   expect([...checks.counts.keys()].sort()).toEqual(INVARIANTS.toSorted());
@@ -49,7 +49,7 @@ it('merges the statistics and violations of two simulations', { timeout: 1_800_0
 
 it('shares no run seeds with simulations that have nearby seeds', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => seed + index);
-  const runs = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, life) => seedOfRun(one, life)));
+  const runs = seeds.flatMap((one) => Array.from({ length: 5000 }, (_, run) => seedOfRun(one, run)));
   expect(new Set(runs).size).toBe(runs.length);
   expect(seedOfRun(seed, 0)).toBe(seed >>> 0);
 });

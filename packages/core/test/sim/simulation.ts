@@ -10,8 +10,8 @@ const RUN_SEED_STEP = 0x9e37_79b9;
  * Returns the seed of a run. The first run uses the simulation's own seed, so any run can be replayed alone.
  * Simulations with adjacent seeds share no runs, so their state counts can be added.
  */
-export function seedOfRun(seed: number, life: number): number {
-  return (seed + Math.imul(life, RUN_SEED_STEP)) >>> 0;
+export function seedOfRun(seed: number, run: number): number {
+  return (seed + Math.imul(run, RUN_SEED_STEP)) >>> 0;
 }
 
 /** A simulation's statistics, as plain data that can be sent between threads. */
@@ -38,16 +38,16 @@ export class Simulation {
    */
   runOnce(): number {
     const seed = seedOfRun(this.seed, this.runs.runs);
-    const life = new SimRun(seed, this.#depth, this.checks, this.states, this.runs);
+    const run = new SimRun(seed, this.#depth, this.checks, this.states, this.runs);
     try {
-      life.run();
+      run.run();
     } catch (error) {
       const invariant = error instanceof InvariantViolation ? error.invariant : 'error';
       this.violations.set(invariant, (this.violations.get(invariant) ?? 0) + 1);
       const what = error instanceof Error ? error.message : String(error);
       throw new Error(`Replay with HOLDFAST_SEED=${seed}: ${what}`, { cause: error });
     }
-    return life.transcript;
+    return run.transcript;
   }
 
   /** Adds another simulation's statistics to this one's. */
@@ -64,7 +64,7 @@ export class Simulation {
       `seed ${this.seed}: ${states.states} crash states in ${runs.runs} runs, ${runs.processes} processes, ${runs.calls} calls`,
       `runs with dedupe keys: ${runs.withKeys}; with large payloads: ${runs.withLargePayloads}; with a disk reserve: ${runs.withReserve} (calls rejected with STORE_FULL: ${runs.rejectedAsFull})`,
       `crashes: ${states.killed} process kills, ${states.powerCut} power failures, ${states.duringOpen} during recovery`,
-      `opened twice: ${states.openedTwice}; bit flipped: ${states.damaged} (rejected: ${states.refused}); drained after a crash: ${states.continued}`,
+      `opened twice: ${states.openedTwice}; bit flipped: ${states.damaged} (rejected: ${states.rejected}); drained after a crash: ${states.continued}`,
       `compaction: ${runs.movedJobs} jobs rewritten, ${runs.freedBytes} bytes freed; leases expired: ${runs.expired}`,
       `crashed at I/O events: ${listed(states.events)}`,
       `faults and events: ${listed(runs.faults)}`,

@@ -28,12 +28,12 @@ it('retries a job that kills its process up to maxAttempts, then dead-letters it
   const backoff = { kind: 'fixed', baseMs: 0 } as const;
   const [job] = await first.enqueue([{ queue: 'poison', name: 'eat', payload: '1', maxAttempts: 3, backoff }]);
   await first.close();
-  const lives: unknown[] = [];
-  for (let life = 0; life < 4; life++) {
+  const runs: unknown[] = [];
+  for (let run = 0; run < 4; run++) {
     const child = new Child('run-poison.mjs', directory);
-    lives.push([await child.ended, ...child.lines]);
+    runs.push([await child.ended, ...child.lines]);
   }
-  expect(lives).toEqual([['SIGKILL', 'attempt 1'], ['SIGKILL', 'attempt 2'], ['SIGKILL', 'attempt 3'], [0]]);
+  expect(runs).toEqual([['SIGKILL', 'attempt 1'], ['SIGKILL', 'attempt 2'], ['SIGKILL', 'attempt 3'], [0]]);
   expect(await (await open(directory)).job(job!.id)).toMatchObject({ state: 'dead', attempts: 3 });
 });
 
@@ -76,7 +76,7 @@ it('rejects a file-by-file copy of a running store unless it has every earlier j
     // The copy is empty if compaction removed every file before it could be copied.
     if (readdirSync(copy).length > 0) verdicts.add(await verdictOn(copy, waiting));
   }
-  expect([...verdicts].sort()).toEqual(['refused', 'whole']);
+  expect([...verdicts].sort()).toEqual(['complete', 'rejected']);
 });
 
 /** Each job fills a segment. */
@@ -99,9 +99,9 @@ async function verdictOn(copy: string, ids: readonly string[]): Promise<string> 
   try {
     const store = await open(copy);
     const jobs = await Promise.all(ids.map((id) => store.job(id)));
-    return jobs.includes(undefined) ? 'lacks jobs' : 'whole';
+    return jobs.includes(undefined) ? 'lacks jobs' : 'complete';
   } catch (error) {
-    if (error instanceof LogCorruptError) return 'refused';
+    if (error instanceof LogCorruptError) return 'rejected';
     throw error;
   }
 }

@@ -107,10 +107,10 @@ describe('an engine thread that is terminated under load', () => {
     const [job] = await store.enqueue([JOB]);
     const lock = join(directory, 'lock');
     const other = await takeOver(directory);
-    const answers: Promise<unknown>[] = [];
+    const results: Promise<unknown>[] = [];
     const isRefused = () => {
       const { status, detail } = store.health();
-      if (status === 'open') answers.push(store.enqueue([JOB]).catch((error: unknown) => error));
+      if (status === 'open') results.push(store.enqueue([JOB]).catch((error: unknown) => error));
       return status === 'failed' && detail?.includes('in use by process') === true;
     };
     await vi.waitUntil(isRefused, { timeout: 50_000 });
@@ -119,7 +119,7 @@ describe('an engine thread that is terminated under load', () => {
     );
     expect(await other.job(job!.id)).toMatchObject({ state: 'ready' });
     await other.close();
-    await Promise.all(answers);
+    await Promise.all(results);
     await vi.waitUntil(() => store.health().status === 'open', { timeout: 50_000 });
     expect(await store.job(job!.id)).toMatchObject({ state: 'ready' });
   });

@@ -112,9 +112,9 @@ function summary(
   tookMs: number,
 ): string {
   const all = { ...stats, seed, commit: commit(), seconds: Math.round(tookMs / 1000) };
-  const told = Object.entries(all).map(([name, value]) => `${name}=${value}`);
+  const reported = Object.entries(all).map(([name, value]) => `${name}=${value}`);
   const verdict = problems.length === 0 ? 'passed' : `FAILED (${problems.length} problems; files kept in ${scratch})`;
-  return `torture ${scenario.name} ${verdict}: ${told.join(' · ')}`;
+  return `torture ${scenario.name} ${verdict}: ${reported.join(' · ')}`;
 }
 
 /** Returns the current commit, followed by a plus sign if the sources have uncommitted changes. */

@@ -40,8 +40,8 @@ export function checkProblems({ problems, report }: StoreRunner): string[] {
 
 /** Formats several statistics as one value. */
 export function joined(stats: Readonly<Record<string, number | string>>): string {
-  const told = Object.entries(stats).map(([name, value]) => `${name}=${value}`);
-  return `{ ${told.join(' · ')} }`;
+  const reported = Object.entries(stats).map(([name, value]) => `${name}=${value}`);
+  return `{ ${reported.join(' · ')} }`;
 }
 
 /** Formats a history's key statistics as one value. */

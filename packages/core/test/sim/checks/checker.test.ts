@@ -50,7 +50,7 @@ class History {
     return this;
   }
 
-  settle(id: number, token: number, kind: 'ack' | 'release' | 'dead', answer: 'ok' | 'stale' = 'ok'): this {
+  settle(id: number, token: number, kind: 'ack' | 'release' | 'dead', result: 'ok' | 'stale' = 'ok'): this {
     const call =
       kind === 'ack'
         ? { kind }
@@ -59,7 +59,7 @@ class History {
           : // biome-ignore lint/suspicious/noThenProperty: a word of the contract, never awaited
             { kind: 'fail' as const, then: 'dead' as const };
     this.seq++;
-    settled(this.ledger, id, token, call, answer, this.at);
+    settled(this.ledger, id, token, call, result, this.at);
     return this;
   }
 

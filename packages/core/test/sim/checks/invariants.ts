@@ -43,8 +43,8 @@ export class Checks {
   readonly counts = new Map<Invariant, number>();
 
   /** @throws InvariantViolation if `holds` is false */
-  that(invariant: Invariant, holds: boolean, say: () => string): void {
+  that(invariant: Invariant, holds: boolean, describeFailure: () => string): void {
     this.counts.set(invariant, (this.counts.get(invariant) ?? 0) + 1);
-    if (!holds) throw new InvariantViolation(invariant, say());
+    if (!holds) throw new InvariantViolation(invariant, describeFailure());
   }
 }

@@ -89,7 +89,7 @@ export class KnownJob {
   /** Returns the job's version after commit `seq`. */
   at(seq: number): JobVersion {
     let found = this.versions[0]!;
-    for (const stand of this.versions) if (stand.seq <= seq) found = stand;
+    for (const version of this.versions) if (version.seq <= seq) found = version;
     return found;
   }
 

@@ -133,7 +133,7 @@ export class Ledger {
   rollBackAfter(seq: number): void {
     const lastSeq = Math.max(seq, this.durableSeq);
     for (const job of this.jobs.values()) {
-      const kept = job.versions.filter((stand, index) => index === 0 || stand.seq <= lastSeq);
+      const kept = job.versions.filter((version, index) => index === 0 || version.seq <= lastSeq);
       if (kept.length < job.versions.length) job.repeat = 'rolled back';
       job.versions = kept;
       // The lost commits' sequence numbers will be reused, so this bound is meaningless.

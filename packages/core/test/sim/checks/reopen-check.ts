@@ -49,8 +49,9 @@ function checkPause({ checks, paused }: Ledger, queue: string, { view, latestWal
   const isPaused = shown !== undefined;
   // A pause that has expired takes effect again if the clock is set back.
   const mayHaveEnded = [known, shown].some((pause) => (pause?.untilMs ?? Number.POSITIVE_INFINITY) <= latestWallMs);
-  const say = () => `${queue} is ${isPaused ? '' : 'not '}paused, contrary to the result that an operator received`;
-  checks.that('actions persist', isPaused === (known !== undefined) || mayHaveEnded, say);
+  const describeFailure = () =>
+    `${queue} is ${isPaused ? '' : 'not '}paused, contrary to the result that an operator received`;
+  checks.that('actions persist', isPaused === (known !== undefined) || mayHaveEnded, describeFailure);
 }
 
 function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
@@ -59,18 +60,18 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   const { id, spec } = job;
   const row = view.jobs.get(id);
   const left = job.at(Math.max(view.foundSeq, ledger.durableSeq));
-  const stand = asOpened(job, left);
-  const say = () =>
-    `job ${id} was ${stand.state} after ${stand.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.versions)} durable ${ledger.durableSeq} ${found.loss})`;
+  const version = asOpened(job, left);
+  const describeFailure = () =>
+    `job ${id} was ${version.state} after ${version.attempts} attempts, and is ${row?.state} after ${row?.attempts} (commit ${view.foundSeq}; open: ${job.openCalls.join()}; ${JSON.stringify(job.versions)} durable ${ledger.durableSeq} ${found.loss})`;
   if (job.uncertainUpToSeq > view.foundSeq) {
-    checks.that('no loss', row !== undefined || mayVanish(job, job.now), say);
+    checks.that('no loss', row !== undefined || mayVanish(job, job.now), describeFailure);
     return;
   }
-  const isOver = (spec.expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs && stand.state === 'waiting';
+  const isOver = (spec.expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs && version.state === 'waiting';
   checks.that(
     job.confirmed ? 'no loss' : 'durable before visible',
-    row !== undefined || mayVanish(job, stand) || isOver,
-    say,
+    row !== undefined || mayVanish(job, version) || isOver,
+    describeFailure,
   );
   if (row === undefined) return;
   // An unconfirmed transfer may or may not have been stored.
@@ -84,55 +85,55 @@ function checkJob(ledger: Ledger, job: KnownJob, found: Reopened): void {
   );
   checks.that('fencing', row.state !== 'leased', () => `job ${id} is leased after an open`);
   const calls = job.openCalls;
-  checks.that('ack is final', stand.state !== 'completed' || row.state === 'completed', say);
-  checks.that('actions persist', stand.state !== 'removed', say);
-  checks.that('actions persist', stand.state !== 'cancelled' || row.state === 'cancelled', say);
+  checks.that('ack is final', version.state !== 'completed' || row.state === 'completed', describeFailure);
+  checks.that('actions persist', version.state !== 'removed', describeFailure);
+  checks.that('actions persist', version.state !== 'cancelled' || row.state === 'cancelled', describeFailure);
   checks.that(
     'actions persist',
-    row.state !== 'cancelled' || stand.state === 'cancelled' || isOver || calls.includes('cancel'),
-    say,
+    row.state !== 'cancelled' || version.state === 'cancelled' || isOver || calls.includes('cancel'),
+    describeFailure,
   );
   checks.that(
     'accurate errors',
-    row.state !== 'completed' || stand.state === 'completed' || calls.includes('ack'),
-    say,
+    row.state !== 'completed' || version.state === 'completed' || calls.includes('ack'),
+    describeFailure,
   );
   const isMoved = calls.includes('redrive') || (left.state === 'leased' && calls.length > 0);
-  checks.that('dead only at max', stand.state !== 'dead' || row.state === 'dead' || isMoved, say);
-  checkDeath(ledger, job, stand, row, say);
-  checkAttempts(ledger, job, stand, row, say);
+  checks.that('dead only at max', version.state !== 'dead' || row.state === 'dead' || isMoved, describeFailure);
+  checkDeath(ledger, job, version, row, describeFailure);
+  checkAttempts(ledger, job, version, row, describeFailure);
 }
 
 function checkDeath(
   { checks, openClaims }: Ledger,
   { spec, openCalls }: KnownJob,
-  stand: JobVersion,
+  version: JobVersion,
   row: ViewedJob,
-  say: () => string,
+  describeFailure: () => string,
 ): void {
-  if (row.state !== 'dead' || stand.state === 'dead' || row.lastError?.class === UNREADABLE) return;
+  if (row.state !== 'dead' || version.state === 'dead' || row.lastError?.class === UNREADABLE) return;
   const isLast = row.attempts === spec.maxAttempts && (openClaims > 0 || openCalls.includes('fail'));
-  checks.that('dead only at max', isLast || openCalls.includes('fail'), say);
+  checks.that('dead only at max', isLast || openCalls.includes('fail'), describeFailure);
 }
 
 function checkAttempts(
   { checks, openClaims }: Ledger,
   { openCalls }: KnownJob,
-  stand: JobVersion,
+  version: JobVersion,
   row: ViewedJob,
-  say: () => string,
+  describeFailure: () => string,
 ): void {
-  const least = openCalls.includes('redrive') ? 0 : stand.attempts - (openCalls.includes('release') ? 1 : 0);
+  const least = openCalls.includes('redrive') ? 0 : version.attempts - (openCalls.includes('release') ? 1 : 0);
   const isUnread = row.lastError?.class === UNREADABLE;
-  const most = stand.attempts + (openClaims > 0 || isUnread ? 1 : 0);
-  checks.that('attempts', row.attempts >= least && row.attempts <= most, say);
+  const most = version.attempts + (openClaims > 0 || isUnread ? 1 : 0);
+  checks.that('attempts', row.attempts >= least && row.attempts <= most, describeFailure);
 }
 
 /** A lease does not survive its process, so the open ends the attempt. */
-function asOpened({ spec }: KnownJob, stand: JobVersion): JobVersion {
-  if (stand.state !== 'leased') return stand;
+function asOpened({ spec }: KnownJob, version: JobVersion): JobVersion {
+  if (version.state !== 'leased') return version;
   const { maxAttempts } = spec;
-  return { ...stand, state: maxAttempts !== null && stand.attempts >= maxAttempts ? 'dead' : 'waiting' };
+  return { ...version, state: maxAttempts !== null && version.attempts >= maxAttempts ? 'dead' : 'waiting' };
 }
 
 const ENDS: readonly OpenCall[] = ['ack', 'cancel', 'remove'];
@@ -178,8 +179,8 @@ function checkUnknown(ledger: Ledger, { view, payloadOf, latestWallMs }: Reopene
     // An expired job may have been cancelled and dropped by retention before its enqueue was confirmed.
     const isOver = ({ expiresAtMs }: JobSpec) => (expiresAtMs ?? Number.POSITIVE_INFINITY) <= latestWallMs;
     const missing = open.specs.filter((spec) => !seen.has(spec.payload) && !isOver(spec)).length;
-    const say = () => `${missing} of the ${open.specs.length} jobs of one enqueue are missing`;
-    checks.that('committed prefix', missing === 0, say);
+    const describeFailure = () => `${missing} of the ${open.specs.length} jobs of one enqueue are missing`;
+    checks.that('committed prefix', missing === 0, describeFailure);
   }
   return met;
 }

@@ -22,7 +22,7 @@ export function settled(
   id: number,
   token: number,
   call: SettleCall,
-  answer: SettleResult,
+  result: SettleResult,
   at: Moment,
 ): void {
   const { checks } = ledger;
@@ -32,13 +32,13 @@ export function settled(
   const isRepeat = call.kind === 'ack' && job?.now.state === 'completed' && job.token === token;
   checks.that(
     'fencing',
-    answer !== 'ok' || isLive || isRepeat || isVague,
+    result !== 'ok' || isLive || isRepeat || isVague,
     () => `${call.kind} of job ${id} succeeded with a stale token`,
   );
   const isDoubtful = isVague || (job?.openCalls.some((open) => ACTIONS.includes(open)) ?? false);
-  const say = () => `the lease of job ${id} ended ${(job?.deadlineMs ?? 0) - at.monotonicMs} ms early`;
-  checks.that('lease time', answer === 'ok' || !isLive || isDoubtful, say);
-  if (answer === 'ok' && isLive && job !== undefined) apply(job, call, at);
+  const describeFailure = () => `the lease of job ${id} ended ${(job?.deadlineMs ?? 0) - at.monotonicMs} ms early`;
+  checks.that('lease time', result === 'ok' || !isLive || isDoubtful, describeFailure);
+  if (result === 'ok' && isLive && job !== undefined) apply(job, call, at);
 }
 
 function apply(job: KnownJob, call: SettleCall, at: Moment): void {
@@ -108,8 +108,8 @@ export function checkAction(
   const { checks } = ledger;
   const isFinal = call === 'cancel' || call === 'remove';
   const hasEnded = found === undefined || found.state === 'cancelled';
-  const say = () => `${call} of job ${job.id} was done, and it is ${found?.state}`;
-  checks.that('actions persist', !isFinal || done === 0 || hasEnded, say);
+  const describeFailure = () => `${call} of job ${job.id} was done, and it is ${found?.state}`;
+  checks.that('actions persist', !isFinal || done === 0 || hasEnded, describeFailure);
   if (call === 'redrive' && done > 0) job.repeat = 'redriven';
   if (done > 0) job.ordered = false;
   const isOpen = job.openCalls.length > 0;

@@ -13,7 +13,7 @@ const store = await openLogStore({ directory, segmentBytes: 65_536, diskReserveB
 const answered = await store.enqueue([JOB]);
 const failed = new Promise((resolve) => store.onHealthChange(({ status }) => status === 'failed' && resolve(status)));
 const giveBack = code === 'EMFILE' ? takeDescriptors() : takeRights();
-const refusal = await enqueueUntilRefused();
+const rejection = await enqueueUntilRefused();
 // Nothing else keeps the process alive while the store has no engine and no pending call.
 const hold = setInterval(() => {}, 1000);
 await failed;
@@ -22,7 +22,9 @@ giveBack();
 answered.push(...(await store.enqueue([JOB])));
 const found = await Promise.all(answered.map(({ id }) => store.job(id)));
 const missing = found.filter((job) => job?.payload !== JOB.payload).length;
-console.log(JSON.stringify({ code: refusal.code, message: refusal.message, missing, health: store.health().status }));
+console.log(
+  JSON.stringify({ code: rejection.code, message: rejection.message, missing, health: store.health().status }),
+);
 await store.close();
 
 async function enqueueUntilRefused() {

@@ -56,7 +56,7 @@ export async function serve(device, file) {
   while (await receive(device, request)) {
     const opcode = request.readUInt32LE(4);
     if (opcode === OPCODE.forget || opcode === OPCODE.interrupt) continue;
-    const body = answer(opcode, request.subarray(REQUEST_HEAD_BYTES, request.readUInt32LE(0)), file);
+    const body = result(opcode, request.subarray(REQUEST_HEAD_BYTES, request.readUInt32LE(0)), file);
     const whole = Buffer.concat([Buffer.alloc(REPLY_HEAD_BYTES), body ?? NOTHING]);
     whole.writeUInt32LE(whole.length, 0);
     whole.writeInt32LE(body === undefined ? -constants.errno.ENOSYS : 0, 4);
@@ -80,9 +80,9 @@ async function receive(device, request) {
 }
 
 /** @param {() => unknown} act */
-function unlessUnmounted(act) {
+function unlessUnmounted(operation) {
   try {
-    act();
+    operation();
   } catch (error) {
     if (!isUnmounted(error)) throw error;
   }
@@ -99,7 +99,7 @@ function isUnmounted(error) {
  * @param {ServedFile} file
  * @returns {Buffer | undefined} `undefined` for an unsupported operation
  */
-function answer(opcode, body, file) {
+function result(opcode, body, file) {
   switch (opcode) {
     case OPCODE.init:
       return struct(64, { 0: 7, 4: 31, 12: BIG_WRITES, 20: WRITE_BYTES_MAX });

@@ -19,9 +19,9 @@ const store = await openLogStore({ directory });
 /** @type {Map<string, number>} */
 const starts = new Map();
 /** @type {() => void} */
-let letGo = () => {};
+let releaseJobs = () => {};
 const finished = new Promise((/** @type {(value: void) => void} */ resolve) => {
-  letGo = resolve;
+  releaseJobs = resolve;
 });
 
 const worker = startWorker({
@@ -85,7 +85,7 @@ const orders = {
     return { here: Date.now(), engine: (await store.job(job?.id ?? ''))?.enqueuedAtMs };
   },
   async finish() {
-    letGo();
+    releaseJobs();
     await worker.close();
     const { rows } = await store.browse({ queue: 'held' }, { limit: 200 });
     const expiries = (await store.leaseExpiries()).filter(({ queue }) => queue === 'held').length;
@@ -103,8 +103,8 @@ const orders = {
 for await (const line of createInterface({ input: process.stdin })) {
   const [order = '', ms, how] = line.split(' ');
   // Commands run concurrently.
-  void Promise.resolve(orders[order]?.(Number(ms), how)).then((answer) => {
-    process.stdout.write(`${JSON.stringify({ order, ...(typeof answer === 'object' ? answer : {}) })}\n`);
+  void Promise.resolve(orders[order]?.(Number(ms), how)).then((result) => {
+    process.stdout.write(`${JSON.stringify({ order, ...(typeof result === 'object' ? result : {}) })}\n`);
     if (order === 'finish') process.exit();
   });
 }

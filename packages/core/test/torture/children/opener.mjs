@@ -23,19 +23,19 @@ async function open() {
     store = await openLogStore({ directory });
     return { result: 'open' };
   } catch (error) {
-    return refusal(error);
+    return toRejection(error);
   }
 }
 
 /** @param {unknown} error */
-function refusal(error) {
+function toRejection(error) {
   const { code, message, holderPid } = /** @type {{ code?: string, message: string, holderPid?: number }} */ (error);
   return { result: code ?? message, holderPid };
 }
 
 /** @param {unknown} answer */
-function print(answer) {
-  process.stdout.write(`${JSON.stringify(answer)}\n`);
+function print(result) {
+  process.stdout.write(`${JSON.stringify(result)}\n`);
 }
 
 async function openOnce() {
@@ -50,7 +50,7 @@ async function openTwice() {
     await openLogStore({ directory });
     return { result: 'open' };
   } catch (error) {
-    return refusal(error);
+    return toRejection(error);
   }
 }
 

@@ -76,7 +76,7 @@ export class RecordedStore {
       return { queue, priority, maxAttempts, delayMs, ...seenPayload(payload) };
     });
     this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: requested, atMs: monotonicMs() });
-    return this.#answer(call, this.#store.enqueue(jobs), (enqueued) => {
+    return this.#result(call, this.#store.enqueue(jobs), (enqueued) => {
       this.#journal.note({ event: 'enqueued', call, ids: enqueued.map(({ id }) => id), atMs: monotonicMs() });
     });
   }
@@ -86,7 +86,7 @@ export class RecordedStore {
     const call = ++this.#call;
     const { queues, leaseMs } = request;
     this.#journal.note({ event: 'claim', call, queues, leaseMs, atMs: monotonicMs() });
-    return this.#answer(call, this.#store.claim({ ...request, worker: `worker ${process.pid}` }), (leased) => {
+    return this.#result(call, this.#store.claim({ ...request, worker: `worker ${process.pid}` }), (leased) => {
       const jobs = leased.map(({ id, token, attempt, queue, priority, maxAttempts, payload }) => {
         return { id, token, attempt, queue, priority, maxAttempts, ...seenPayload(payload) };
       });
@@ -132,7 +132,7 @@ export class RecordedStore {
   async act(kind, id) {
     const call = ++this.#call;
     this.#journal.note({ event: 'act', call, kind, id, atMs: monotonicMs() });
-    return this.#answer(call, this.#store[kind]({ ids: [id] }, { actor: 'torture' }), ({ done }) => {
+    return this.#result(call, this.#store[kind]({ ids: [id] }, { actor: 'torture' }), ({ done }) => {
       this.#journal.note({ event: 'acted', call, done: done === 1, atMs: monotonicMs() });
     });
   }
@@ -152,23 +152,23 @@ export class RecordedStore {
     const call = ++this.#call;
     const noted = items.map(({ id, token }) => ({ id, token }));
     this.#journal.note({ event: 'settle', call, kind, items: noted, ...more, atMs: monotonicMs() });
-    return this.#answer(call, settle(), (answers) => {
+    return this.#result(call, settle(), (answers) => {
       this.#journal.note({ event: 'settled', call, answers, atMs: monotonicMs() });
     });
   }
 
   /**
-   * @template Answer
+   * @template Result
    * @param {number} call
-   * @param {Promise<Answer>} asked
-   * @param {(answer: Answer) => void} note
-   * @returns {Promise<Answer | undefined>}
+   * @param {Promise<Result>} asked
+   * @param {(answer: Result) => void} note
+   * @returns {Promise<Result | undefined>}
    */
-  async #answer(call, requested, note) {
+  async #result(call, requested, note) {
     try {
-      const answer = await requested;
-      note(answer);
-      return answer;
+      const result = await requested;
+      note(result);
+      return result;
     } catch (error) {
       const { outcome, code } = /** @type {import('@holdfast/contract').HoldfastError} */ (error);
       if (outcome === undefined) throw error;

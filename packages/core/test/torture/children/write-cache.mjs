@@ -16,8 +16,8 @@ function flush() {
   if (image.isDirty && --cut.flushesLeft === 0) {
     // Kill before the flush returns: a machine without power never sees a sync complete.
     if (existsSync(`/proc/${cut.pid}`)) process.kill(cut.pid, 'SIGKILL');
-    const answer = { atMs: monotonicMs(), loss: image.cutPower(new Seeded(cut.seed)) };
-    process.stdout.write(`${JSON.stringify(answer)}\n`);
+    const result = { atMs: monotonicMs(), loss: image.cutPower(new Seeded(cut.seed)) };
+    process.stdout.write(`${JSON.stringify(result)}\n`);
   }
   image.flush();
 }

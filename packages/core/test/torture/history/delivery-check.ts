@@ -51,7 +51,7 @@ export class DeliveryCheck {
     const ledger = this.#ledger;
     this.#checkState(job, token, claim);
     this.#checkAttempt(job, attempt);
-    this.#checkFormerLease(job, token, atMs);
+    this.#checkPreviousLease(job, token, atMs);
     this.#checkStart(job, wallMs);
     job.lease = { token, attempt, run: ledger.run, endsAtMs: claim.atMs + claim.leaseMs, settled: false };
     job.setAttempts(attempt, ledger.unknownClaimsOf(job.requested.queue));
@@ -87,7 +87,7 @@ export class DeliveryCheck {
     }
   }
 
-  #checkFormerLease(job: JobHistory, token: string, atMs: number): void {
+  #checkPreviousLease(job: JobHistory, token: string, atMs: number): void {
     const ledger = this.#ledger;
     const { lease } = job;
     if (lease === undefined) return;

@@ -9,7 +9,7 @@ type Shown = Pick<RequestedJob, 'queue' | 'priority' | 'maxAttempts'>;
 export class EnqueueCheck {
   readonly #ledger: Ledger;
   /** The jobs of calls with an unknown outcome, which the next open resolves. */
-  #untold = new Map<number, JobHistory[]>();
+  #unresolved = new Map<number, JobHistory[]>();
   readonly #jobsOf = new Map<number, JobHistory[]>();
   /** For each call, the highest ID number returned before the call was made. */
   readonly #idsBefore = new Map<number, number>();
@@ -55,7 +55,7 @@ export class EnqueueCheck {
 
   failed(event: CallFailed): void {
     const jobs = this.#jobsOf.get(event.call) ?? [];
-    if (event.outcome === 'unknown') this.#tellNothing(event.call);
+    if (event.outcome === 'unknown') this.#markUnknown(event.call);
     this.#forget(event.call);
     if (event.outcome === 'unknown') return;
     for (const job of jobs) {
@@ -68,7 +68,7 @@ export class EnqueueCheck {
 
   /** The process has ended, so its pending calls have an unknown outcome. */
   ended(): void {
-    for (const call of [...this.#jobsOf.keys()]) this.#tellNothing(call);
+    for (const call of [...this.#jobsOf.keys()]) this.#markUnknown(call);
   }
 
   /** Checks a job that was listed or delivered. Returns its history, or `undefined` if it was never enqueued. */
@@ -91,7 +91,7 @@ export class EnqueueCheck {
   /** Call this after all of an open's rows. Checks that each enqueue was stored completely or not at all. */
   resolveUnknown(): void {
     const { report, live } = this.#ledger;
-    for (const [call, jobs] of this.#untold) {
+    for (const [call, jobs] of this.#unresolved) {
       const found = jobs.filter((job) => job.visible).length;
       if (found > 0 && found < jobs.length) {
         this.#ledger.violated('atomic commits', `only ${found} of the ${jobs.length} jobs of call ${call} exist`);
@@ -104,11 +104,11 @@ export class EnqueueCheck {
         live.delete(job);
       }
     }
-    this.#untold = new Map();
+    this.#unresolved = new Map();
   }
 
-  #tellNothing(call: number): void {
-    this.#untold.set(call, this.#jobsOf.get(call) ?? []);
+  #markUnknown(call: number): void {
+    this.#unresolved.set(call, this.#jobsOf.get(call) ?? []);
     this.#forget(call);
   }
 

@@ -112,18 +112,18 @@ export class HistoryBuilder {
     return this.#call;
   }
 
-  settled(call: number, answer: string): this {
-    return this.#add({ event: 'settled', call, answers: [answer] });
+  settled(call: number, result: string): this {
+    return this.#add({ event: 'settled', call, answers: [result] });
   }
 
   settle(
     kind: SettleKind,
     id: string,
     token: string,
-    answer = 'ok',
+    result = 'ok',
     more: { readonly dead?: boolean; readonly leaseMs?: number } = {},
   ): this {
-    return this.settled(this.callSettle(kind, id, token, more), answer);
+    return this.settled(this.callSettle(kind, id, token, more), result);
   }
 
   callAction(kind: ActionKind, id: string): number {

@@ -75,14 +75,14 @@ describe('a valid history', () => {
       .end()
       .open([{ ...ready, attempts: 1 }])
       .claim({ id: A, token: NEXT, attempt: 2 });
-    for (const [cause, told] of Object.entries({
+    for (const [cause, reported] of Object.entries({
       leaseExpired: expired,
       failed,
       released,
       redriven,
       restart: restarted,
     })) {
-      const report = told.check();
+      const report = reported.check();
       expect(report.violations.filter(({ invariant }) => invariant !== 'liveness')).toEqual([]);
       expect([cause, report.redeliveries]).toMatchObject([cause, { [cause]: 1 }]);
     }
@@ -410,7 +410,7 @@ describe('an invalid history', () => {
   });
 
   it('is tested for each invariant', () => {
-    const told = new Set(Object.values(bad).map(([invariant]) => invariant));
-    expect(told.size).toBe(17);
+    const reported = new Set(Object.values(bad).map(([invariant]) => invariant));
+    expect(reported.size).toBe(17);
   });
 });

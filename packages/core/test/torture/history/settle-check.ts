@@ -38,13 +38,13 @@ export class SettleCheck {
     const call = this.#ledger.takeCall(event.call, 'settle');
     if (call === undefined) return;
     for (const [index, item] of call.items.entries()) {
-      const answer = event.answers[index];
+      const result = event.answers[index];
       const job = this.#ledger.byId.get(item.id);
       if (job === undefined) {
-        if (answer !== 'missing')
-          this.#ledger.violated('fencing', `${item.id} is unknown, but the result was ${answer}`);
-      } else if (answer === 'ok') this.#settled(job, item, call, event.atMs);
-      else this.#rejected(job, item, call, event.atMs, answer);
+        if (result !== 'missing')
+          this.#ledger.violated('fencing', `${item.id} is unknown, but the result was ${result}`);
+      } else if (result === 'ok') this.#settled(job, item, call, event.atMs);
+      else this.#rejected(job, item, call, event.atMs, result);
     }
   }
 
@@ -89,13 +89,13 @@ export class SettleCheck {
     { token }: SettleItem,
     call: SettleCalled,
     atMs: number,
-    answer: string | undefined,
+    result: string | undefined,
   ): void {
     const ledger = this.#ledger;
     const { lease } = job;
     ledger.report.staleRejected++;
     if (call.kind === 'ack') job.rejectAck(token);
-    if (answer === 'missing' && job.mustExist && !job.mayBeForgotten) ledger.violated('no loss', `${job} is missing`);
+    if (result === 'missing' && job.mustExist && !job.mayBeForgotten) ledger.violated('no loss', `${job} is missing`);
     if (lease?.token !== token || lease.run !== ledger.run) return;
     const acted = job.cancelRequested || job.removeRequested || job.ended !== undefined;
     const ownWay = acted || lease.settled || (lease.requested !== undefined && lease.requested !== call.kind);

@@ -99,10 +99,10 @@ export function unmountSoon(path: string): void {
 }
 
 /** Retries for two seconds, because a process that was just killed may still hold its files and be in its cgroup. */
-export function retryWhileBusy(act: () => unknown): void {
+export function retryWhileBusy(operation: () => unknown): void {
   for (let tries = 0; ; tries++) {
     try {
-      act();
+      operation();
       return;
     } catch (error) {
       if (tries === 40) throw error;

@@ -76,9 +76,9 @@ function cutOnce(scratch: string, fileSystem: string): void {
   disk.remove();
 }
 
-function whyNot(act: () => unknown): string | undefined {
+function whyNot(operation: () => unknown): string | undefined {
   try {
-    act();
+    operation();
     return undefined;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

@@ -28,8 +28,8 @@ export async function jumpUnderLeases({
   await requireJumps(jobs, clock);
   const problems: string[] = [];
   const latest = { expiryMs: 0, startMs: 0 };
-  const expect = (holds: boolean, what: string, answer: CommandReply) => {
-    if (!holds) problems.push(`${what}: ${JSON.stringify(answer)}`);
+  const expect = (holds: boolean, what: string, result: CommandReply) => {
+    if (!holds) problems.push(`${what}: ${JSON.stringify(result)}`);
   };
   let offsetMs = 0;
   const jumpTo = (ms: number) => {

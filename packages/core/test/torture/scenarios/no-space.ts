@@ -47,13 +47,13 @@ export const noSpace: Scenario = {
     const problems: string[] = [];
     for (const fileSystem of chosen) {
       const sums: Sums = { disks: 0, completelyFull: 0, opensWhileFull: 0, openedWhileFull: 0, recovered: 0 };
-      const told: Record<string, number> = {};
+      const reported: Record<string, number> = {};
       for (const bytes of (SIZES[fileSystem] ?? []).slice(0, settings.rounds)) {
         const watch = new FullDiskWatch();
         const runner = await fillOne(settings, fileSystem, bytes, random, sums, watch);
         const found = [...checkProblems(runner), ...watch.problems];
         problems.push(...found.map((problem) => `${fileSystem} of ${bytes} bytes: ${problem}`));
-        addUp(told, { ...watch.stats, ...summaryStats(runner.report) });
+        addUp(reported, { ...watch.stats, ...summaryStats(runner.report) });
         const { enqueued, rejected, lost } = runner.report;
         const { timesFull, timesFailed, settledWhileFull } = watch.stats;
         settings.print(
@@ -62,7 +62,7 @@ export const noSpace: Scenario = {
         );
         if (problems.length > 0) break;
       }
-      stats[fileSystem] = joined({ ...sums, ...told });
+      stats[fileSystem] = joined({ ...sums, ...reported });
     }
     return { stats, problems };
   },

@@ -53,8 +53,8 @@ export async function compete(
   }
   const answers = await Promise.all(all.map(({ done }) => done));
   const problems = answers
-    .flatMap((answer) => answer?.unexpected ?? [])
-    .map((told) => `A competing open failed unexpectedly with ${told}.`);
+    .flatMap((result) => result?.unexpected ?? [])
+    .map((reported) => `A competing open failed unexpectedly with ${reported}.`);
   const owned = all.flatMap(ownershipsOf).sort((one, other) => one.fromMs - other.fromMs);
   problems.push(...overlaps(owned));
   const jobs = await jobsIn(directory);

@@ -39,9 +39,11 @@ export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: ScenarioS
   if (runner.isPassing) await runner.finish(random.below(2 ** 32));
   disk.unmount();
   const { enqueued, lost, acksRolledBack, violations } = runner.report;
-  const told = [...codes].filter((code) => code.startsWith('STORE_')).join(', ');
+  const reported = [...codes].filter((code) => code.startsWith('STORE_')).join(', ');
   return {
-    stats: { readOnly: joined({ ...sums, told, enqueued, lost, acksRolledBack, violations: violations.length }) },
+    stats: {
+      readOnly: joined({ ...sums, told: reported, enqueued, lost, acksRolledBack, violations: violations.length }),
+    },
     problems: checkProblems(runner).map((problem) => `read-only: ${problem}`),
   };
 }
