@@ -83,10 +83,7 @@ export class SegmentedLog {
     this.#durableSeq = this.#writtenSeq;
   }
 
-  /**
-   * Adds a record to the pending frame and assigns its final location. The caller must fill the whole body before its
-   * next call to the log.
-   */
+  /** Adds a record to the pending frame at its final location. Fill the whole body before calling the log again. */
   reserve(kind: number, bodyBytes: number, flags = 0): LogRecord {
     this.#requireUsable();
     return this.#frame.reserve(kind, flags, bodyBytes, this.#endLocation());

@@ -53,7 +53,7 @@ describe.each([
 ])('a store that was compacted and then %s', (name, sample) => {
   const tail = tailOf(sample);
   const first = sample.files.find(({ frames }) => frames.length > 0)!;
-  const whole = jobsOf(sample);
+  const intact = jobsOf(sample);
   /** Caches the store's state for each offset at which the tail is truncated. */
   const states = new Map<number, string>();
 
@@ -93,7 +93,7 @@ describe.each([
         const isUnread = isRetired(file) && at >= SEGMENT_HEADER_BYTES;
         const expected = file === tail ? afterFlip(sample, tail, at) : 'rejected';
         let state = expected === 'rejected' ? expected : stateBefore(expected.cutAt!);
-        if (isUnread) state = whole;
+        if (isUnread) state = intact;
         if (found !== state) expect(found, what).toBe(state);
         if (isUnread) results.unread++;
         else results[expected === 'rejected' ? 'rejected' : 'cut']++;
@@ -111,9 +111,10 @@ describe.each([
       for (const length of positions(file)) {
         const found = jobsOf(sample, { [file.name]: file.bytes.slice(0, length) });
         const expected = file === tail ? afterCut(sample, tail, length) : 'rejected';
-        const wholeFrames = tail.frames.findLast(({ end }) => end <= length)?.end;
-        let state = expected === 'rejected' ? expected : stateBefore(wholeFrames ?? tail.frames[0]!.header.offset);
-        if (isRetired(file) && length >= SEGMENT_HEADER_BYTES) state = whole;
+        const completeFramesEnd = tail.frames.findLast(({ end }) => end <= length)?.end;
+        let state =
+          expected === 'rejected' ? expected : stateBefore(completeFramesEnd ?? tail.frames[0]!.header.offset);
+        if (isRetired(file) && length >= SEGMENT_HEADER_BYTES) state = intact;
         if (found !== state) expect(found, `${file.name}, ${length} bytes`).toBe(state);
       }
     }

@@ -58,14 +58,14 @@ const CHANGES: readonly (readonly [string, () => void, string])[] = [
 function replaceByCopy(name: string): void {
   const path = join(directory, name);
   const bytes = readFileSync(path);
-  renameSync(path, join(root, 'former'));
+  renameSync(path, join(root, 'original'));
   writeFileSync(path, bytes);
 }
 
 function replaceDirectory(): void {
-  renameSync(directory, join(root, 'former'));
+  renameSync(directory, join(root, 'original'));
   mkdirSync(directory);
-  cpSync(join(root, 'former'), directory, { recursive: true });
+  cpSync(join(root, 'original'), directory, { recursive: true });
 }
 
 describe.each(CHANGES)('a log when %s', (_, change, name) => {

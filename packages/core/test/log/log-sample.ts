@@ -45,10 +45,10 @@ export function afterFlip(sample: LogSample, tail: FileFacts, position: number):
 
 export function afterCut(sample: LogSample, tail: FileFacts, length: number): Expected {
   if (length < SEGMENT_HEADER_BYTES) return 'rejected';
-  const whole = tail.frames.findLast(({ end }) => end <= length);
+  const lastComplete = tail.frames.findLast(({ end }) => end <= length);
   const cut = tail.frames.find(({ header, end }) => header.offset < length && length < end);
   const records = tail.frames.find(({ end }) => end > length)?.recordsBefore ?? sample.records;
-  const start = whole?.end ?? SEGMENT_HEADER_BYTES;
+  const start = lastComplete?.end ?? SEGMENT_HEADER_BYTES;
   return { cutAt: cut === undefined ? undefined : start, records };
 }
 

@@ -20,7 +20,7 @@ for (let round = 0; round < 5; round++) {
   const loop = nanoseconds((nowMs, value) => {
     sum += nowMs + value;
   });
-  const whole = nanoseconds((nowMs, value) => tiers.record(nowMs, value));
-  console.log(`${(whole - loop).toFixed(1)} ns per value, excluding ${loop.toFixed(1)} ns of loop overhead`);
+  const total = nanoseconds((nowMs, value) => tiers.record(nowMs, value));
+  console.log(`${(total - loop).toFixed(1)} ns per value, excluding ${loop.toFixed(1)} ns of loop overhead`);
 }
 if (sum === 0) throw new Error('the loop was optimized away');

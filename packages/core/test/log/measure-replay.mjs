@@ -39,7 +39,11 @@ function open() {
   });
 }
 
-/** @param {any} engine @param {(done: (error: Error | undefined, answer: any) => void) => void} start @returns {Promise<any>} */
+/**
+ * @param {any} engine
+ * @param {(done: (error: Error | undefined, result: any) => void) => void} start
+ * @returns {Promise<any>}
+ */
 function call(engine, start) {
   const resultOf = new Promise((resolve, reject) => {
     start((error, result) => (error === undefined ? resolve(result) : reject(error)));

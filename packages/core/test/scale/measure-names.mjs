@@ -29,8 +29,8 @@ const engine = LogEngine.open({
   onLeasesDue: () => {},
 });
 
-/** @param {(done: (error: Error | undefined, answer: any) => void) => void} call */
-function answerOf(call) {
+/** @param {(done: (error: Error | undefined, result: any) => void) => void} call */
+function resultOf(call) {
   const result = new Promise((resolve, reject) =>
     call((/** @type {any} */ error, /** @type {any} */ value) =>
       error === undefined ? resolve(value) : reject(error),
@@ -42,7 +42,7 @@ function answerOf(call) {
 
 /** @param {string[]} queues */
 const claim = (queues) =>
-  answerOf((done) => engine.claim({ queues, limit: BATCH, leaseMs: 60_000, waitMs: 0, worker: 'worker' }, done));
+  resultOf((done) => engine.claim({ queues, limit: BATCH, leaseMs: 60_000, waitMs: 0, worker: 'worker' }, done));
 
 /** @param {number} count @param {(number: number) => { queue: string, name: string }} kind */
 async function enqueueAll(count, kind) {
@@ -52,18 +52,18 @@ async function enqueueAll(count, kind) {
       shape: { ...kind(number), priority: 0, maxAttempts: 3, backoff },
       payload: '{}',
     }));
-    await answerOf((done) => engine.enqueue(inColumns(jobs), done));
+    await resultOf((done) => engine.enqueue(inColumns(jobs), done));
   }
 }
 
 /** @param {string[]} queues */
 async function drain(queues) {
   for (let jobs = await claim(queues); jobs.length > 0; jobs = await claim(queues)) {
-    await answerOf((done) => engine.ack(jobs, done));
+    await resultOf((done) => engine.ack(jobs, done));
   }
 }
 
-/** @param {() => unknown} act */
+/** @param {() => unknown} operation */
 async function timed(operation) {
   const startMs = performance.now();
   await operation();
@@ -109,5 +109,5 @@ const drainMs = await timed(async () => {
 });
 console.log(`claimed and acked in ${drainMs.toFixed(0)} ms: ${memory()}`);
 console.log(listing('after draining'));
-await answerOf((done) => engine.close(() => done(undefined, undefined)));
+await resultOf((done) => engine.close(() => done(undefined, undefined)));
 rmSync(root, { recursive: true });

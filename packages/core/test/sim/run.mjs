@@ -2,7 +2,7 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { runnerImport } from 'vite';
 
-/** @type {{ module: { main(programArguments: readonly string[], entry: string): Promise<number>, runShare(share: unknown): unknown } }} */
+/** @type {{ module: typeof import('./main.js') }} */
 const { module } = await runnerImport(`${import.meta.dirname}/main.ts`, {
   root: import.meta.dirname,
   configFile: false,

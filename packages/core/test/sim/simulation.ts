@@ -15,7 +15,7 @@ export function seedOfRun(seed: number, run: number): number {
 }
 
 /** A simulation's statistics, as plain data that can be sent between threads. */
-export type SimulationStats = Pick<Simulation, 'checks' | 'states' | 'lives' | 'violations'>;
+export type SimulationStats = Pick<Simulation, 'checks' | 'states' | 'runs' | 'violations'>;
 
 /** A sequence of randomized runs derived from `seed`, each with its crash states. */
 export class Simulation {

@@ -84,9 +84,9 @@ describe('an engine thread that is terminated under load', () => {
       await (await openLogStore({ directory: other })).close();
       const { store, directory, healths, endThread } = await openWithThread();
       const [job] = await store.enqueue([JOB]);
-      const away = `${directory}-away`;
-      onTestFinished(() => rmSync(away, { recursive: true, force: true }));
-      renameSync(directory, away);
+      const moved = `${directory}-moved`;
+      onTestFinished(() => rmSync(moved, { recursive: true, force: true }));
+      renameSync(directory, moved);
       if (by === 'empty') mkdirSync(directory);
       if (by === 'another store') renameSync(other, directory);
       await endThread();
@@ -95,7 +95,7 @@ describe('an engine thread that is terminated under load', () => {
       expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('tried again') });
       expect(existsSync(directory)).toBe(by !== 'gone');
       rmSync(directory, { recursive: true, force: true });
-      renameSync(away, directory);
+      renameSync(moved, directory);
       expect(await enqueued).toHaveLength(1);
       expect(await store.job(job!.id)).toMatchObject({ state: 'ready' });
       expect((await store.queues())[0]?.counts.ready).toBe(2);
@@ -108,12 +108,12 @@ describe('an engine thread that is terminated under load', () => {
     const lock = join(directory, 'lock');
     const other = await takeOver(directory);
     const results: Promise<unknown>[] = [];
-    const isRefused = () => {
+    const isLockedOut = () => {
       const { status, detail } = store.health();
       if (status === 'open') results.push(store.enqueue([JOB]).catch((error: unknown) => error));
       return status === 'failed' && detail?.includes('in use by process') === true;
     };
-    await vi.waitUntil(isRefused, { timeout: 50_000 });
+    await vi.waitUntil(isLockedOut, { timeout: 50_000 });
     expect(healths).toContainEqual(
       expect.objectContaining({ detail: expect.stringContaining(`${lock} was removed, moved or replaced`) }),
     );

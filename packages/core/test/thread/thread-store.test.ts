@@ -207,7 +207,7 @@ it('makes a backup while writes continue', async () => {
   const target = join(directory, 'backup');
   const store = await openLogStore({ directory: join(directory, 'log'), segmentBytes: 64 * 1024 });
   const job = { queue: 'mail', name: 'send', payload: 'x'.repeat(500) };
-  const answered = await store.enqueue(Array.from({ length: 500 }, () => job));
+  const confirmed = await store.enqueue(Array.from({ length: 500 }, () => job));
   const later = Promise.all(Array.from({ length: 100 }, () => store.enqueue([job])));
   const report = await store.snapshot(target);
   expect(report).toMatchObject({ directory: target, linkedBytes: report.bytes });
@@ -215,7 +215,7 @@ it('makes a backup while writes continue', async () => {
   await later;
   await store.close();
   const copy = await openLogStore({ directory: target });
-  for (const { id } of answered) expect(await copy.job(id)).toMatchObject({ state: 'ready', payload: job.payload });
+  for (const { id } of confirmed) expect(await copy.job(id)).toMatchObject({ state: 'ready', payload: job.payload });
   const [fresh] = await copy.enqueue([job]);
   expect(await copy.job(fresh!.id)).toMatchObject({ state: 'ready' });
   await copy.close();

@@ -134,7 +134,7 @@ it('rejects every write operation', () => {
     () => file.write(new Uint8Array(1), 0),
     () => file.sync(),
   ];
-  for (const refused of writes) expect(refused).toThrow('read-only');
+  for (const attempt of writes) expect(attempt).toThrow('read-only');
   snapshot.close();
 });
 

@@ -44,9 +44,9 @@ class History {
   deliver(id: number, token: number, attempt: number, job: Partial<ClaimedJob> = {}): this {
     const { queue, name, priority, maxAttempts } = SPEC;
     const shape = { queue, name, priority, maxAttempts, backoff: BACKOFF };
-    const whole = { id, token, attempt, shape, payload: `"${id}"`, enqueuedAtMs: WALL_MS, extras: undefined, ...job };
+    const claimed = { id, token, attempt, shape, payload: `"${id}"`, enqueuedAtMs: WALL_MS, extras: undefined, ...job };
     this.seq++;
-    delivered(this.ledger, whole, 1000, this.at);
+    delivered(this.ledger, claimed, 1000, this.at);
     return this;
   }
 

@@ -1,9 +1,6 @@
 import type { JobDetail } from '@holdfast/contract';
 import type { SimProcess } from '../sim-process.js';
-import type { KnownJob } from './known-job.js';
-
-/** The error class of an attempt whose payload could not be read during a claim. */
-export const UNREADABLE = 'PayloadUnreadable';
+import { type KnownJob, UNREADABLE } from './known-job.js';
 
 /** Records state changes that no call caused: jobs that expired, and attempts whose payload was unreadable. */
 export function noteImplicitTransitions(process: SimProcess): void {

@@ -1,5 +1,8 @@
 import type { CoarseState } from '../store-view.js';
 
+/** The error class of an attempt whose payload could not be read during a claim. */
+export const UNREADABLE = 'PayloadUnreadable';
+
 /** A job as the producer requested it. */
 export interface JobSpec {
   readonly queue: string;

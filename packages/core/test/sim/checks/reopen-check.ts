@@ -1,8 +1,8 @@
 import type { Loss } from '../sim-world.js';
 import type { StoreView, ViewedJob } from '../store-view.js';
-import { UNREADABLE } from './implicit-transitions.js';
 import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
 import type { JobSpec, JobVersion, KnownJob, OpenCall } from './known-job.js';
+import { UNREADABLE } from './known-job.js';
 import type { Ledger, OpenEnqueue } from './ledger.js';
 
 /** What an open found, and what the preceding crash may have lost. */

@@ -10,26 +10,26 @@ const JOB = { queue: 'mail', name: 'send', payload: 'x'.repeat(20_000) };
 const NOBODY = 65_534;
 
 const store = await openLogStore({ directory, segmentBytes: 65_536, diskReserveBytes: 0 });
-const answered = await store.enqueue([JOB]);
+const confirmed = await store.enqueue([JOB]);
 const failed = new Promise((resolve) => store.onHealthChange(({ status }) => status === 'failed' && resolve(status)));
 const giveBack = code === 'EMFILE' ? takeDescriptors() : takeRights();
-const rejection = await enqueueUntilRefused();
+const rejection = await enqueueUntilFailure();
 // Nothing else keeps the process alive while the store has no engine and no pending call.
 const hold = setInterval(() => {}, 1000);
 await failed;
 clearInterval(hold);
 giveBack();
-answered.push(...(await store.enqueue([JOB])));
-const found = await Promise.all(answered.map(({ id }) => store.job(id)));
+confirmed.push(...(await store.enqueue([JOB])));
+const found = await Promise.all(confirmed.map(({ id }) => store.job(id)));
 const missing = found.filter((job) => job?.payload !== JOB.payload).length;
 console.log(
   JSON.stringify({ code: rejection.code, message: rejection.message, missing, health: store.health().status }),
 );
 await store.close();
 
-async function enqueueUntilRefused() {
+async function enqueueUntilFailure() {
   try {
-    for (;;) answered.push(...(await store.enqueue([JOB])));
+    for (;;) confirmed.push(...(await store.enqueue([JOB])));
   } catch (error) {
     if (error instanceof StoreFailedError) return error;
     throw error;

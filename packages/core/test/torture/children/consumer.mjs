@@ -83,8 +83,8 @@ export class Consumer {
    * @param {boolean} dead
    */
   async #fail(job, dead) {
-    const answers = await this.#store.fail([job], dead);
-    if (dead && answers?.[0] === 'ok') this.#store.dead.push(job.id);
+    const results = await this.#store.fail([job], dead);
+    if (dead && results?.[0] === 'ok') this.#store.dead.push(job.id);
   }
 
   /** Acks a job after cancelling it, which must fail. @param {LeaseRef} job */

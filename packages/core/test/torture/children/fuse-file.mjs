@@ -57,11 +57,11 @@ export async function serve(device, file) {
     const opcode = request.readUInt32LE(4);
     if (opcode === OPCODE.forget || opcode === OPCODE.interrupt) continue;
     const body = result(opcode, request.subarray(REQUEST_HEAD_BYTES, request.readUInt32LE(0)), file);
-    const whole = Buffer.concat([Buffer.alloc(REPLY_HEAD_BYTES), body ?? NOTHING]);
-    whole.writeUInt32LE(whole.length, 0);
-    whole.writeInt32LE(body === undefined ? -constants.errno.ENOSYS : 0, 4);
-    whole.writeBigUInt64LE(request.readBigUInt64LE(8), 8);
-    unlessUnmounted(() => writeSync(device, whole));
+    const reply = Buffer.concat([Buffer.alloc(REPLY_HEAD_BYTES), body ?? NOTHING]);
+    reply.writeUInt32LE(reply.length, 0);
+    reply.writeInt32LE(body === undefined ? -constants.errno.ENOSYS : 0, 4);
+    reply.writeBigUInt64LE(request.readBigUInt64LE(8), 8);
+    unlessUnmounted(() => writeSync(device, reply));
   }
 }
 
@@ -79,7 +79,7 @@ async function receive(device, request) {
   }
 }
 
-/** @param {() => unknown} act */
+/** @param {() => unknown} operation */
 function unlessUnmounted(operation) {
   try {
     operation();

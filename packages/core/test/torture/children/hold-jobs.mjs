@@ -81,7 +81,7 @@ const orders = {
     return { started: job !== undefined, afterMs: monotonicMs() - askedMs };
   },
   async wall() {
-    const [job] = await store.enqueue([{ queue: 'never', name: 'look', payload: '{}' }]);
+    const [job] = await store.enqueue([{ queue: 'never', name: 'inspect', payload: '{}' }]);
     return { here: Date.now(), engine: (await store.job(job?.id ?? ''))?.enqueuedAtMs };
   },
   async finish() {

@@ -33,7 +33,7 @@ function toRejection(error) {
   return { result: code ?? message, holderPid };
 }
 
-/** @param {unknown} answer */
+/** @param {unknown} result */
 function print(result) {
   process.stdout.write(`${JSON.stringify(result)}\n`);
 }

@@ -76,7 +76,7 @@ export class RecordedStore {
       return { queue, priority, maxAttempts, delayMs, ...seenPayload(payload) };
     });
     this.#journal.note({ event: 'enqueue', call, wallMs: Date.now(), jobs: requested, atMs: monotonicMs() });
-    return this.#result(call, this.#store.enqueue(jobs), (enqueued) => {
+    return this.#recordOutcome(call, this.#store.enqueue(jobs), (enqueued) => {
       this.#journal.note({ event: 'enqueued', call, ids: enqueued.map(({ id }) => id), atMs: monotonicMs() });
     });
   }
@@ -86,7 +86,7 @@ export class RecordedStore {
     const call = ++this.#call;
     const { queues, leaseMs } = request;
     this.#journal.note({ event: 'claim', call, queues, leaseMs, atMs: monotonicMs() });
-    return this.#result(call, this.#store.claim({ ...request, worker: `worker ${process.pid}` }), (leased) => {
+    return this.#recordOutcome(call, this.#store.claim({ ...request, worker: `worker ${process.pid}` }), (leased) => {
       const jobs = leased.map(({ id, token, attempt, queue, priority, maxAttempts, payload }) => {
         return { id, token, attempt, queue, priority, maxAttempts, ...seenPayload(payload) };
       });
@@ -132,7 +132,7 @@ export class RecordedStore {
   async act(kind, id) {
     const call = ++this.#call;
     this.#journal.note({ event: 'act', call, kind, id, atMs: monotonicMs() });
-    return this.#result(call, this.#store[kind]({ ids: [id] }, { actor: 'torture' }), ({ done }) => {
+    return this.#recordOutcome(call, this.#store[kind]({ ids: [id] }, { actor: 'torture' }), ({ done }) => {
       this.#journal.note({ event: 'acted', call, done: done === 1, atMs: monotonicMs() });
     });
   }
@@ -152,19 +152,19 @@ export class RecordedStore {
     const call = ++this.#call;
     const noted = items.map(({ id, token }) => ({ id, token }));
     this.#journal.note({ event: 'settle', call, kind, items: noted, ...more, atMs: monotonicMs() });
-    return this.#result(call, settle(), (answers) => {
-      this.#journal.note({ event: 'settled', call, answers, atMs: monotonicMs() });
+    return this.#recordOutcome(call, settle(), (results) => {
+      this.#journal.note({ event: 'settled', call, results, atMs: monotonicMs() });
     });
   }
 
   /**
    * @template Result
    * @param {number} call
-   * @param {Promise<Result>} asked
-   * @param {(answer: Result) => void} note
+   * @param {Promise<Result>} requested
+   * @param {(result: Result) => void} note
    * @returns {Promise<Result | undefined>}
    */
-  async #result(call, requested, note) {
+  async #recordOutcome(call, requested, note) {
     try {
       const result = await requested;
       note(result);

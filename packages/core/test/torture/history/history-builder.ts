@@ -113,7 +113,7 @@ export class HistoryBuilder {
   }
 
   settled(call: number, result: string): this {
-    return this.#add({ event: 'settled', call, answers: [result] });
+    return this.#add({ event: 'settled', call, results: [result] });
   }
 
   settle(

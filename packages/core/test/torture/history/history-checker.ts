@@ -21,7 +21,7 @@ export class HistoryChecker {
   readonly #enqueues: EnqueueCheck;
   readonly #deliveries: DeliveryCheck;
   readonly #settles: SettleCheck;
-  readonly #acts: ActionCheck;
+  readonly #actions: ActionCheck;
   readonly #reopens: ReopenCheck;
   #failed = false;
   #closed = false;
@@ -32,7 +32,7 @@ export class HistoryChecker {
     this.#enqueues = new EnqueueCheck(this.#ledger);
     this.#deliveries = new DeliveryCheck(this.#ledger, this.#enqueues);
     this.#settles = new SettleCheck(this.#ledger);
-    this.#acts = new ActionCheck(this.#ledger);
+    this.#actions = new ActionCheck(this.#ledger);
     this.#reopens = new ReopenCheck(this.#ledger, this.#enqueues);
   }
 
@@ -108,10 +108,10 @@ export class HistoryChecker {
         this.#settles.returned(event);
         break;
       case 'act':
-        this.#acts.called(event);
+        this.#actions.called(event);
         break;
       case 'acted':
-        this.#acts.returned(event);
+        this.#actions.returned(event);
         break;
       case 'started':
         break;

@@ -137,7 +137,7 @@ export interface SettleCalled extends Timed {
 export interface SettleReturned extends Timed {
   readonly event: 'settled';
   readonly call: number;
-  readonly answers: readonly string[];
+  readonly results: readonly string[];
 }
 
 export type ActionKind = 'redrive' | 'cancel' | 'remove';

@@ -38,7 +38,7 @@ export class SettleCheck {
     const call = this.#ledger.takeCall(event.call, 'settle');
     if (call === undefined) return;
     for (const [index, item] of call.items.entries()) {
-      const result = event.answers[index];
+      const result = event.results[index];
       const job = this.#ledger.byId.get(item.id);
       if (job === undefined) {
         if (result !== 'missing')

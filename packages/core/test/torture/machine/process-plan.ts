@@ -5,8 +5,8 @@ export interface ProcessPlan {
   readonly journal: string;
   readonly seed: number;
   readonly round: number;
-  /** `work` runs until killed. `drain` settles every job and closes. `look` only lists the jobs and closes. */
-  readonly what: 'work' | 'drain' | 'look';
+  /** `work` runs until killed. `drain` settles every job and closes. `inspect` only lists the jobs and closes. */
+  readonly what: 'work' | 'drain' | 'inspect';
   readonly segmentBytes: number;
   readonly retention: RetentionOptions;
   readonly diskReserveBytes?: number;

@@ -92,7 +92,7 @@ export class StoreRunner {
   /** Drains the store, reopens it to confirm that all jobs are finished, and runs the final checks. */
   async finish(seed: number, options: ChildOptions = {}): Promise<CheckReport> {
     await this.end(this.start({ what: 'drain', seed }, options), 'exit');
-    await this.end(this.start({ what: 'look', seed }, options), 'exit');
+    await this.end(this.start({ what: 'inspect', seed }, options), 'exit');
     return this.#checker.finish();
   }
 

@@ -102,13 +102,13 @@ async function runThroughFailure(
 }
 
 /** A file whose sync failed must never be synced again, nor written after the store has reported the failure. */
-function touchedAgain(log: string, toldAtMs: number, sums: Sums): string[] {
+function touchedAgain(log: string, reportedAtMs: number, sums: Sums): string[] {
   const problems: string[] = [];
   for (const line of log.split('\n')) {
     const [atMs, what] = [Number.parseFloat(line), line.slice(line.indexOf(' ') + 1)];
     if (what === 'synced again') problems.push('A file was synced again after its sync had failed.');
     if (what !== 'written again') continue;
-    if (atMs > toldAtMs) problems.push('A file was written after the store had reported that its sync failed.');
+    if (atMs > reportedAtMs) problems.push('A file was written after the store had reported that its sync failed.');
     else sums.writesBeforeNotified++;
   }
   return problems;
@@ -158,9 +158,9 @@ async function failForReal({ rounds = REAL_ROUNDS, seed, scratch, print }: Scena
 /** Fills the disk with one file and returns its path. */
 function fill({ directory }: Disk): string {
   const path = join(directory, 'ballast');
-  const piece = Buffer.alloc(MIB / 4, 1);
+  const chunk = Buffer.alloc(MIB / 4, 1);
   try {
-    for (;;) appendFileSync(path, piece);
+    for (;;) appendFileSync(path, chunk);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) throw error;
   }

@@ -24,7 +24,7 @@ export class FullDiskWatch {
         if (this.#requested.has(event.call)) this.problems.push(`Call ${event.call} was stored on a full disk.`);
         break;
       case 'settled':
-        if (this.#full) stats.settledWhileFull += event.answers.filter((result) => result === 'ok').length;
+        if (this.#full) stats.settledWhileFull += event.results.filter((result) => result === 'ok').length;
         break;
       case 'failed':
         if (event.code === 'STORE_FULL') this.#rejected(event.call, event.outcome);

@@ -158,7 +158,7 @@ async function killAndFreeSpace(
   child.kill();
   await runner.end(child, 'killed');
   sums.opensWhileFull++;
-  if (!(await runner.endOrFailToOpen(runner.start({ what: 'look', seed: 0 }), 'STORE_'))) sums.openedWhileFull++;
+  if (!(await runner.endOrFailToOpen(runner.start({ what: 'inspect', seed: 0 }), 'STORE_'))) sums.openedWhileFull++;
   rmSync(fillerOf(disk), { force: true });
   rmSync(ballast);
 }

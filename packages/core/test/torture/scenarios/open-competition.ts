@@ -51,8 +51,8 @@ export async function compete(
     owner.child.kill();
     all.push(start(ready()));
   }
-  const answers = await Promise.all(all.map(({ done }) => done));
-  const problems = answers
+  const results = await Promise.all(all.map(({ done }) => done));
+  const problems = results
     .flatMap((result) => result?.unexpected ?? [])
     .map((reported) => `A competing open failed unexpectedly with ${reported}.`);
   const owned = all.flatMap(ownershipsOf).sort((one, other) => one.fromMs - other.fromMs);

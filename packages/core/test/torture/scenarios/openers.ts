@@ -43,9 +43,9 @@ export async function race(
   for (let round = 1; round <= rounds && problems.length === 0; round++) {
     sums.rounds++;
     const atMs = monotonicMs() + (round === 1 ? 100 * count : 100);
-    const answers = await Promise.all(children.map((child) => sendCommand<OpenResult>(child, `open ${atMs}`)));
-    const owners = children.filter((_, index) => answers[index]?.result === 'open');
-    problems.push(...checkResults(answers, owners, sums));
+    const results = await Promise.all(children.map((child) => sendCommand<OpenResult>(child, `open ${atMs}`)));
+    const owners = children.filter((_, index) => results[index]?.result === 'open');
+    problems.push(...checkResults(results, owners, sums));
     const [owner] = owners;
     if (owner === undefined) break;
     const again = await sendCommand<OpenResult>(owner, 'again');
@@ -68,12 +68,12 @@ export async function race(
 }
 
 function checkResults(
-  answers: readonly OpenResult[],
+  results: readonly OpenResult[],
   owners: readonly Child[],
   sums: { rejected: number; sawPreviousPid: number; sawNoPid: number },
 ): string[] {
-  const problems = owners.length === 1 ? [] : [`${owners.length} of ${answers.length} openers own the store.`];
-  for (const { result, holderPid } of answers) {
+  const problems = owners.length === 1 ? [] : [`${owners.length} of ${results.length} openers own the store.`];
+  for (const { result, holderPid } of results) {
     if (result === 'open') continue;
     sums.rejected++;
     if (result !== 'STORE_LOCKED') problems.push(`An open failed unexpectedly with ${result}.`);

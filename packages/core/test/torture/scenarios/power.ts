@@ -91,7 +91,7 @@ async function cutWithoutSyncs(
       segmentBytes: 256 * 1024,
     });
     await runUntilCut(runner, disk, random.below(2 ** 32), 'open', 200 + random.below(200), options);
-    await runner.end(runner.start({ what: 'look', seed: 0 }), 'exit');
+    await runner.end(runner.start({ what: 'inspect', seed: 0 }), 'exit');
     if (!runner.isPassing) found++;
     lost += runner.report.lost;
     enqueued += runner.report.enqueued;

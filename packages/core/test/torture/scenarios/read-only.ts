@@ -42,7 +42,7 @@ export async function turnReadOnly({ rounds = ROUNDS, seed, scratch }: ScenarioS
   const reported = [...codes].filter((code) => code.startsWith('STORE_')).join(', ');
   return {
     stats: {
-      readOnly: joined({ ...sums, told: reported, enqueued, lost, acksRolledBack, violations: violations.length }),
+      readOnly: joined({ ...sums, errors: reported, enqueued, lost, acksRolledBack, violations: violations.length }),
     },
     problems: checkProblems(runner).map((problem) => `read-only: ${problem}`),
   };
@@ -67,7 +67,7 @@ async function workUntilReadOnly(runner: StoreRunner, disk: Disk, random: Seeded
 
 async function isOpenRejected(runner: StoreRunner, disk: Disk): Promise<boolean> {
   if (!isReadOnly(disk)) runner.problems.push('Inconclusive round: the file system does not return EROFS.');
-  const child = runner.start({ what: 'look', seed: 0 });
+  const child = runner.start({ what: 'inspect', seed: 0 });
   const rejected = await runner.endOrFailToOpen(child, 'STORE_OPEN_FAILED');
   const { errors } = await child.ended;
   if (!rejected || !errors.includes('EROFS')) runner.problems.push(`An open did not fail with EROFS. ${errors}`);

@@ -61,7 +61,7 @@ async function cutWithoutSyncs({ seed, scratch }: ScenarioSettings, options: Chi
     const { disk, runner } = storeOnDisk(scratch, `control-${round}`);
     // Without syncs, the only flushes come from ext4's journal, every five seconds.
     await runUntilCut(runner, disk, { from: 'open', flushes: 1 }, random, options);
-    await runner.end(runner.start({ what: 'look', seed: 0 }), 'exit');
+    await runner.end(runner.start({ what: 'inspect', seed: 0 }), 'exit');
     if (runner.report.lost > 0) sums.found++;
     sums.lost += runner.report.lost;
     sums.enqueued += runner.report.enqueued;
