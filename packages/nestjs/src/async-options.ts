@@ -21,20 +21,20 @@ const SOURCES = ['useFactory', 'useClass', 'useExisting'] as const;
  * @param create the method to call on a `useClass` or `useExisting` instance
  * @throws InvalidArgumentError unless exactly one of the three is set
  */
-export function providersOf<Made, Create extends string>(
+export function providersOf<Value, Create extends string>(
   place: string,
   token: InjectionToken,
-  options: FromProviders<Made, Readonly<Record<Create, () => Made | Promise<Made>>>>,
+  options: FromProviders<Value, Readonly<Record<Create, () => Value | Promise<Value>>>>,
   create: Create,
 ): Provider[] {
   checkOneSource(place, options);
   if ('useFactory' in options && options.useFactory !== undefined) {
     return [{ provide: token, useFactory: options.useFactory, inject: options.inject ?? [] }];
   }
-  type Factory = Readonly<Record<Create, () => Made | Promise<Made>>>;
+  type Factory = Readonly<Record<Create, () => Value | Promise<Value>>>;
   const isOwn = 'useClass' in options && options.useClass !== undefined;
   const factory: Type<Factory> = isOwn ? options.useClass : (options as { useExisting: Type<Factory> }).useExisting;
-  const created: FactoryProvider<Made> = {
+  const created: FactoryProvider<Value> = {
     provide: token,
     inject: [factory],
     useFactory: (instance: Factory) => {

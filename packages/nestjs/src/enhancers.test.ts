@@ -427,14 +427,14 @@ it.each([false, true])(
 
 describe('guards of a processor', () => {
   @Injectable()
-  class Refusing implements CanActivate {
+  class DenyingGuard implements CanActivate {
     canActivate() {
       return false;
     }
   }
 
   @Processor('mail')
-  @UseGuards(Refusing)
+  @UseGuards(DenyingGuard)
   class Guarded {
     @Process()
     handle() {}
@@ -457,13 +457,13 @@ describe('guards of a processor', () => {
     const providers = [{ provide: Guarded, useFactory: () => new Guarded() }];
     const boot = startApp({ imports: [registerMail()], providers });
     await expect(boot).rejects.toThrow(
-      /provider of Guarded .*Nest does not instantiate Refusing here, so Guarded\.handle would run without/,
+      /provider of Guarded .*Nest does not instantiate DenyingGuard here, so Guarded\.handle would run without/,
     );
   });
 
   it('work on a custom provider if they and the pipes are given as instances', async () => {
     @Processor('mail')
-    @UseGuards(new Refusing())
+    @UseGuards(new DenyingGuard())
     class GuardedByInstance {
       @Process()
       handle(@Payload(new ParseIntPipe()) _pages: number) {}

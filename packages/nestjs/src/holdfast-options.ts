@@ -50,8 +50,8 @@ export interface HoldfastOptionsFactory {
 }
 
 /** Exactly one of `useFactory`, `useClass` and `useExisting`. */
-export type FromProviders<Made, Factory> =
-  | { readonly useFactory: FactoryProvider<Made>['useFactory']; readonly inject?: FactoryProvider['inject'] }
+export type FromProviders<Value, Factory> =
+  | { readonly useFactory: FactoryProvider<Value>['useFactory']; readonly inject?: FactoryProvider['inject'] }
   | { readonly useClass: Type<Factory> }
   | { readonly useExisting: Type<Factory> };
 

@@ -102,7 +102,7 @@ describe('a producer and a processor', () => {
 });
 
 @Processor('mail')
-class Refuser {
+class Rejecter {
   constructor(private readonly log: EventLog) {}
 
   @Process('refuse')
@@ -116,11 +116,11 @@ class Refuser {
   }
 }
 
-@Module({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Refuser] })
-class RefuserModule {}
+@Module({ imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Rejecter] })
+class RejecterModule {}
 
 it('processors in several modules share one worker, and UnrecoverableError skips retries', async () => {
-  const { app, log } = await startApp({ imports: [RefuserModule, OfficeModule, MailerModule] });
+  const { app, log } = await startApp({ imports: [RejecterModule, OfficeModule, MailerModule] });
   const { mail } = app.get(Office);
   await mail.enqueue('refuse', null);
   await mail.enqueue('send', { to: 'ada' });

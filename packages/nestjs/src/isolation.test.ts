@@ -143,7 +143,7 @@ describe('handlers in a file', () => {
     await expect(double(13)).rejects.toThrow('ForbiddenException');
   });
 
-  it('do not start if an enhancer outlasts the attempt', async () => {
+  it('do not start if the attempt times out inside `around`', async () => {
     @Processor('mail', { ...inThread, timeoutMs: 1 })
     class Mailer {}
     const { double } = await start(

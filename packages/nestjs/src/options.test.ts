@@ -95,10 +95,10 @@ describe('options from a factory are validated too', () => {
     ['returns nothing', undefined, /store of HoldfastModule is undefined/],
     ['misspells', { gracems: 5 }, /options of HoldfastModule is "gracems".*graceMs/],
     ['returns a connection name, which belongs next to the factory', { connection: 'reports' }, /"connection"/],
-  ])('forRootAsync: the factory %s', async (_, made, message) => {
+  ])('forRootAsync: the factory %s', async (_, options, message) => {
     const directory = join(temporaryDirectory(), 'queue');
     const useFactory = () =>
-      (created === undefined ? created : { store: logStore({ directory }), ...created }) as never;
+      (options === undefined ? options : { store: logStore({ directory }), ...options }) as never;
     const boot = startAppWith(HoldfastModule.forRootAsync({ useFactory }), { imports: [registered] }, directory);
     await expect(boot).rejects.toThrow(message);
     expect(existsSync(directory)).toBe(false);
@@ -109,10 +109,10 @@ describe('options from a factory are validated too', () => {
     ['returns a string', 'mail', /settings of the queue "mail" is "mail"/],
     ['misspells', { default: {} }, /"default".*defaults/],
     ['returns a name', { name: 'post' }, /"name".*queueName/],
-  ])('registerQueueAsync: the factory %s, and the store is closed again', async (_, made, message) => {
+  ])('registerQueueAsync: the factory %s, and the store is closed again', async (_, options, message) => {
     const directory = temporaryDirectory();
     const root = HoldfastModule.forRoot({ store: logStore({ directory }) });
-    const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => created as never });
+    const queue = HoldfastModule.registerQueueAsync({ name: 'mail', useFactory: () => options as never });
     await expect(startAppWith(root, { imports: [queue] }, directory)).rejects.toThrow(message);
     await (await openLogStore({ directory })).close();
   });

@@ -48,7 +48,7 @@ async function expectToWork(directory: string): Promise<void> {
 }
 
 /** A store source that opens on command, so that a boot can fail before or after it opens. */
-function heldBack(directory: string) {
+function delayedSource(directory: string) {
   let open = () => {};
   const wait = new Promise<void>((resolve) => {
     open = resolve;
@@ -82,7 +82,7 @@ describe('an application can start in a process where', () => {
 
   it('an earlier boot failed while its store was opening', async () => {
     const directory = temporaryDirectory();
-    const { store, open, opened } = heldBack(directory);
+    const { store, open, opened } = delayedSource(directory);
     await expect(compile({ imports: [HoldfastModule.forRoot({ store })], providers: [Lacking] })).rejects.toThrow(
       'NOBODY_PROVIDES_THIS',
     );

@@ -55,7 +55,7 @@ class Mailer {
 }
 
 @Injectable()
-class LastWords implements OnApplicationShutdown {
+class EnqueueAtShutdown implements OnApplicationShutdown {
   constructor(@InjectQueue('mail') private readonly mail: Queue) {}
 
   async onApplicationShutdown() {
@@ -63,7 +63,7 @@ class LastWords implements OnApplicationShutdown {
   }
 }
 
-const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Mailer, LastWords] };
+const metadata = { imports: [HoldfastModule.registerQueue({ name: 'mail' })], providers: [Mailer, EnqueueAtShutdown] };
 
 it('lets running jobs finish, extends their leases, and accepts enqueues until the last hook', async () => {
   const { app, log, directory } = await startApp(metadata);
@@ -102,7 +102,7 @@ it('releases unfinished jobs without counting the attempt, so they are immediate
 });
 
 it('can be closed twice', async () => {
-  // Without `LastWords`, whose hook Nest would call again after the store has closed.
+  // Without `EnqueueAtShutdown`, whose hook Nest would call again after the store has closed.
   const { app, log, directory } = await startApp({ ...metadata, providers: [Mailer] });
   const { id } = await app.get(getQueueToken('mail')).enqueue('long', null);
   await log.seen('long began');
@@ -188,7 +188,7 @@ it("calls the hooks of a released job in that job's scope", async () => {
 
 it('waits for the hook of a job that ends during shutdown before closing the store', async () => {
   @Processor('mail')
-  class Mourner {
+  class DeadJobHook {
     constructor(
       @InjectQueue('mail') private readonly mail: Queue,
       private readonly log: EventLog,
@@ -202,12 +202,12 @@ it('waits for the hook of a job that ends during shutdown before closing the sto
     }
 
     @OnJobEvent('dead')
-    async mourn() {
+    async onDeadJob() {
       await this.mail.enqueue('alert', await this.mail.counts());
       this.log.add('alerted');
     }
   }
-  const { app, log } = await startApp({ ...metadata, providers: [Mourner] });
+  const { app, log } = await startApp({ ...metadata, providers: [DeadJobHook] });
   await app.get(getQueueToken('mail')).enqueue('send', null, { maxAttempts: 1 });
   await log.seen('began');
   const closed = app.close();

@@ -47,13 +47,13 @@ class Server {
     this.#api.catch(() => {});
   }
 
-  async get<Answer>(path: string): Promise<Answer> {
-    return (await (await fetch(`${await this.#api}${path}`)).json()) as Answer;
+  async get<Result>(path: string): Promise<Result> {
+    return (await (await fetch(`${await this.#api}${path}`)).json()) as Result;
   }
 
-  async post<Answer>(path: string, body: unknown): Promise<Answer> {
+  async post<Result>(path: string, body: unknown): Promise<Result> {
     const request = { method: 'POST', headers: OWN, body: JSON.stringify(body) };
-    return (await (await fetch(`${await this.#api}${path}`, request)).json()) as Answer;
+    return (await (await fetch(`${await this.#api}${path}`, request)).json()) as Result;
   }
 
   async operation(id: string): Promise<BulkOperation> {
@@ -100,7 +100,7 @@ async function everyJob(directory: string, ids: readonly JobId[]): Promise<JobDe
 }
 
 /** Kills the server repeatedly while the operation runs, then lets it finish. */
-async function throughKills(
+async function runWithKills(
   directory: string,
   target: BulkTarget,
   inOrder: readonly JobId[],
@@ -133,7 +133,7 @@ describe(`a bulk operation whose server is killed ${KILLS} times`, () => {
     const target: BulkTarget = { act, selection: { filter: { queue: 'mail' } } };
     // The newest jobs are processed first, so the oldest are still untouched.
     const gone = ids.slice(0, 5);
-    const operation = await throughKills(directory, target, ids.toReversed(), async (server) => {
+    const operation = await runWithKills(directory, target, ids.toReversed(), async (server) => {
       for (const id of gone) await server.post(`jobs/${id}/acts/reprioritise`, { priority: 9 });
     });
     const jobs = await everyJob(directory, ids);
@@ -147,7 +147,7 @@ describe(`a bulk operation whose server is killed ${KILLS} times`, () => {
     const directory = temporaryDirectory();
     const ids = await enqueue(directory, JOBS);
     const act: BulkAction = { kind: 'reprioritise', priority: 7 };
-    const operation = await throughKills(directory, { act, selection: { ids } }, ids);
+    const operation = await runWithKills(directory, { act, selection: { ids } }, ids);
     expect(operation).toMatchObject({ done: JOBS, skipped: {} });
     const jobs = await everyJob(directory, ids);
     expect(jobs.every(({ priority, acts }) => priority === 7 && acts.length === 1)).toBe(true);

@@ -15,9 +15,9 @@ export interface OutboxDatabase {
     end: 'COMMIT' | 'ROLLBACK',
   ): Promise<void>;
   /** Runs SQL in which the table is named `outbox`. */
-  ask(text: string): Promise<readonly Record<string, unknown>[]>;
+  query(text: string): Promise<readonly Record<string, unknown>[]>;
   /** Terminates every connection that has an open transaction. */
-  cutOff(): Promise<void>;
+  terminateTransactions(): Promise<void>;
 }
 
 const schemaName = () => `outbox_${Date.now()}_${process.pid}_${Math.random().toString(36).slice(2, 8)}`;
@@ -53,8 +53,8 @@ export async function postgresOutbox(isolation = 'read\\ committed'): Promise<Ou
       await client.query(end);
       client.release();
     },
-    ask: async (text) => (await pool.query(text)).rows,
-    async cutOff() {
+    query: async (text) => (await pool.query(text)).rows,
+    async terminateTransactions() {
       const idle = `application_name = '${schema}' AND state = 'idle in transaction'`;
       await pool.query(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE ${idle}`);
     },
@@ -94,8 +94,8 @@ export async function mysqlOutboxDatabase(): Promise<MysqlOutboxDatabase | strin
       await connection.query(end);
       connection.release();
     },
-    ask: async (text) => (await pool.query<RowDataPacket[]>(text))[0],
-    async cutOff() {
+    query: async (text) => (await pool.query<RowDataPacket[]>(text))[0],
+    async terminateTransactions() {
       const [sessions] = await admin.query<RowDataPacket[]>(
         'SELECT id FROM information_schema.processlist WHERE db = ? AND id IN (SELECT trx_mysql_thread_id FROM information_schema.innodb_trx)',
         [schema],

@@ -59,7 +59,7 @@ function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<Sta
 }
 
 const PATIENCE_MS = 20_000;
-const rowsOf = async (database: OutboxDatabase) => (await database.ask('SELECT 1 AS one FROM outbox')).length;
+const rowsOf = async (database: OutboxDatabase) => (await database.query('SELECT 1 AS one FROM outbox')).length;
 const emptied = (database: OutboxDatabase) => vi.waitUntil(async () => (await rowsOf(database)) === 0, PATIENCE_MS);
 const send = (count: number) => Array.from({ length: count }, (_, number) => ({ name: 'send', payload: { number } }));
 
@@ -119,7 +119,7 @@ describe.each([
     queue.hold = () => gate.opened;
     const { told } = relayOf(database, queue);
     await vi.waitUntil(() => queue.requests.length === 3, PATIENCE_MS);
-    await database.cutOff();
+    await database.terminateTransactions();
     gate.open();
     await emptied(database);
     expect(told).toMatchObject([{ code: 'OUTBOX_FAILED' }]);
@@ -129,15 +129,15 @@ describe.each([
   it('keeps a rejected row with the reason, and forwards it once it is fixed', async (context) => {
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
-    await database.ask(`INSERT INTO outbox (name, payload) VALUES ('send', 'no JSON')`);
-    await database.ask(`INSERT INTO outbox (name, payload) VALUES ('send', '{"number":1}')`);
+    await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', 'no JSON')`);
+    await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', '{"number":1}')`);
     const { relay, told } = relayOf(database, queue, { rowsMax: 1 });
     await vi.waitUntil(async () => (await jobs()).length === 1, PATIENCE_MS);
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
-    const [kept] = await database.ask('SELECT payload, refused FROM outbox');
+    const [kept] = await database.query('SELECT payload, refused FROM outbox');
     expect(kept).toEqual({ payload: 'no JSON', refused: expect.stringMatching(/not valid JSON|Unexpected token/) });
     expect(told).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', jobName: 'send', because: kept?.refused }]);
-    await database.ask(`UPDATE outbox SET payload = '{"number":2}', refused = NULL`);
+    await database.query(`UPDATE outbox SET payload = '{"number":2}', refused = NULL`);
     relay.wake();
     await emptied(database);
     expect((await jobs()).map(({ payload }) => payload)).toEqual(
@@ -154,11 +154,11 @@ describe.each([
     const rows = ["'0', 'before'", "'no JSON', NULL", "'2', NULL", "'3', NULL"].map(
       (rest, index) => `(${2n ** 60n + 3n - BigInt(index)}, 'send', ${rest})`,
     );
-    await database.ask(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
+    await database.query(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
     const { told } = relayOf(database, queue, { rowsMax: 2 });
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
     expect((await jobs()).map(({ payload }) => payload).sort()).toEqual([0, 2, 3]);
-    const kept = await database.ask('SELECT payload FROM outbox WHERE refused IS NOT NULL');
+    const kept = await database.query('SELECT payload FROM outbox WHERE refused IS NOT NULL');
     expect([kept, told.length]).toEqual([[{ payload: 'no JSON' }], 1]);
   });
 
@@ -166,11 +166,11 @@ describe.each([
     const database = await opened(context);
     const { queue, jobs } = await openQueue();
     await database.place(send(1), 'COMMIT');
-    await database.ask('ALTER TABLE outbox RENAME TO elsewhere');
+    await database.query('ALTER TABLE outbox RENAME TO elsewhere');
     const { told } = relayOf(database, queue);
     await vi.waitUntil(() => told.length === 1, PATIENCE_MS);
     expect(told[0]).toMatchObject({ code: 'OUTBOX_FAILED', message: expect.stringContaining('outbox') });
-    await database.ask('ALTER TABLE elsewhere RENAME TO outbox');
+    await database.query('ALTER TABLE elsewhere RENAME TO outbox');
     await emptied(database);
     expect([told.length, (await jobs()).length]).toEqual([1, 1]);
   });

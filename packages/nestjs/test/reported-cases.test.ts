@@ -25,7 +25,7 @@ const SECOND_MS = 1000;
 const HOUR_MS = 3600 * SECOND_MS;
 const LEASE_MS = 60 * SECOND_MS;
 /** How long `advance` waits for a running handler before it moves the clock. */
-const BRIEFLY = { patienceMs: 20 };
+const SHORT_WAIT = { patienceMs: 20 };
 
 const registerMail = () => HoldfastModule.registerQueue({ name: 'mail' });
 
@@ -130,7 +130,7 @@ describe('a job that throws during shutdown', () => {
   it('is scheduled for a retry instead of staying leased', async () => {
     const { module, mail, jobs, store } = await start(work);
     const { id } = await mail.enqueue('failing', null);
-    await jobs.advance(0, BRIEFLY);
+    await jobs.advance(0, SHORT_WAIT);
     await module.close();
     (store as ReturnType<typeof memoryStore>).restart('closed');
     expect(await store.job(id)).toMatchObject({ state: 'scheduled', attempts: 1, attemptLog: [{ outcome: 'failed' }] });
@@ -142,7 +142,7 @@ describe('a shutdown that lasts longer than the lease', () => {
   it('extends the lease until the grace period ends, and the job starts once', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 3 * LEASE_MS });
     const { id } = await mail.enqueue('attentive', null);
-    await jobs.advance(0, BRIEFLY);
+    await jobs.advance(0, SHORT_WAIT);
     const startedAtMs = jobs.now;
     await module.close();
     expect(jobs.now - startedAtMs).toBeGreaterThanOrEqual(3 * LEASE_MS);
@@ -172,7 +172,7 @@ describe('a handler that ignores its signal', () => {
   it('delays close only by the grace period; its job is immediately claimable and its late result is discarded', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 5 * SECOND_MS });
     const { id } = await mail.enqueue('deaf', null, { timeoutMs: 6 * HOUR_MS });
-    await jobs.advance(0, BRIEFLY);
+    await jobs.advance(0, SHORT_WAIT);
     const closedAtMs = jobs.now;
     await module.close();
     expect(jobs.now - closedAtMs).toBeLessThan(8 * SECOND_MS);
@@ -190,10 +190,10 @@ describe('a handler that never settles, with a timeout', () => {
     const backoff = { kind: 'fixed', baseMs: SECOND_MS, jitter: 'none' } as const;
     const { id } = await mail.enqueue('deaf', null, { timeoutMs: 2 * SECOND_MS, maxAttempts: 2, backoff });
     await mail.enqueue('send', 'next');
-    await jobs.advance(2 * SECOND_MS, BRIEFLY);
+    await jobs.advance(2 * SECOND_MS, SHORT_WAIT);
     expect(log.entries).toEqual(['deaf began attempt 1']);
     expect(await store.leases(10)).toHaveLength(1);
-    await jobs.advance(SECOND_MS / 2, BRIEFLY);
+    await jobs.advance(SECOND_MS / 2, SHORT_WAIT);
     expect(log.entries).toEqual(['deaf began attempt 1', 'sent next']);
     expect(await mail.job(id)).toMatchObject({
       state: 'scheduled',
@@ -201,7 +201,7 @@ describe('a handler that never settles, with a timeout', () => {
     });
     expect(module.get(HoldfastWorkers).list()).toMatchObject([{ running: 0, runaways: [{ id, attempt: 1 }] }]);
     log.add('let attempt 1 answer');
-    await jobs.advance(SECOND_MS, BRIEFLY);
+    await jobs.advance(SECOND_MS, SHORT_WAIT);
     expect(log.entries.at(-1)).toBe('deaf began attempt 2');
     log.add('let attempt 2 answer');
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
@@ -216,10 +216,10 @@ describe('cancelling a job', () => {
     const running = await mail.enqueue('attentive', null);
     const waiting = await mail.enqueue('send', 'waiting');
     const delayed = await mail.enqueue('send', 'delayed', { delayMs: HOUR_MS });
-    await jobs.advance(0, BRIEFLY);
+    await jobs.advance(0, SHORT_WAIT);
     const ids = [running.id, waiting.id, delayed.id];
     expect(await store.cancel({ ids }, by)).toEqual({ matched: 3, done: 3, skipped: {} });
-    await jobs.advance(LEASE_MS / 3, BRIEFLY);
+    await jobs.advance(LEASE_MS / 3, SHORT_WAIT);
     expect(log.entries).toEqual(['attentive began', 'heard cancelled']);
     await jobs.advance(24 * HOUR_MS);
     expect(log.entries).toHaveLength(2);
@@ -289,7 +289,7 @@ describe('the result of a second enqueue with the same dedupe key', () => {
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'scheduled' });
     await mail.runNow([scheduled.id], { actor: 'ada' });
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'ready' });
-    await jobs.advance(0, BRIEFLY);
+    await jobs.advance(0, SHORT_WAIT);
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'leased' });
     expect(await mail.enqueue('attentive', 'new', { dedupe: { ...dedupe, onConflict: 'replace' } })).toMatchObject({
       outcome: 'duplicate',

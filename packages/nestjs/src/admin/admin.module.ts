@@ -155,7 +155,7 @@ function mount(
   class HoldfastAdminMount implements NestModule, OnModuleInit {
     readonly #adapterHost: HttpAdapterHost;
     readonly #reply: AdminReply;
-    #bodyRefusals: BodyParserErrors | undefined;
+    #bodyParserErrors: BodyParserErrors | undefined;
 
     constructor(adapterHost: HttpAdapterHost, reply: AdminReply) {
       this.#adapterHost = adapterHost;
@@ -168,13 +168,13 @@ function mount(
       const framework = httpAdapter.getType();
       placeCatchAll(UnknownRoutes, 'api', framework);
       placeCatchAll(StaticApp, '', framework);
-      this.#bodyRefusals = new BodyParserErrors(httpAdapter, path, new ProblemFilter(this.#reply));
-      this.#bodyRefusals.watchRoutes();
+      this.#bodyParserErrors = new BodyParserErrors(httpAdapter, path, new ProblemFilter(this.#reply));
+      this.#bodyParserErrors.watchRoutes();
     }
 
     /** The first hook that Nest calls after it has mapped routes. */
     onModuleInit(): void {
-      this.#bodyRefusals?.handleErrors();
+      this.#bodyParserErrors?.handleErrors();
     }
   }
 

@@ -15,20 +15,20 @@ export interface ClassSchemaOptions {
  * `ValidationPipe`. Handlers receive an instance of the class. Both libraries must be installed, and are loaded on
  * first use.
  */
-export function classSchema<Made extends object>(
-  type: Type<Made>,
+export function classSchema<Instance extends object>(
+  type: Type<Instance>,
   options: ClassSchemaOptions = {},
-): StandardSchemaV1<Made, Made> {
+): StandardSchemaV1<Instance, Instance> {
   return {
     '~standard': { version: 1, vendor: 'class-validator', validate: (value) => validated(type, options, value) },
   };
 }
 
-async function validated<Made extends object>(
-  type: Type<Made>,
+async function validated<Instance extends object>(
+  type: Type<Instance>,
   options: ClassSchemaOptions,
   value: unknown,
-): Promise<StandardSchemaV1.Result<Made>> {
+): Promise<StandardSchemaV1.Result<Instance>> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return { issues: [{ message: `must be an object matching ${type.name}` }] };
   }

@@ -15,7 +15,7 @@ async function start(onDead: (mail: Queue) => Promise<unknown>, inline = false) 
     send() {}
 
     @OnJobEvent('dead')
-    mourn(): Promise<unknown> {
+    onDeadJob(): Promise<unknown> {
       return onDead(module.get(getQueueToken('mail')));
     }
   }
@@ -53,6 +53,6 @@ it('drain names a hook that hangs, and advance continues without it', async () =
   let end = () => {};
   const jobs = await start(() => new Promise<void>((resolve) => (end = resolve)));
   onTestFinished(() => end());
-  await expect(jobs.drain({ timeoutMs: 0 })).rejects.toThrow('the hook Mailer.mourn');
+  await expect(jobs.drain({ timeoutMs: 0 })).rejects.toThrow('the hook Mailer.onDeadJob');
   await jobs.advance(1, { patienceMs: Number.POSITIVE_INFINITY });
 });

@@ -44,7 +44,7 @@ export class PasswordLogin {
     this.#clock = clock;
   }
 
-  /** @throws Refusal: 401 for missing or wrong credentials, 429 after too many failures */
+  /** @throws ApiError: 401 for missing or wrong credentials, 429 after too many failures */
   identify(request: AdminRequest, response: unknown): AdminIdentity {
     const credentials = basicCredentials(request.headers.authorization);
     if (credentials === undefined) throw this.#challenge(response, 'Log in with your user name and password.');

@@ -31,7 +31,7 @@ export class EnqueueTargets {
 
   /**
    * The application's own `Queue` for a job.
-   * @throws Refusal if the queue is not registered, or if the name is a misspelling that would bypass a schema or handler
+   * @throws ApiError if the queue is not registered, or if a misspelled name would bypass a schema or handler
    */
   queueFor(queue: string, name: string): Queue {
     const targets = this.list();

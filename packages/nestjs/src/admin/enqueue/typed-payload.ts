@@ -5,8 +5,8 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const INTEGER = /^-?\d+$/;
 
 /**
- * Parses a payload that a person typed. Dates, BigInts and bytes that were copied from a stored payload keep their types.
- * @throws Refusal if the text is not JSON, or if parsing would round one of its integers
+ * Parses a payload typed into the form. Dates, BigInts and bytes copied from a stored payload keep their types.
+ * @throws ApiError if the text is not JSON, or if parsing would round one of its integers
  */
 export function parseTypedPayload(text: string): unknown {
   let value: unknown;

@@ -45,7 +45,7 @@ export class ApiError extends Error {
 
   constructor(status: number, code: ApiErrorCode, message: string, field?: string, retryAfterMs?: number) {
     super(message);
-    this.name = 'Refusal';
+    this.name = 'ApiError';
     this.status = status;
     this.code = code;
     this.field = field;

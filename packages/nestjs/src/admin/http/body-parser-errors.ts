@@ -118,7 +118,7 @@ export class BodyParserErrors {
   }
 }
 
-/** Tells parser errors from errors with the same status that the application's own hooks throw. */
+/** Distinguishes parser errors from errors with the same status that the application's own hooks throw. */
 function isFastifyParserError(error: unknown): boolean {
   const { code } = Object(error) as ParserError;
   // The client disconnected while sending the body.

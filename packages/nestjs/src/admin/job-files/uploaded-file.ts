@@ -23,7 +23,7 @@ export function isUpload(contentType = ''): boolean {
   return contentType.split(';')[0]?.trim().toLowerCase() === UPLOAD_TYPE;
 }
 
-/** Reads the body of a request into memory. @throws Refusal */
+/** Reads the body of a request into memory. @throws ApiError */
 export async function readUpload(request: AdminRequest): Promise<Uint8Array[]> {
   if (!isUpload(request.headers['content-type'])) {
     throw new ApiError(415, 'INVALID_REQUEST', `Send the file as the body, with Content-Type: ${UPLOAD_TYPE}.`);

@@ -171,7 +171,7 @@ function stateConflict(action: Action, state: string): ApiError {
   if (action === 'transfer' && LIFECYCLE[state as JobState].transfer !== 'refused') {
     return new ApiError(409, 'JOB_STATE', 'The job is already in that queue. Nothing was changed.');
   }
-  return new ApiError(409, 'JOB_STATE', `The ${action} action is not allowed on a ${state} job. Nothing was changed.`);
+  return new ApiError(409, 'JOB_STATE', `The job is ${state}, so ${action} is not allowed. Nothing was changed.`);
 }
 
 /** Reduces a job to its list row, which has no payload, result or stack. */

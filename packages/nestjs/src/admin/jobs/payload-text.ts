@@ -5,15 +5,15 @@ export const PAYLOAD_BYTES_SHOWN_MAX = 64 * 1024;
 
 /** Converts a payload to text for display. A long payload is truncated, but never inside a character. */
 export function payloadText(payload: Payload): PayloadText {
-  const whole = typeof payload === 'string' ? Buffer.from(payload, 'utf8') : Buffer.from(payload);
+  const content = typeof payload === 'string' ? Buffer.from(payload, 'utf8') : Buffer.from(payload);
   const encoding = typeof payload === 'string' ? 'text' : 'base64';
-  const truncated = whole.byteLength > PAYLOAD_BYTES_SHOWN_MAX;
-  if (!truncated && typeof payload === 'string') return { encoding, text: payload, bytes: whole.byteLength, truncated };
-  const shown = whole.subarray(0, truncated ? cutAt(whole, encoding) : whole.byteLength);
+  const truncated = content.byteLength > PAYLOAD_BYTES_SHOWN_MAX;
+  if (!truncated && typeof payload === 'string') return { encoding, text: payload, bytes: content.byteLength, truncated };
+  const shown = content.subarray(0, truncated ? cutAt(content, encoding) : content.byteLength);
   return {
     encoding,
     text: shown.toString(encoding === 'text' ? 'utf8' : 'base64'),
-    bytes: whole.byteLength,
+    bytes: content.byteLength,
     truncated,
   };
 }

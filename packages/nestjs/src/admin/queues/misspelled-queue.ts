@@ -10,7 +10,7 @@ interface NamedQueue {
 
 /**
  * A store creates any queue that is named, so a typo would pause or fill a queue that no worker reads.
- * @throws Refusal if the queue does not exist but resembles one that does, unless the request allows a new queue.
+ * @throws ApiError if the queue does not exist but resembles one that does, unless the request allows a new queue.
  */
 export async function rejectMisspelledQueue(store: JobStore, named: NamedQueue, field = 'queue'): Promise<void> {
   // Listing every queue is expensive, and only needed for a suggestion.

@@ -31,7 +31,7 @@ export class JobFilters {
 
   /**
    * Combines `q` with the other filter parameters. Relative times become absolute.
-   * @throws Refusal if any part is invalid: the rest alone would match more jobs than were meant.
+   * @throws ApiError if any part is invalid: the rest alone would match more jobs than were meant.
    */
   async fromQuery({ q, tz, ...parameters }: FilterQuery): Promise<JobFilter> {
     const nowMs = this.#clock.now();
