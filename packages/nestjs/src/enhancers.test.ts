@@ -297,17 +297,17 @@ describe('handler parameters', () => {
   });
 
   it('record all messages of a ValidationPipe in the error', async () => {
-    const refusal = new BadRequestException(['to must be an email', 'pages must be positive']);
+    const error = new BadRequestException(['to must be an email', 'pages must be positive']);
     @Processor('mail')
     class Validated {
       @Process()
-      handle(@Payload({ transform: () => Promise.reject(refusal) }) _letter: Letter) {}
+      handle(@Payload({ transform: () => Promise.reject(error) }) _letter: Letter) {}
     }
     const { job } = await run('any', {}, [Validated]);
     expect(job?.attemptLog[0]?.error?.message).toBe(
       'Bad Request Exception (caused by to must be an email; pages must be positive)',
     );
-    expect(refusal.message).toBe('Bad Request Exception');
+    expect(error.message).toBe('Bad Request Exception');
   });
 
   it('with an HTTP decorator fail with an error that names the alternatives', async () => {

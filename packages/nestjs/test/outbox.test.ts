@@ -51,11 +51,11 @@ async function openQueue() {
 }
 
 function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<StartOutboxRelayOptions> = {}) {
-  const told: (OutboxFailedError | OutboxRowRejectedError)[] = [];
-  const onError = (error: (typeof told)[number]) => void told.push(error);
+  const reported: (OutboxFailedError | OutboxRowRejectedError)[] = [];
+  const onError = (error: (typeof reported)[number]) => void reported.push(error);
   const relay = startOutboxRelay({ queue, outbox: database.outbox, onError, ...more });
   onTestFinished(() => relay.close());
-  return { relay, told };
+  return { relay, told: reported };
 }
 
 const PATIENCE_MS = 20_000;
@@ -79,12 +79,12 @@ describe.each([
     const payload = { z: 'ä 😀 \0 \ud800 \' " \\', a: [1e21, 0.1, -1.5, 2 ** 53 - 1], nothing: null };
     await database.place([{ name: 'rolled back', payload }], 'ROLLBACK');
     await database.place([{ name: 'send', payload, options: { priority: 7, headers: { trace: 'ä' } } }], 'COMMIT');
-    const { told } = relayOf(database, queue);
+    const { told: reported } = relayOf(database, queue);
     await emptied(database);
     const stored = await jobs();
     expect(stored).toMatchObject([{ name: 'send', priority: 7, headers: { trace: 'ä' } }]);
     expect(JSON.stringify(stored[0]?.payload)).toBe(JSON.stringify(payload));
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
   it('lets two relays run concurrently, forwards each row once and does not block writers', async (context) => {
@@ -117,12 +117,12 @@ describe.each([
     const queue = watched();
     const gate = new Gate();
     queue.hold = () => gate.opened;
-    const { told } = relayOf(database, queue);
+    const { told: reported } = relayOf(database, queue);
     await vi.waitUntil(() => queue.requests.length === 3, PATIENCE_MS);
     await database.terminateTransactions();
     gate.open();
     await emptied(database);
-    expect(told).toMatchObject([{ code: 'OUTBOX_FAILED' }]);
+    expect(reported).toMatchObject([{ code: 'OUTBOX_FAILED' }]);
     expect([queue.requests.length, new Set(queue.requests).size, (await jobs()).length]).toEqual([6, 3, 3]);
   });
 
@@ -131,19 +131,19 @@ describe.each([
     const { queue, jobs } = await openQueue();
     await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', 'no JSON')`);
     await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', '{"number":1}')`);
-    const { relay, told } = relayOf(database, queue, { rowsMax: 1 });
+    const { relay, told: reported } = relayOf(database, queue, { rowsMax: 1 });
     await vi.waitUntil(async () => (await jobs()).length === 1, PATIENCE_MS);
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
     const [kept] = await database.query('SELECT payload, refused FROM outbox');
     expect(kept).toEqual({ payload: 'no JSON', refused: expect.stringMatching(/not valid JSON|Unexpected token/) });
-    expect(told).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', jobName: 'send', because: kept?.refused }]);
+    expect(reported).toMatchObject([{ code: 'OUTBOX_ROW_REFUSED', jobName: 'send', because: kept?.refused }]);
     await database.query(`UPDATE outbox SET payload = '{"number":2}', refused = NULL`);
     relay.wake();
     await emptied(database);
     expect((await jobs()).map(({ payload }) => payload)).toEqual(
       expect.arrayContaining([{ number: 1 }, { number: 2 }]),
     );
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
   });
 
   it('distinguishes row ids that exceed the safe integer range', async (context) => {
@@ -155,11 +155,11 @@ describe.each([
       (rest, index) => `(${2n ** 60n + 3n - BigInt(index)}, 'send', ${rest})`,
     );
     await database.query(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
-    const { told } = relayOf(database, queue, { rowsMax: 2 });
+    const { told: reported } = relayOf(database, queue, { rowsMax: 2 });
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
     expect((await jobs()).map(({ payload }) => payload).sort()).toEqual([0, 2, 3]);
     const kept = await database.query('SELECT payload FROM outbox WHERE refused IS NOT NULL');
-    expect([kept, told.length]).toEqual([[{ payload: 'no JSON' }], 1]);
+    expect([kept, reported.length]).toEqual([[{ payload: 'no JSON' }], 1]);
   });
 
   it('names a missing table, and resumes once it exists', async (context) => {
@@ -167,12 +167,12 @@ describe.each([
     const { queue, jobs } = await openQueue();
     await database.place(send(1), 'COMMIT');
     await database.query('ALTER TABLE outbox RENAME TO elsewhere');
-    const { told } = relayOf(database, queue);
-    await vi.waitUntil(() => told.length === 1, PATIENCE_MS);
-    expect(told[0]).toMatchObject({ code: 'OUTBOX_FAILED', message: expect.stringContaining('outbox') });
+    const { told: reported } = relayOf(database, queue);
+    await vi.waitUntil(() => reported.length === 1, PATIENCE_MS);
+    expect(reported[0]).toMatchObject({ code: 'OUTBOX_FAILED', message: expect.stringContaining('outbox') });
     await database.query('ALTER TABLE elsewhere RENAME TO outbox');
     await emptied(database);
-    expect([told.length, (await jobs()).length]).toEqual([1, 1]);
+    expect([reported.length, (await jobs()).length]).toEqual([1, 1]);
   });
 });
 
@@ -181,7 +181,7 @@ it('a MySQL or MariaDB outbox works on connections without a default database', 
   if (typeof database === 'string') return context.skip(database);
   const { queue, jobs } = await openQueue();
   await database.place(send(2), 'COMMIT');
-  const { told } = relayOf({ ...database, outbox: database.unchosen }, queue);
-  await vi.waitUntil(async () => told.length > 0 || (await rowsOf(database)) === 0, PATIENCE_MS);
-  expect([told, (await jobs()).length]).toEqual([[], 2]);
+  const { told: reported } = relayOf({ ...database, outbox: database.unchosen }, queue);
+  await vi.waitUntil(async () => reported.length > 0 || (await rowsOf(database)) === 0, PATIENCE_MS);
+  expect([reported, (await jobs()).length]).toEqual([[], 2]);
 });

@@ -28,8 +28,8 @@ it('picks up an operation that another process abandoned', async () => {
 });
 
 it('polls again after a store error', async () => {
-  const answers = [() => Promise.reject(new Error('down')), () => Promise.reject(new Error('down'))];
-  const { runner, wake } = idleRunner(async () => answers.shift()?.() ?? true);
+  const results = [() => Promise.reject(new Error('down')), () => Promise.reject(new Error('down'))];
+  const { runner, wake } = idleRunner(async () => results.shift()?.() ?? true);
   await runner.onApplicationBootstrap();
   await vi.advanceTimersByTimeAsync(2 * POLL_MS);
   expect(wake).toHaveBeenCalled();

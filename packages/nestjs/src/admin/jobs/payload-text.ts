@@ -8,7 +8,8 @@ export function payloadText(payload: Payload): PayloadText {
   const content = typeof payload === 'string' ? Buffer.from(payload, 'utf8') : Buffer.from(payload);
   const encoding = typeof payload === 'string' ? 'text' : 'base64';
   const truncated = content.byteLength > PAYLOAD_BYTES_SHOWN_MAX;
-  if (!truncated && typeof payload === 'string') return { encoding, text: payload, bytes: content.byteLength, truncated };
+  if (!truncated && typeof payload === 'string')
+    return { encoding, text: payload, bytes: content.byteLength, truncated };
   const shown = content.subarray(0, truncated ? cutAt(content, encoding) : content.byteLength);
   return {
     encoding,
