@@ -43,7 +43,7 @@ class Server {
 
   constructor(QUEUE_DIRECTORY: string) {
     this.program = new ChildProgram(script, { QUEUE_DIRECTORY });
-    this.#api = this.program.said(/^up at /).then((line) => `${line.slice('up at '.length)}/ops/api/v1/`);
+    this.#api = this.program.waitForOutput(/^up at /).then((line) => `${line.slice('up at '.length)}/ops/api/v1/`);
     this.#api.catch(() => {});
   }
 

@@ -38,7 +38,7 @@ export class ChildProgram {
   }
 
   /** Resolves with the first matching output line. Rejects if the program exits without one. */
-  async said(pattern: RegExp): Promise<string> {
+  async waitForOutput(pattern: RegExp): Promise<string> {
     for (;;) {
       const line = this.lines.find((heard) => pattern.test(heard));
       if (line !== undefined) return line;

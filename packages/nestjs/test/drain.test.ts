@@ -20,7 +20,10 @@ async function start(environment: { JOBS: string; GRACE_MS?: string; PLATFORM?: 
   const again = (more: Record<string, string>) => new ChildProgram(script, { QUEUE_DIRECTORY: directory, ...more });
   const program = again(environment);
   const jobs = environment.JOBS.split(',').filter(Boolean);
-  await Promise.all([program.said(/^up/), ...jobs.map((job) => program.said(new RegExp(`^${job} began`)))]);
+  await Promise.all([
+    program.waitForOutput(/^up/),
+    ...jobs.map((job) => program.waitForOutput(new RegExp(`^${job} began`))),
+  ]);
   return { program, directory, again };
 }
 
@@ -58,7 +61,7 @@ describe('SIGTERM', () => {
       { state: expect.stringMatching(/^scheduled|ready$/), attempts: 1 },
     ]);
     const next = again({ JOBS: '' });
-    await next.said(/^deaf began/);
+    await next.waitForOutput(/^deaf began/);
   }, 60_000);
 });
 

@@ -11,7 +11,7 @@ async function startStubbornApp(QUEUE_DIRECTORY: string): Promise<{ program: Chi
   const source = readFileSync(new URL('programs/stubborn-app.ts', import.meta.url), 'utf8');
   const script = join(await compileProgram(new Map([['src/main.ts', source]])), 'main.js');
   const program = new ChildProgram(script, { QUEUE_DIRECTORY, ENQUEUE: 'yes' });
-  await Promise.all([program.said(/^up$/), program.said(/endless job began/)]);
+  await Promise.all([program.waitForOutput(/^up$/), program.waitForOutput(/endless job began/)]);
   return { program, script };
 }
 
@@ -20,7 +20,9 @@ it('SIGTERM releases an endless job without counting the attempt, and the proces
   const { program } = await startStubbornApp(directory);
   program.signal('SIGTERM');
   expect(await program.ended).toBe('SIGTERM');
-  expect(await program.said(/was returned to the queue/)).toMatch(/Job \S+ \(work\/endless\), attempt 1 of 5,/);
+  expect(await program.waitForOutput(/was returned to the queue/)).toMatch(
+    /Job \S+ \(work\/endless\), attempt 1 of 5,/,
+  );
   const store = await openLogStore({ directory });
   expect((await store.storage()).recovery).toMatchObject({ kind: 'clean', leasesEnded: { retried: 0, dead: 0 } });
   const [job] = (await store.browse({ queue: 'work' }, { limit: 10 })).rows;
@@ -40,10 +42,10 @@ it('SIGKILL counts the attempt despite a six-hour timeout, frees the directory, 
   program.signal('SIGKILL');
   expect(await program.ended).toBe('SIGKILL');
   const again = new ChildProgram(script, { QUEUE_DIRECTORY: directory });
-  await again.said(/endless job began/);
+  await again.waitForOutput(/endless job began/);
   again.signal('SIGTERM');
   await again.ended;
-  expect(await again.said(/was returned to the queue/)).toMatch(/attempt 2 of 5,/);
+  expect(await again.waitForOutput(/was returned to the queue/)).toMatch(/attempt 2 of 5,/);
 }, 60_000);
 
 it('the boot fails if a running process holds the directory, naming the directory and the pid', async () => {
@@ -51,15 +53,17 @@ it('the boot fails if a running process holds the directory, naming the director
   const { program, script } = await startStubbornApp(directory);
   const second = new ChildProgram(script, { QUEUE_DIRECTORY: directory });
   expect(await second.ended).not.toBe(0);
-  await second.said(new RegExp(`${directory} is in use by process ${program.pid}\\. .*stop that one`));
+  await second.waitForOutput(new RegExp(`${directory} is in use by process ${program.pid}\\. .*stop that one`));
 }, 60_000);
 
 it('a new application waits for the old one to shut down, then continues its job', async () => {
   const directory = temporaryDirectory();
   const { program, script } = await startStubbornApp(directory);
   const next = new ChildProgram(script, { QUEUE_DIRECTORY: directory, LOCK_WAIT_MS: '45000' });
-  await next.said(new RegExp(`in use by process ${program.pid}\\. Waiting up to 45000 ms for it to be released\\.`));
+  await next.waitForOutput(
+    new RegExp(`in use by process ${program.pid}\\. Waiting up to 45000 ms for it to be released\\.`),
+  );
   program.signal('SIGTERM');
   await program.ended;
-  await next.said(/endless job began/);
+  await next.waitForOutput(/endless job began/);
 }, 60_000);

@@ -32,7 +32,7 @@ it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops 
   const origin = `http://127.0.0.1:${port}`;
   const environment = { PORT: String(port), QUEUE_DIRECTORY: temporaryDirectory() };
   const program = new ChildProgram(join(built, 'main.js'), environment);
-  await program.said(/^Listening on /);
+  await program.waitForOutput(/^Listening on /);
 
   for (const order of [
     { orderId: 'o-1', email: 'ada@example.org' },
@@ -43,7 +43,7 @@ it('runs the tutorial: one job succeeds on a retry, one dies, and SIGTERM stops 
     expect(response.status).toBe(201);
     expect(await response.json()).toEqual({ id: expect.any(String), state: 'ready', outcome: 'created' });
   }
-  await program.said(/Sent receipt o-1 to ada@example.org on attempt 2/);
+  await program.waitForOutput(/Sent receipt o-1 to ada@example.org on attempt 2/);
   const deadLetters = async () => (await fetch(`${origin}/admin/queues/api/v1/dead/groups`)).text();
   await expect.poll(deadLetters, { timeout: 20_000, interval: 200 }).toContain('Mail server unavailable');
 

@@ -81,7 +81,7 @@ async function mysqlDatabaseOf(page: string): Promise<{ readonly url: string } |
 async function run(program: string, word: string, environment: Record<string, string>): Promise<unknown> {
   const child = new ChildProgram(join(built, `run-${program}.js`), environment);
   expect(await child.ended, child.lines.join('\n')).toBe(0);
-  return JSON.parse((await child.said(new RegExp(`^${word} `))).slice(word.length + 1));
+  return JSON.parse((await child.waitForOutput(new RegExp(`^${word} `))).slice(word.length + 1));
 }
 
 describe('recipes', () => {
@@ -92,7 +92,7 @@ describe('recipes', () => {
     const script = join(built, 'run-outbox.js');
     const placing = new ChildProgram(script, { ...environment, STEP: 'place' });
     expect(await placing.ended, placing.lines.join('\n')).toBe(0);
-    await placing.said(/^rejected: .*duplicate key/);
+    await placing.waitForOutput(/^rejected: .*duplicate key/);
     const killed = new ChildProgram(script, { ...environment, STEP: 'killed before delete' });
     expect(await killed.ended, killed.lines.join('\n')).toBe('SIGKILL');
     expect(await run('outbox', 'relayed', { ...environment, STEP: 'relay' })).toEqual({ jobs: 21, orders: 21 });
@@ -110,7 +110,7 @@ describe('recipes', () => {
     const script = join(built, 'run-outbox-mysql.js');
     const placing = new ChildProgram(script, { ...environment, STEP: 'place' });
     expect(await placing.ended, placing.lines.join('\n')).toBe(0);
-    await placing.said(/^rejected: .*Duplicate entry/);
+    await placing.waitForOutput(/^rejected: .*Duplicate entry/);
     const killed = new ChildProgram(script, { ...environment, STEP: 'killed before delete' });
     expect(await killed.ended, killed.lines.join('\n')).toBe('SIGKILL');
     const relayed = { jobs: 121, orders: 121 };

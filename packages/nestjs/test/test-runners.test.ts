@@ -40,7 +40,7 @@ it('Vitest runs the examples of the testing guide and exits', async () => {
   const root = await projectOf(sourcesOf(GUIDE));
   const program = new ChildProgram(binaryOf('vitest', 'vitest.mjs'), {}, ['run', '--root', root]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
-  await program.said(/Tests +8 passed \(8\)/);
+  await program.waitForOutput(/Tests +8 passed \(8\)/);
   expect(program.lines.join('\n')).not.toMatch(/close timed out|hanging/i);
 }, 120_000);
 
@@ -54,7 +54,7 @@ async function runJest(root: string): Promise<string> {
   const program = new ChildProgram(jest, { NODE_OPTIONS: '--experimental-vm-modules' }, ['--rootDir', root]);
   expect(await program.ended, program.lines.join('\n')).toBe(0);
   expect(program.lines.join('\n')).not.toMatch(/did not exit|open handle|failed to exit/i);
-  return program.said(/^Tests: /);
+  return program.waitForOutput(/^Tests: /);
 }
 
 it('Jest runs the examples of the testing guide and exits', async () => {
