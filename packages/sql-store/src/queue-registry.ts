@@ -44,23 +44,23 @@ export class QueueRegistry {
    */
   async idsIn(
     queries: Queries,
-    kept: Queries | undefined,
+    session: Queries | undefined,
     names: readonly string[],
   ): Promise<ReadonlyMap<string, number>> {
-    return kept === undefined ? this.#idsWithin(queries, missingIn(this.#ids, names)) : this.idsOf(names, kept);
+    return session === undefined ? this.#idsWithin(queries, missingIn(this.#ids, names)) : this.idsOf(names, session);
   }
 
   /** Caches nothing, because a rollback would remove the queues that this transaction has created. */
   async #idsWithin(queries: Queries, unknown: readonly string[]): Promise<ReadonlyMap<string, number>> {
     const ids = new Map(this.#ids);
-    const look = async (names: readonly string[]) => {
+    const lookUp = async (names: readonly string[]) => {
       if (names.length === 0) return [];
       for (const { id, name } of await queries.run('queueIds', [names])) ids.set(name, id);
       return names.filter((name) => !ids.has(name));
     };
-    const missing = await look(unknown);
+    const missing = await lookUp(unknown);
     if (missing.length > 0) await queries.run('addQueues', [missing]);
-    const [unseen] = await look(missing);
+    const [unseen] = await lookUp(missing);
     if (unseen === undefined) return ids;
     // Continuing would store jobs without a queue.
     const problem = `Queue ${unseen} was created after this transaction took its snapshot, so the transaction cannot see it.`;

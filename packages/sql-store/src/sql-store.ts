@@ -72,7 +72,7 @@ import { type SqlStoreParts, StoreRuntime } from './store-runtime.js';
 /** A `JobStore` in an SQL database. It validates calls and delegates them to `StoreRuntime`. */
 export class SqlStore<Transaction> implements JobStore<Transaction> {
   readonly capabilities: StoreCapabilities;
-  readonly #run: StoreRuntime<Transaction>;
+  readonly #runtime: StoreRuntime<Transaction>;
   /** Calls in flight. */
   readonly #calls = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
@@ -82,10 +82,10 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     return new SqlStore(parts.kind, await StoreRuntime.begin(parts));
   }
 
-  private constructor(kind: string, run: StoreRuntime<Transaction>) {
+  private constructor(kind: string, runtime: StoreRuntime<Transaction>) {
     const { payloadBytesMax, enqueueJobsMax, claimJobsMax } = STORE_LIMITS;
     this.capabilities = { kind, payloadBytesMax, enqueueJobsMax, claimJobsMax, ...BROWSING_CAPABILITIES };
-    this.#run = run;
+    this.#runtime = runtime;
   }
 
   async enqueue(jobs: readonly NewJob[], options?: EnqueueOptions<Transaction>): Promise<Enqueued[]> {
@@ -96,8 +96,8 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     const transaction = options?.transaction;
     return this.#call(() =>
       transaction === undefined
-        ? this.#run.enqueue(checked, request)
-        : this.#run.enqueueIn(transaction, checked, request),
+        ? this.#runtime.enqueue(checked, request)
+        : this.#runtime.enqueueIn(transaction, checked, request),
     );
   }
 
@@ -106,163 +106,163 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
     const checked = checkedClaim(request);
     const { signal } = request;
     if (signal?.aborted) return [];
-    this.#run.workers.claimed(checked);
-    const jobs = await this.#call(() => this.#run.take(checked));
+    this.#runtime.workers.claimed(checked);
+    const jobs = await this.#call(() => this.#runtime.take(checked));
     if (signal?.aborted) {
-      await this.#call(() => this.#run.handBack(jobs));
+      await this.#call(() => this.#runtime.handBack(jobs));
       return [];
     }
-    if (jobs.length > 0) this.#run.waiting.found(checked);
+    if (jobs.length > 0) this.#runtime.waiting.found(checked);
     if (jobs.length > 0 || checked.waitMs === 0 || this.#closing !== undefined) return jobs;
-    return this.#run.waiting.wait(checked, signal);
+    return this.#runtime.waiting.wait(checked, signal);
   }
 
   async ack(items: readonly AckItem[], options?: AckOptions<Transaction>): Promise<SettleResult[]> {
     const transaction = options?.transaction;
-    if (transaction === undefined) return this.#settle(() => this.#run.checks.ack(items));
+    if (transaction === undefined) return this.#settle(() => this.#runtime.checks.ack(items));
     this.#requireOpen();
-    const call = this.#run.checks.ack(items);
-    return this.#call(() => this.#run.settleIn(transaction, call));
+    const call = this.#runtime.checks.ack(items);
+    return this.#call(() => this.#runtime.settleIn(transaction, call));
   }
 
   async fail(items: readonly FailItem[]): Promise<SettleResult[]> {
-    return this.#settle(() => this.#run.checks.fail(items));
+    return this.#settle(() => this.#runtime.checks.fail(items));
   }
 
   async release(items: readonly ReleaseItem[]): Promise<SettleResult[]> {
-    return this.#settle(() => this.#run.checks.release(items));
+    return this.#settle(() => this.#runtime.checks.release(items));
   }
 
   async extend(items: readonly ExtendItem[]): Promise<SettleResult[]> {
-    return this.#settle(() => this.#run.checks.extend(items));
+    return this.#settle(() => this.#runtime.checks.extend(items));
   }
 
   async note(items: readonly NoteItem[]): Promise<SettleResult[]> {
     this.#requireOpen();
-    const call = this.#run.noteCall(items);
-    return this.#call(() => this.#run.note(call));
+    const call = this.#runtime.noteCall(items);
+    return this.#call(() => this.#runtime.note(call));
   }
 
   onLeasesCancelled(listener: (leases: readonly LeaseRef[]) => void): () => void {
     this.#requireOpen();
-    return this.#run.onLeasesCancelled(listener);
+    return this.#runtime.onLeasesCancelled(listener);
   }
 
   async redrive(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'redrive' }), selection, by);
+    return this.#action(() => ({ kind: 'redrive' }), selection, by);
   }
 
   async cancel(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'cancel' }), selection, by);
+    return this.#action(() => ({ kind: 'cancel' }), selection, by);
   }
 
   async remove(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'remove' }), selection, by);
+    return this.#action(() => ({ kind: 'remove' }), selection, by);
   }
 
   async runNow(selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'runNow' }), selection, by);
+    return this.#action(() => ({ kind: 'runNow' }), selection, by);
   }
 
   async reprioritise(selection: Selection, priority: number, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'reprioritise', priority: checkedPriority(priority) }), selection, by);
+    return this.#action(() => ({ kind: 'reprioritise', priority: checkedPriority(priority) }), selection, by);
   }
 
   async transfer(selection: Selection, queue: string, by: ActionOrigin): Promise<ActionOutcome> {
-    return this.#act(() => ({ kind: 'transfer', queue: checkedTarget(queue) }), selection, by);
+    return this.#action(() => ({ kind: 'transfer', queue: checkedTarget(queue) }), selection, by);
   }
 
   async clone(id: JobId, by: ActionOrigin, changes?: { readonly payload?: Payload }): Promise<Enqueued | undefined> {
     this.#requireOpen();
     const checked = checkedClone(id, by, changes?.payload);
-    return this.#call(() => this.#run.clone(checked));
+    return this.#call(() => this.#runtime.clone(checked));
   }
 
   async pause(queue: string, by: ActionOrigin, options?: PauseOptions): Promise<QueuePause> {
     this.#requireOpen();
     const checked = checkedPause(queue, by, options);
-    return this.#call(() => this.#run.pause(checked));
+    return this.#call(() => this.#runtime.pause(checked));
   }
 
   async resume(queue: string, by: ActionOrigin): Promise<boolean> {
     this.#requireOpen();
     const checked = checkedPause(queue, by);
-    return this.#call(() => this.#run.resume(checked));
+    return this.#call(() => this.#runtime.resume(checked));
   }
 
   async queues(names?: readonly string[]): Promise<QueueSummary[]> {
     this.#requireOpen();
     const wanted = checkedQueueNames(names);
-    return this.#call(() => this.#run.reader.queues(wanted));
+    return this.#call(() => this.#runtime.reader.queues(wanted));
   }
 
   async job(id: JobId): Promise<JobDetail | undefined> {
     this.#requireOpen();
     if (typeof id !== 'string') throw new InvalidArgumentError('id', id, 'a job id');
-    return this.#call(() => this.#run.reader.job(id));
+    return this.#call(() => this.#runtime.reader.job(id));
   }
 
   async waitForEnd(queue: string, id: JobId, signal?: AbortSignal): Promise<JobEnd> {
     this.#requireOpen();
     checkEndWait(queue, id, signal);
-    return this.#run.waitForEnd(queue, id, signal);
+    return this.#runtime.waitForEnd(queue, id, signal);
   }
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     this.#requireOpen();
     const [wanted, checked] = [checkedFilter(filter), checkedPage(page)];
-    return this.#call(() => this.#run.reader.browse(wanted, checked));
+    return this.#call(() => this.#runtime.reader.browse(wanted, checked));
   }
 
   async deadGroups(filter: DeadGroupFilter, page: PageRequest): Promise<DeadGroupPage> {
     this.#requireOpen();
     const [wanted, checked] = [checkedDeadGroupFilter(filter), checkedPage(page)];
-    return this.#call(() => this.#run.deadGroups(wanted, checked));
+    return this.#call(() => this.#runtime.deadGroups(wanted, checked));
   }
 
   async plan(jobs: PlanRequest, options: { readonly scanMax?: number } = {}): Promise<SelectionPlan> {
     this.#requireOpen();
     const planned = checkedPlanned(jobs);
-    return this.#call(() => this.#run.planner.plan(planned, options.scanMax));
+    return this.#call(() => this.#runtime.planner.plan(planned, options.scanMax));
   }
 
   async workers(): Promise<WorkerSummary[]> {
     this.#requireOpen();
-    return this.#call(() => this.#run.workers.list());
+    return this.#call(() => this.#runtime.workers.list());
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
     this.#requireOpen();
     checkInteger('limit', limit, 1, STORE_LIMITS.settleItemsMax);
-    return this.#call(() => this.#run.reader.leases(limit));
+    return this.#call(() => this.#runtime.reader.leases(limit));
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
     this.#requireOpen();
-    return this.#call(() => this.#run.reader.leaseExpiries(this.#run.baseline));
+    return this.#call(() => this.#runtime.reader.leaseExpiries(this.#runtime.baseline));
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {
     this.#requireOpen();
-    return this.#run.events.listen(checkedEvents(request), request.signal);
+    return this.#runtime.events.listen(checkedEvents(request), request.signal);
   }
 
   async metrics(): Promise<StoreMetrics> {
     this.#requireOpen();
-    return this.#call(() => this.#run.metrics());
+    return this.#call(() => this.#runtime.metrics());
   }
 
   async storage(): Promise<StorageReport> {
     this.#requireOpen();
-    return this.#call(() => this.#run.storage());
+    return this.#call(() => this.#runtime.storage());
   }
 
   health(): StoreHealth {
-    return this.#run.condition.health();
+    return this.#runtime.condition.health();
   }
 
   async close(): Promise<void> {
-    this.#closing ??= this.#run.close(() => this.#callsEnd());
+    this.#closing ??= this.#runtime.close(() => this.#callsEnd());
     await this.#closing;
   }
 
@@ -271,7 +271,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
    * @internal
    */
   async abandon(): Promise<void> {
-    this.#closing ??= this.#run.abandon();
+    this.#closing ??= this.#runtime.abandon();
     await this.#closing;
   }
 
@@ -281,23 +281,23 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
    * @internal
    */
   sweepNow(): Promise<number> {
-    return this.#run.sweepManually();
+    return this.#runtime.sweepManually();
   }
 
   #settle(check: () => SettleCall): Promise<SettleResult[]> {
     this.#requireOpen();
     const call = check();
-    return this.#call(() => this.#run.settle(call));
+    return this.#call(() => this.#runtime.settle(call));
   }
 
-  #act(act: () => Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+  #action(action: () => Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     this.#requireOpen();
-    const [checked, actedBy, what] = [checkedSelection(selection), checkedActor(by), act()];
-    return this.#call(() => this.#run.actions.act(what, checked, actedBy));
+    const [checked, origin, what] = [checkedSelection(selection), checkedActor(by), action()];
+    return this.#call(() => this.#runtime.actions.act(what, checked, origin));
   }
 
-  async #call<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-    const { ready } = this.#run.events;
+  async #call<Result>(call: () => Promise<Result>): Promise<Result> {
+    const { ready } = this.#runtime.events;
     const called = ready === undefined ? call() : ready.then(call);
     this.#calls.add(called);
     try {

@@ -222,7 +222,7 @@ export interface Queries {
 
 export interface SqlDatabase extends Queries {
   /** Runs `work` in a transaction, which is rolled back if it throws. After a deadlock, `work` runs again. */
-  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer>;
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result>;
 }
 
 /** Dedupe keys and request ids are locked in separate namespaces. */

@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@holdfast/contract';
 import { expect, it } from 'vitest';
 import { checkedSqlConnection, type SqlConnectionOptions } from './store-options.js';
 
-const refusal = (options: SqlConnectionOptions<object>) => {
+const errorOf = (options: SqlConnectionOptions<object>) => {
   try {
     checkedSqlConnection(options);
     return undefined;
@@ -13,7 +13,7 @@ const refusal = (options: SqlConnectionOptions<object>) => {
 
 it('points to the environment variable if the URL is undefined or empty', () => {
   for (const connectionString of [undefined, '']) {
-    const error = refusal({ connectionString });
+    const error = errorOf({ connectionString });
     expect(error).toBeInstanceOf(InvalidArgumentError);
     expect(String(error)).toMatch(/connectionString is (undefined|""), .*Is the environment variable set\?$/);
   }
@@ -21,14 +21,14 @@ it('points to the environment variable if the URL is undefined or empty', () => 
 
 it('rejects system schemas', () => {
   for (const schema of ['information_schema', 'pg_catalog', 'pg_mine', 'mysql', 'performance_schema', 'sys']) {
-    expect(String(refusal({ connectionString: 'db://app', schema }))).toContain('not a system schema');
+    expect(String(errorOf({ connectionString: 'db://app', schema }))).toContain('not a system schema');
   }
-  expect(refusal({ connectionString: 'db://app', schema: 'system' })).toBeUndefined();
+  expect(errorOf({ connectionString: 'db://app', schema: 'system' })).toBeUndefined();
 });
 
 it('requires exactly one of connectionString, connection and pool', () => {
-  expect(String(refusal({}))).toContain('0 of connectionString, connection and pool');
-  expect(String(refusal({ connectionString: 'db://app', pool: {} }))).toContain('2 of');
-  expect(refusal({ connectionString: undefined, pool: {} })).toBeUndefined();
-  expect(refusal({ connectionString: 'db://app' })).toBeUndefined();
+  expect(String(errorOf({}))).toContain('0 of connectionString, connection and pool');
+  expect(String(errorOf({ connectionString: 'db://app', pool: {} }))).toContain('2 of');
+  expect(errorOf({ connectionString: undefined, pool: {} })).toBeUndefined();
+  expect(errorOf({ connectionString: 'db://app' })).toBeUndefined();
 });

@@ -29,7 +29,7 @@ class UnresponsiveDatabase implements SqlDatabase {
     return Promise.resolve((rows[name] ?? []) as never[]);
   }
 
-  async transaction<Answer>(): Promise<Answer> {
+  async transaction<Result>(): Promise<Result> {
     throw new Error('This fake does not support transactions.');
   }
 

@@ -181,9 +181,9 @@ export class StoreRuntime<Transaction> {
   }
 
   async enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Enqueued[]> {
-    const { answers, starts } = await this.#enqueuer.enqueue(jobs, request);
+    const { results, starts } = await this.#enqueuer.enqueue(jobs, request);
     this.#starting(starts);
-    return answers;
+    return results;
   }
 
   /** The results are provisional until the application commits. Waiting claims are woken after the commit. */
@@ -194,14 +194,14 @@ export class StoreRuntime<Transaction> {
   ): Promise<Enqueued[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('enqueue', transaction);
-    const { answers, starts } = await transactions.inTurn(transaction, queries, () =>
+    const { results, starts } = await transactions.inTurn(transaction, queries, () =>
       this.#enqueuer.enqueueIn(queries, this.#session?.queries, jobs, request),
     );
     const last = starts.at(-1);
     if (last !== undefined) {
       this.#commits.watch(await transactions.look(queries, last), () => this.#starting(starts));
     }
-    return answers;
+    return results;
   }
 
   /** Claims jobs once, without waiting. */
@@ -227,18 +227,18 @@ export class StoreRuntime<Transaction> {
   }
 
   async settle(call: SettleCall): Promise<SettleResult[]> {
-    const { answers, starts, workers } = await settle(this.#parts.database, call);
+    const { results, starts, workers } = await settle(this.#parts.database, call);
     this.#starting(starts);
     this.#ends.settled(call.leases);
     for (const worker of workers) this.workers.extended(worker);
-    return answers;
+    return results;
   }
 
   /** The results are provisional until the application commits. */
   async settleIn(transaction: Transaction, call: SettleCall): Promise<SettleResult[]> {
     const { transactions } = this.#parts;
     const queries = transactions.queriesIn('ack', transaction);
-    return (await transactions.inTurn(transaction, queries, () => settle(queries, call))).answers;
+    return (await transactions.inTurn(transaction, queries, () => settle(queries, call))).results;
   }
 
   noteCall(items: readonly NoteItem[]): NoteCall {

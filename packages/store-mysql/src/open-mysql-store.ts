@@ -153,12 +153,12 @@ interface Access {
  * Checks the server, finds the schema and calls `open`.
  * @throws StoreOpenError for any database error
  */
-async function withOpenErrors<Answer>(
+async function withOpenErrors<Result>(
   { location, requestedSchema: requested }: CheckedConnection,
   database: Database,
   { acceptDataLoss, mayCreate }: Access,
-  open: (plan: MigrationPlan) => Promise<Answer>,
-): Promise<Answer> {
+  open: (plan: MigrationPlan) => Promise<Result>,
+): Promise<Result> {
   let schema = Schema.dedicated(requested ?? DEFAULT_SCHEMA);
   try {
     const server = await checkServer(database, acceptDataLoss);

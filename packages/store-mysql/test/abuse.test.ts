@@ -1,4 +1,4 @@
 import { ABUSE, abuseAdminApi } from '@holdfast/store-tests/suites';
 import { databaseTests } from './harness/test-database.js';
 
-databaseTests()(ABUSE.name, (rig) => abuseAdminApi({ store: rig.source() }), ABUSE.timeoutMs);
+databaseTests()(ABUSE.name, (harness) => abuseAdminApi({ store: harness.source() }), ABUSE.timeoutMs);

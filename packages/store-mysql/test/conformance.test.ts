@@ -17,10 +17,10 @@ function poolFor(retention: RetentionOptions): HarnessPool {
 
 async function openHarness(retention: RetentionOptions) {
   const pool = poolFor(retention);
-  const rig = pool.take();
-  const store = await rig.open();
-  const reopen = (how: 'closed' | 'killed') => rig.reopen(how);
-  return { store, heedsRetention: true as const, close: () => pool.giveBack(rig), reopen };
+  const harness = pool.take();
+  const store = await harness.open();
+  const reopen = (how: 'closed' | 'killed') => harness.reopen(how);
+  return { store, heedsRetention: true as const, close: () => pool.giveBack(harness), reopen };
 }
 
 afterAll(async () => {

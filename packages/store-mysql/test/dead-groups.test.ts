@@ -11,13 +11,13 @@ const database = await findTestDatabase();
 
 it('keeps an error fingerprint as long as a dead job has it', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url, { sweepMs: 60_000 });
+  const harness = new MysqlHarness(database.url, { sweepMs: 60_000 });
   const kinds = async () =>
-    (await rig.query<{ kind: string }>(`select kind from ${rig.schema}.death_kind order by kind`)).map(
+    (await harness.query<{ kind: string }>(`select kind from ${harness.schema}.death_kind order by kind`)).map(
       ({ kind }) => kind,
     );
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await store.enqueue([JOB, JOB, JOB]);
     const jobs = await store.claim(CLAIM);
     const errors = [FULL, { ...FULL, message: 'mailbox 12 is full' }, GONE];
@@ -28,12 +28,12 @@ it('keeps an error fingerprint as long as a dead job has it', async (context) =>
     expect(await kinds()).toEqual([errorKind(FULL).fingerprint, errorKind(GONE).fingerprint].sort());
     await store.remove({ ids: jobs.slice(1).map(({ id }) => id) }, { actor: 'olga' });
     // A newly opened store runs the cleanup on its first sweep.
-    await (await rig.open()).sweepNow();
+    await (await harness.open()).sweepNow();
     expect(await kinds()).toEqual([errorKind(FULL).fingerprint]);
     expect((await store.deadGroups({}, { limit: 10 })).groups).toMatchObject([{ count: 1, samples: [jobs[0]?.id] }]);
     await store.redrive({ all: { state: 'dead' } }, { actor: 'olga' });
     expect((await store.deadGroups({}, { limit: 10 })).groups).toEqual([]);
   } finally {
-    await rig.close();
+    await harness.close();
   }
 });

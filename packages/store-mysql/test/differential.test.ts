@@ -22,25 +22,25 @@ it(`the store on MySQL and MariaDB and the store in memory answer alike (seed ${
 
 async function live(url: string, seedOfLife: number): Promise<void> {
   // The sweeps are made by hand.
-  const rig = new MysqlHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
-  const twins = await TwinLife.begin((clock) => openOn(clock, rig), seedOfLife);
+  const harness = new MysqlHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
+  const twins = await TwinLife.begin((clock) => openOn(clock, harness), seedOfLife);
   try {
     for (let step = 0; step < STEPS; step++) await twins.step();
   } catch (error) {
     expect.fail(`seed ${seedOfLife}, after\n${twins.steps.join('\n')}\n${String(error)}`);
   } finally {
-    await rig.close();
+    await harness.close();
   }
 }
 
 /** The time is what a table says, and chance is even. */
-async function openOn(clock: VirtualClock, rig: MysqlHarness): Promise<TwinSubject> {
-  const { schema } = rig;
-  await migrateMysqlStore({ connectionString: rig.url, schema });
-  await rig.query(`create table ${schema}.virtual_clock (at_ms bigint not null)`);
-  await rig.query(`insert into ${schema}.virtual_clock values (${clock.now()})`);
+async function openOn(clock: VirtualClock, harness: MysqlHarness): Promise<TwinSubject> {
+  const { schema } = harness;
+  await migrateMysqlStore({ connectionString: harness.url, schema });
+  await harness.query(`create table ${schema}.virtual_clock (at_ms bigint not null)`);
+  await harness.query(`insert into ${schema}.virtual_clock values (${clock.now()})`);
   const now = new SqlText('(select v.at_ms from hf.virtual_clock v)');
-  const setTime = (nowMs: number) => rig.query(`update ${schema}.virtual_clock set at_ms = ?`, [nowMs]);
-  const store = await rig.open({}, { now, random: new EvenRandom(2) });
+  const setTime = (nowMs: number) => harness.query(`update ${schema}.virtual_clock set at_ms = ?`, [nowMs]);
+  const store = await harness.open({}, { now, random: new EvenRandom(2) });
   return { name: 'The store on MySQL and MariaDB', store, setTime };
 }

@@ -9,7 +9,7 @@ import { databaseTests, type MysqlHarness } from './harness/test-database.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
 interface PlanRow {
   readonly select_type: string;
@@ -20,15 +20,15 @@ interface PlanRow {
 
 /** Returns the query plans of the statements, without running them. */
 async function planOf(
-  rig: MysqlHarness,
-  ask: (rows: <Row>(query: SqlText) => Promise<Row[]>) => Promise<unknown>,
+  harness: MysqlHarness,
+  runSql: (rows: <Row>(query: SqlText) => Promise<Row[]>) => Promise<unknown>,
 ): Promise<PlanRow[]> {
-  const connection = await mysql.createConnection({ uri: rig.url });
+  const connection = await mysql.createConnection({ uri: harness.url });
   const explained: PlanRow[] = [];
   try {
-    await ask(async (query) => {
+    await runSql(async (query) => {
       // By default, MySQL 9.6 returns the plan as a text tree.
-      const text = `explain format = traditional ${Schema.dedicated(rig.schema).qualify(query.text)}`;
+      const text = `explain format = traditional ${Schema.dedicated(harness.schema).qualify(query.text)}`;
       const [plan] = await connection.query(text, boundValues(query));
       explained.push(...(plan as PlanRow[]));
       return [];
@@ -39,24 +39,24 @@ async function planOf(
   return explained;
 }
 
-overRig('the check for claimable jobs does not materialize the queue', async (rig) => {
-  const store = await rig.open();
+databaseTest('the check for claimable jobs does not materialize the queue', async (harness) => {
+  const store = await harness.open();
   await store.enqueue(Array.from({ length: 5000 }, () => JOB));
-  const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
-  const explained = await planOf(rig, async (rows) =>
+  const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue`);
+  const explained = await planOf(harness, async (rows) =>
     STEPS.claim.hasWork?.({ ...REAL_ENVIRONMENT, rows }, [[queue?.id ?? 0], null, 10, 60_000, 'one']),
   );
   expect(explained.map(({ select_type }) => select_type)).not.toContain('MATERIALIZED');
   expect(explained.length).toBeGreaterThan(1);
 });
 
-overRig('a page reads jobs through an index without sorting, even if some tables are empty', async (rig) => {
-  const store = await rig.open();
+databaseTest('a page reads jobs through an index without sorting, even if some tables are empty', async (harness) => {
+  const store = await harness.open();
   await store.enqueue(Array.from({ length: 100 }, () => JOB));
-  const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue`);
-  const explained = await planOf(rig, async (rows) => {
-    for (const place of [{}, { queueId: queue?.id ?? 0 }, { name: 'send' }]) {
-      for (const below of [null, 50]) await STEPS.page.run({ ...REAL_ENVIRONMENT, rows }, [place, below, 20, false]);
+  const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue`);
+  const explained = await planOf(harness, async (rows) => {
+    for (const scope of [{}, { queueId: queue?.id ?? 0 }, { name: 'send' }]) {
+      for (const below of [null, 50]) await STEPS.page.run({ ...REAL_ENVIRONMENT, rows }, [scope, below, 20, false]);
     }
   });
   expect(explained.filter(({ type }) => type === 'ALL')).toEqual([]);

@@ -6,56 +6,56 @@ import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-data
 
 const database = await findTestDatabase();
 
-function overRigs(name: string, test: (source: MysqlHarness, target: MysqlHarness) => Promise<void>): void {
+function moveTest(name: string, test: (source: MysqlHarness, target: MysqlHarness) => Promise<void>): void {
   it(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rigs = [new MysqlHarness(database.url), new MysqlHarness(database.url)] as const;
+    const harnesses = [new MysqlHarness(database.url), new MysqlHarness(database.url)] as const;
     try {
-      await test(...rigs);
+      await test(...harnesses);
     } finally {
-      for (const rig of rigs) await rig.close();
+      for (const harness of harnesses) await harness.close();
     }
   });
 }
 
 /** Kills the connection that holds the table locks. */
-async function endHolder(rig: MysqlHarness): Promise<void> {
-  const [holder] = await rig.query<{ id: number }>(`select is_used_lock('hf:${rig.schema}:move') as id`);
-  await rig.query(`kill ${holder?.id}`);
+async function endHolder(harness: MysqlHarness): Promise<void> {
+  const [holder] = await harness.query<{ id: number }>(`select is_used_lock('hf:${harness.schema}:move') as id`);
+  await harness.query(`kill ${holder?.id}`);
 }
 
-overRigs('names the missing privilege if the user cannot lock the source tables', async (rig) => {
-  const url = new URL(rig.url);
+moveTest('names the missing privilege if the user cannot lock the source tables', async (harness) => {
+  const url = new URL(harness.url);
   url.username = `hf_${process.pid}`;
   url.password = 'secret';
-  await (await rig.open()).close();
-  await rig.query(`create user ${url.username}@'%' identified by 'secret'`);
-  const store = movableMysqlStore({ connectionString: url.href, schema: rig.schema });
+  await (await harness.open()).close();
+  await harness.query(`create user ${url.username}@'%' identified by 'secret'`);
+  const store = movableMysqlStore({ connectionString: url.href, schema: harness.schema });
   try {
-    await rig.query(`grant select, insert, update, delete, create on ${rig.schema}.* to ${url.username}@'%'`);
+    await harness.query(`grant select, insert, update, delete, create on ${harness.schema}.* to ${url.username}@'%'`);
     const read = () => store.readWhole(async ({ identity }) => identity.storeId);
     await expect(read()).rejects.toMatchObject({
       code: 'MOVE_REFUSED',
-      nextStep: `As an administrator, run: GRANT LOCK TABLES ON \`${rig.schema}\`.* TO …`,
+      nextStep: `As an administrator, run: GRANT LOCK TABLES ON \`${harness.schema}\`.* TO …`,
     });
-    await rig.query(`grant lock tables on ${rig.schema}.* to ${url.username}@'%'`);
+    await harness.query(`grant lock tables on ${harness.schema}.* to ${url.username}@'%'`);
     expect(await read()).toMatch(/^[0-9a-f]{32}$/);
   } finally {
     await store.close();
-    await rig.query(`drop user ${url.username}@'%'`);
+    await harness.query(`drop user ${url.username}@'%'`);
   }
 });
 
-overRigs('blocks every write of an open store until the read has finished', async (rig) => {
-  const store = await rig.open({ connectionsMax: 16, session: false });
+moveTest('blocks every write of an open store until the read has finished', async (harness) => {
+  const store = await harness.open({ connectionsMax: 16, session: false });
   const job = { queue: 'q', name: 'n', payload: '1' };
   const keyed = { ...job, dedupe: { key: 'k' } };
   const [waiting] = await store.enqueue([{ ...job, queue: 'other' }, job, job]);
   const [acked, extended] = await store.claim({ queues: ['q'], limit: 2, leaseMs: 600_000, worker: 'w' });
   // Make the process look like a disconnected machine: no heartbeat, and expired leases.
-  await rig.query(`update ${rig.schema}.lease set deadline_ms = 1`);
-  await rig.query(`delete from ${rig.schema}.crew`);
-  const from = movableMysqlStore({ connectionString: rig.url, schema: rig.schema });
+  await harness.query(`update ${harness.schema}.lease set deadline_ms = 1`);
+  await harness.query(`delete from ${harness.schema}.crew`);
+  const from = movableMysqlStore({ connectionString: harness.url, schema: harness.schema });
   const by = { actor: 'ada' };
   const calls = {
     enqueue: () => store.enqueue([job]),
@@ -79,9 +79,9 @@ overRigs('blocks every write of an open store until the read has finished', asyn
       }
       await vi.waitFor(
         async () => {
-          const held = await rig.query(
+          const held = await harness.query(
             `select 1 from information_schema.processlist where info like ? and state like 'Waiting for table%'`,
-            [`%${rig.schema}%`],
+            [`%${harness.schema}%`],
           );
           expect(held.length).toBeGreaterThanOrEqual(Object.keys(calls).length);
         },
@@ -96,13 +96,13 @@ overRigs('blocks every write of an open store until the read has finished', asyn
   }
 });
 
-exerciseMoving(overRigs, {
+exerciseMoving(moveTest, {
   port: 3306,
   movable: ({ url, schema }: MysqlHarness, other = url) => movableMysqlStore({ connectionString: other, schema }),
-  change: (rig) =>
-    rig.connected(async (ask) => {
-      await ask('set session lock_wait_timeout = 1');
-      await ask(`update ${rig.schema}.ready set priority = priority`);
+  change: (harness) =>
+    harness.connected(async (runSql) => {
+      await runSql('set session lock_wait_timeout = 1');
+      await runSql(`update ${harness.schema}.ready set priority = priority`);
     }),
   disturb: endHolder,
   disturbed: 'MOVE_INTERRUPTED',

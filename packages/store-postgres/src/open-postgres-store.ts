@@ -91,9 +91,9 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
   await withOpenErrors(options, () => checkConnections(options));
   const condition = new ConnectionHealth((error) => postgresErrors.detailOf(error, location));
   const own = options.pool(options.connectionsMax, options.session);
-  const ofSession = options.session ? options.pool(1, true) : undefined;
+  const session = options.session ? options.pool(1, true) : undefined;
   const ends = async () => {
-    await Promise.all([own.end(), ofSession?.end()]);
+    await Promise.all([own.end(), session?.end()]);
   };
   const database = new Database({ ...options, pool: own.pool, reached: condition.reached });
   try {
@@ -101,7 +101,7 @@ async function openChecked(options: CheckedOptions): Promise<PostgresStore> {
       await checkServer(database, location, options.acceptDataLoss);
       const systemId = await new Diagnostics(database).systemId();
       await upgradeIfAllowed(database, options, systemId);
-      return begin(options, { database, systemId, condition, sessionPool: ofSession?.pool, ends });
+      return begin(options, { database, systemId, condition, sessionPool: session?.pool, ends });
     });
   } catch (error) {
     await ends();
@@ -153,16 +153,16 @@ async function upgradeIfAllowed(database: Database, options: CheckedOptions, sys
 }
 
 /** Like `withOpenErrors`, and adds advice on missing privileges. */
-function withOpenAdvice<Answer>(database: Database, connection: CheckedConnection, open: () => Promise<Answer>) {
+function withOpenAdvice<Result>(database: Database, connection: CheckedConnection, open: () => Promise<Result>) {
   return withOpenErrors(connection, open, (cause) => privilegeAdvice(database, connection.schema, cause));
 }
 
 /** Converts any database error to a `StoreOpenError`. */
-async function withOpenErrors<Answer>(
+async function withOpenErrors<Result>(
   { location }: CheckedConnection,
-  open: () => Promise<Answer>,
+  open: () => Promise<Result>,
   adviceOn: (cause: unknown) => Promise<string | undefined> = async () => undefined,
-): Promise<Answer> {
+): Promise<Result> {
   try {
     return await open();
   } catch (error) {

@@ -16,17 +16,17 @@ function quickly(url: string): string {
 const empty: PostgresHarness[] = [];
 
 async function openHarness(url: string, retention: RetentionOptions) {
-  const rig = empty.pop() ?? new PostgresHarness(quickly(url), { retention, sweepMs: 200, acceptDataLoss: true });
+  const harness = empty.pop() ?? new PostgresHarness(quickly(url), { retention, sweepMs: 200, acceptDataLoss: true });
   const close = async () => {
-    await rig.empty();
-    empty.push(rig);
+    await harness.empty();
+    empty.push(harness);
   };
-  const store = await rig.open();
-  return { store, heedsRetention: true as const, close, reopen: (how: 'closed' | 'killed') => rig.reopen(how) };
+  const store = await harness.open();
+  return { store, heedsRetention: true as const, close, reopen: (how: 'closed' | 'killed') => harness.reopen(how) };
 }
 
 afterAll(async () => {
-  for (const rig of empty) await rig.close();
+  for (const harness of empty) await harness.close();
 });
 
 if (database === undefined) it('runs the conformance suite', (context) => context.skip(NO_DATABASE));

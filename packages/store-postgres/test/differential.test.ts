@@ -21,27 +21,32 @@ it(`the store on PostgreSQL and the store in memory answer alike (seed ${seed}, 
 
 async function live(url: string, seedOfLife: number): Promise<void> {
   // The sweeps are made by hand.
-  const rig = new PostgresHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
-  const twins = await TwinLife.begin((clock) => openOn(clock, rig), seedOfLife);
+  const harness = new PostgresHarness(url, {
+    retention: TWIN_RETENTION,
+    session: false,
+    sweepMs: 60_000,
+    pollMs: 60_000,
+  });
+  const twins = await TwinLife.begin((clock) => openOn(clock, harness), seedOfLife);
   try {
     for (let step = 0; step < STEPS; step++) await twins.step();
   } catch (error) {
     expect.fail(`seed ${seedOfLife}, after\n${twins.steps.join('\n')}\n${String(error)}`);
   } finally {
-    await rig.close();
+    await harness.close();
   }
 }
 
 /** The time is what a table says, and chance is even. */
-async function openOn(clock: VirtualClock, rig: PostgresHarness): Promise<TwinSubject> {
-  const { schema } = rig;
-  await migratePostgresStore({ connectionString: rig.url, schema });
-  await rig.query(`
+async function openOn(clock: VirtualClock, harness: PostgresHarness): Promise<TwinSubject> {
+  const { schema } = harness;
+  await migratePostgresStore({ connectionString: harness.url, schema });
+  await harness.query(`
     create table if not exists ${schema}.virtual_clock (at_ms int8 not null);
     insert into ${schema}.virtual_clock values (${clock.now()});
     create or replace function ${schema}.now_ms() returns int8 language sql volatile
       as 'select at_ms from ${schema}.virtual_clock';
     create or replace function ${schema}.fraction() returns float8 language sql volatile as 'select 0.5::float8';`);
-  const setTime = (nowMs: number) => rig.query(`update ${schema}.virtual_clock set at_ms = $1`, [nowMs]);
-  return { name: 'The store on PostgreSQL', store: await rig.open(), setTime };
+  const setTime = (nowMs: number) => harness.query(`update ${schema}.virtual_clock set at_ms = $1`, [nowMs]);
+  return { name: 'The store on PostgreSQL', store: await harness.open(), setTime };
 }

@@ -5,23 +5,24 @@ import { findTestDatabase, NO_DATABASE, PostgresHarness } from './harness/test-d
 
 const database = await findTestDatabase();
 
-function overRigs(name: string, test: (source: PostgresHarness, target: PostgresHarness) => Promise<void>): void {
+function moveTest(name: string, test: (source: PostgresHarness, target: PostgresHarness) => Promise<void>): void {
   it(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rigs = [new PostgresHarness(database.url), new PostgresHarness(database.url)] as const;
+    const harnesses = [new PostgresHarness(database.url), new PostgresHarness(database.url)] as const;
     try {
-      await test(...rigs);
+      await test(...harnesses);
     } finally {
-      for (const rig of rigs) await rig.close();
+      for (const harness of harnesses) await harness.close();
     }
   });
 }
 
-exerciseMoving(overRigs, {
+exerciseMoving(moveTest, {
   port: 5432,
   movable: ({ url, schema }: PostgresHarness, other = url) => movablePostgresStore({ connectionString: other, schema }),
-  change: (rig) => rig.query(`set lock_timeout = '100ms'; update ${rig.schema}.ready set priority = priority`),
+  change: (harness) =>
+    harness.query(`set lock_timeout = '100ms'; update ${harness.schema}.ready set priority = priority`),
   // Table locks do not protect sequences.
-  disturb: (rig) => rig.query(`select nextval('${rig.schema}.end_number')`),
+  disturb: (harness) => harness.query(`select nextval('${harness.schema}.end_number')`),
   disturbed: 'MOVE_REFUSED',
 });

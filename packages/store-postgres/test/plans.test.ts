@@ -7,20 +7,20 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
-exercisePlans(overRig);
+exercisePlans(databaseTest);
 
-overRig("a store copied to another server keeps its jobs and rejects the original's plans", async (rig) => {
-  const first = await rig.open();
+databaseTest("a store copied to another server keeps its jobs and rejects the original's plans", async (harness) => {
+  const first = await harness.open();
   const ids = (await first.enqueue([JOB, JOB])).map(({ id }) => id);
   const { asOf } = await first.plan({ all: ALL });
   await first.close();
   // Simulate a dump from a server with much higher transaction ids.
-  await rig.query(
-    `update ${rig.schema}.meta set cluster = '1'; update ${rig.schema}.ready set changed_in = '9000000000000'`,
+  await harness.query(
+    `update ${harness.schema}.meta set cluster = '1'; update ${harness.schema}.ready set changed_in = '9000000000000'`,
   );
-  const copied = await rig.open();
+  const copied = await harness.open();
   const all = { ...ALL, name: JOB.name };
   const plan = await copied.plan({ all });
   expect(plan).toMatchObject({ matched: { value: 2, relation: 'exact' }, samples: ids.toReversed() });

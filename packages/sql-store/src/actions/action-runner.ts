@@ -44,35 +44,42 @@ export interface ActionRunnerParts {
 
 export class ActionRunner {
   readonly #parts: ActionRunnerParts;
-  readonly #told: ActionListeners;
+  readonly #listeners: ActionListeners;
 
-  constructor(parts: ActionRunnerParts, told: ActionListeners) {
+  constructor(parts: ActionRunnerParts, listeners: ActionListeners) {
     this.#parts = parts;
-    this.#told = told;
+    this.#listeners = listeners;
   }
 
   /** Applies an action to the selected jobs whose state allows it, and counts the others as skipped. */
-  async act(act: Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
+  async act(action: Action, selection: Selection, by: ActionOrigin): Promise<ActionOutcome> {
     const { numbers, snapshot, next } = await this.#selected(selection);
     const known = numbers.filter((number) => number !== NO_MATCH);
     const skipped: Skipped = known.length < numbers.length ? { missing: numbers.length - known.length } : {};
     let done = 0;
     for (let from = 0; from < known.length; from += SLICE) {
-      done += await this.#step(act, { numbers: known.slice(from, from + SLICE), snapshot }, by, skipped);
+      done += await this.#runBatch(action, { numbers: known.slice(from, from + SLICE), snapshot }, by, skipped);
     }
     return { matched: numbers.length, done, skipped, ...(next === undefined ? {} : { next }) };
   }
 
   /** Applies the action to one batch, retrying the jobs that changed state in the meantime. */
-  async #step(act: Action, { numbers, snapshot }: Selected, by: ActionOrigin, skipped: Skipped): Promise<number> {
+  async #runBatch(
+    action: Action,
+    { numbers, snapshot }: Selected,
+    by: ActionOrigin,
+    skipped: Skipped,
+  ): Promise<number> {
     const attemptsMax = snapshot === null ? ATTEMPTS_MAX : PLANNED_ATTEMPTS_MAX;
     let left = numbers;
     let done = 0;
-    const queueId = act.kind === 'transfer' ? await this.#target(act.queue, numbers) : NO_QUEUE;
-    for (let look = 1; left.length > 0; look++) {
-      const rows = await this.#run(act, [left, snapshot, by.actor, by.reason ?? null], queueId);
-      this.#told.changed(rows.map(({ queue_id }) => queue_id));
-      this.#told.ended(rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])));
+    const queueId = action.kind === 'transfer' ? await this.#target(action.queue, numbers) : NO_QUEUE;
+    for (let attempt = 1; left.length > 0; attempt++) {
+      const rows = await this.#run(action, [left, snapshot, by.actor, by.reason ?? null], queueId);
+      this.#listeners.changed(rows.map(({ queue_id }) => queue_id));
+      this.#listeners.ended(
+        rows.flatMap(({ number, token }) => (typeof token === 'number' ? [{ number, token }] : [])),
+      );
       const changed = new Set(rows.map(({ number }) => number));
       done += changed.size;
       left = left.filter((number) => !changed.has(number));
@@ -82,9 +89,9 @@ export class ActionRunner {
       );
       left = left.filter((number) => {
         const state = located.get(number)?.state ?? 'missing';
-        const isThere = act.kind === 'transfer' && located.get(number)?.queue === act.queue;
-        const fits = state !== 'missing' && LIFECYCLE[state][act.kind] !== 'refused' && !isThere;
-        if (fits && look < attemptsMax) return true;
+        const isThere = action.kind === 'transfer' && located.get(number)?.queue === action.queue;
+        const fits = state !== 'missing' && LIFECYCLE[state][action.kind] !== 'refused' && !isThere;
+        if (fits && attempt < attemptsMax) return true;
         skipped[state] = (skipped[state] ?? 0) + 1;
         return false;
       });
@@ -92,13 +99,13 @@ export class ActionRunner {
     return done;
   }
 
-  async #run(act: Action, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
+  async #run(action: Action, values: ActionValues, queueId: number): Promise<readonly AffectedRow[]> {
     const { database } = this.#parts;
     const [numbers, snapshot] = values;
-    if (act.kind === 'remove') return database.run('remove', [numbers, snapshot]);
-    if (act.kind === 'reprioritise') return database.run('reprioritise', [...values, act.priority]);
-    if (act.kind === 'transfer') return database.run('transfer', [...values, queueId]);
-    return database.run(act.kind, values);
+    if (action.kind === 'remove') return database.run('remove', [numbers, snapshot]);
+    if (action.kind === 'reprioritise') return database.run('reprioritise', [...values, action.priority]);
+    if (action.kind === 'transfer') return database.run('transfer', [...values, queueId]);
+    return database.run(action.kind, values);
   }
 
   /** Returns the id of the target queue. Creates the queue only if at least one job can be transferred. */

@@ -43,11 +43,11 @@ export function connectionFailure(error: unknown, location: string): string {
 const REPEATS_MAX = 10;
 
 /** Retries a call immediately after a deadlock or a serialization failure. */
-export async function withRetries<Answer>(
-  call: () => Promise<Answer>,
+export async function withRetries<Result>(
+  call: () => Promise<Result>,
   location: string,
   errors: DriverErrors,
-): Promise<Answer> {
+): Promise<Result> {
   for (let repeats = 0; ; repeats++) {
     try {
       return await call();

@@ -10,9 +10,9 @@ it('does not probe a database that is reachable', async () => {
 it('probes a failed database with one call at a time until it responds', async () => {
   const condition = new ConnectionHealth(String);
   condition.reached(new Error('no response'));
-  const refused = vi.fn(() => Promise.reject(new Error('too many connections')));
-  await Promise.all([condition.checkAgain(refused), condition.checkAgain(refused)]);
-  expect(refused).toHaveBeenCalledOnce();
+  const rejected = vi.fn(() => Promise.reject(new Error('too many connections')));
+  await Promise.all([condition.checkAgain(rejected), condition.checkAgain(rejected)]);
+  expect(rejected).toHaveBeenCalledOnce();
   expect(condition.health().status).toBe('failed');
   await condition.checkAgain(async () => condition.reached(undefined));
   expect(condition.health()).toEqual({ status: 'open', reopened: 1 });

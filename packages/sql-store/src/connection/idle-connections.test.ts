@@ -21,43 +21,43 @@ class FakePool {
   made = 0;
   readonly idle = new IdleConnections<FakeConnection>({
     take: async () => this.free.pop() ?? { name: this.made++, isSilent: false, pings: 0 },
-    sameOf: (line) => line,
-    ask: (line) => {
-      line.pings++;
-      return line.isSilent ? new Promise(() => {}) : Promise.resolve();
+    sameOf: (connection) => connection,
+    ask: (connection) => {
+      connection.pings++;
+      return connection.isSilent ? new Promise(() => {}) : Promise.resolve();
     },
     close: () => {},
   });
 
-  giveBack(line: FakeConnection): void {
-    this.idle.used(line);
-    this.free.push(line);
+  giveBack(connection: FakeConnection): void {
+    this.idle.used(connection);
+    this.free.push(connection);
   }
 }
 
 it('pings a connection before use only if it was idle for ten seconds', async () => {
-  const lines = new FakePool();
-  const line = await lines.idle.take();
-  expect(line.pings).toBe(0);
+  const pool = new FakePool();
+  const connection = await pool.idle.take();
+  expect(connection.pings).toBe(0);
   for (const [idleMs, pings] of [
     [9_999, 0],
     [10_000, 1],
     [5_000, 1],
   ] as const) {
-    lines.giveBack(line);
+    pool.giveBack(connection);
     await vi.advanceTimersByTimeAsync(idleMs);
-    expect(await lines.idle.take()).toBe(line);
-    expect(line.pings).toBe(pings);
+    expect(await pool.idle.take()).toBe(connection);
+    expect(connection.pings).toBe(pings);
   }
 });
 
 it('replaces connections that stopped responding', async () => {
-  const lines = new FakePool();
-  const all = [await lines.idle.take(), await lines.idle.take()];
-  for (const line of all) lines.giveBack(line);
-  for (const line of all) line.isSilent = true;
+  const pool = new FakePool();
+  const all = [await pool.idle.take(), await pool.idle.take()];
+  for (const connection of all) pool.giveBack(connection);
+  for (const connection of all) connection.isSilent = true;
   await vi.advanceTimersByTimeAsync(60_000);
-  const taken = lines.idle.take();
+  const taken = pool.idle.take();
   await vi.advanceTimersByTimeAsync(2 * 5000);
   expect((await taken).name).toBe(2);
 });

@@ -31,7 +31,7 @@ export class IdleConnections<Connection> {
     const { take, close } = this.#options;
     for (;;) {
       const connection = await take();
-      if (await this.#answers(connection)) return connection;
+      if (await this.#responds(connection)) return connection;
       close(connection);
     }
   }
@@ -42,7 +42,7 @@ export class IdleConnections<Connection> {
   }
 
   /** A new connection needs no ping, because it has just completed its handshake. */
-  async #answers(connection: Connection): Promise<boolean> {
+  async #responds(connection: Connection): Promise<boolean> {
     const { sameOf, ask } = this.#options;
     const usedAtMs = this.#usedAtMs.get(sameOf(connection));
     if (usedAtMs === undefined || performance.now() - usedAtMs < PING_AFTER_MS) return true;

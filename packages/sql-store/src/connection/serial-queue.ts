@@ -2,7 +2,7 @@
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  take<Answer>(work: () => Promise<Answer>): Promise<Answer> {
+  take<Result>(work: () => Promise<Result>): Promise<Result> {
     const turn = this.#last.then(work, work);
     this.#last = turn;
     return turn;
@@ -17,11 +17,11 @@ const lastCalls = new WeakMap<object, Map<string, Promise<unknown>>>();
  * @param connection the server's id for the connection or transaction. One source can be a proxy for many transactions,
  *   and one that waits for another's lock must not block that other's calls.
  */
-export async function serializeInTransaction<Answer>(
+export async function serializeInTransaction<Result>(
   transaction: { readonly source?: object },
   connection: string,
-  call: () => Promise<Answer>,
-): Promise<Answer> {
+  call: () => Promise<Result>,
+): Promise<Result> {
   const source = transaction.source ?? transaction;
   const calls = lastCalls.get(source) ?? new Map<string, Promise<unknown>>();
   lastCalls.set(source, calls);

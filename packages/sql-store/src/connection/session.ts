@@ -59,7 +59,10 @@ export class Session {
       isLost = true;
       if (connection !== undefined) this.#lose(connection, error);
     };
-    connection = await this.#options.link.connect(this.#processId, { lost, heard: (message) => this.#hear(message) });
+    connection = await this.#options.link.connect(this.#processId, {
+      lost,
+      heard: (message) => this.#receive(message),
+    });
     if (isLost) {
       connection.end();
       throw lostConnection();
@@ -101,7 +104,7 @@ export class Session {
   announceCancelled(leases: readonly LeaseKey[]): void {
     for (let from = 0; from < leases.length && !this.#closed; from += CANCELLED_MAX) {
       const names = leases.slice(from, from + CANCELLED_MAX).map(({ number, token }) => `${number}.${token}`);
-      void this.#tell(`${CANCELLED}${names.join(',')}`);
+      void this.#broadcast(`${CANCELLED}${names.join(',')}`);
     }
   }
 
@@ -110,7 +113,7 @@ export class Session {
     clearTimeout(this.#retry);
     clearTimeout(this.#announcing);
     clearInterval(this.#ping);
-    if (this.#connection !== undefined && this.#announced.size > 0) await this.#tell(this.#takeAnnounced());
+    if (this.#connection !== undefined && this.#announced.size > 0) await this.#broadcast(this.#takeAnnounced());
     await this.#connection?.leave().catch(() => {});
     this.abandon();
   }
@@ -133,7 +136,7 @@ export class Session {
   }
 
   #send(): void {
-    if (this.#connection !== undefined) void this.#tell(this.#takeAnnounced());
+    if (this.#connection !== undefined) void this.#broadcast(this.#takeAnnounced());
   }
 
   /** An empty list stands for all queues, and is sent when there are too many for one message. */
@@ -144,7 +147,7 @@ export class Session {
   }
 
   /** Ignores the messages of this process, which has already handled them. */
-  #hear(message: string): void {
+  #receive(message: string): void {
     const [sender, payload = ''] = message.split(':', 2);
     if (Number(sender) === this.#processId) return;
     if (payload.startsWith(CANCELLED)) {
@@ -155,7 +158,7 @@ export class Session {
     } else this.#options.heard(payload === '' ? undefined : payload.split(',').map(Number));
   }
 
-  async #tell(message: string): Promise<void> {
+  async #broadcast(message: string): Promise<void> {
     await this.#connection?.tell?.(`${this.#processId}:${message}`).catch(() => {});
   }
 

@@ -2,7 +2,7 @@
  * Rejects if `query` does not settle within `ms`. A driver's own timeout starts only when a query is sent, so one that
  * is queued behind a stuck query would wait forever. After a timeout the caller must close the connection.
  */
-export async function withTimeout<Answer>(ms: number, query: Promise<Answer>, what = 'response'): Promise<Answer> {
+export async function withTimeout<Result>(ms: number, query: Promise<Result>, what = 'response'): Promise<Result> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`timed out after ${ms} ms waiting for a ${what}`)), ms);

@@ -6,7 +6,7 @@ export interface CallerTransactions<Transaction> {
   /** @throws InvalidArgumentError if `transaction` is not a transaction adapter */
   queriesIn(call: 'enqueue' | 'ack', transaction: Transaction): Queries;
   /** Runs calls in the same transaction one at a time, because database locks only exclude other transactions. */
-  inTurn<Answer>(transaction: Transaction, queries: Queries, call: () => Promise<Answer>): Promise<Answer>;
+  inTurn<Result>(transaction: Transaction, queries: Queries, call: () => Promise<Result>): Promise<Result>;
   /**
    * Returns a function that checks whether the transaction has committed. Called inside the transaction, with the last
    * job that it stored.

@@ -21,7 +21,7 @@ export class DedupePlan {
   readonly replaces = new Map<number, CheckedJob>();
   /** Waiting jobs that satisfy a `runOnceMore` request. */
   readonly standIns = new Set<number>();
-  readonly answers: PlannedResult[] = [];
+  readonly results: PlannedResult[] = [];
   readonly #holders = new Map<string, Holder[]>();
   readonly #windows = new Map<string, number>();
   readonly #nowMs: number;
@@ -38,7 +38,7 @@ export class DedupePlan {
   add(job: CheckedJob, queueId: number): void {
     const state = this.#stateOf(job);
     if (job.dedupe === undefined) {
-      this.answers.push({ insertIndex: this.inserts.push(job) - 1, state, outcome: 'created' });
+      this.results.push({ insertIndex: this.inserts.push(job) - 1, state, outcome: 'created' });
       return;
     }
     const name = keyName(queueId, String(job.row.dedupe_key));
@@ -46,7 +46,7 @@ export class DedupePlan {
     const holder = holders.findLast((other) => other.state !== 'leased') ?? holders.at(-1);
     const window = this.#windows.get(name);
     if (holder !== undefined) this.#conflict(job, job.dedupe.onConflict, holder, holders, state);
-    else if (window !== undefined) this.answers.push({ number: window, state: 'completed', outcome: 'duplicate' });
+    else if (window !== undefined) this.results.push({ number: window, state: 'completed', outcome: 'duplicate' });
     else this.#create(job, holders, state);
   }
 
@@ -55,21 +55,21 @@ export class DedupePlan {
     else if (onConflict === 'replace' && holder.state !== 'leased') this.#replace(job, holder, state);
     else {
       if (onConflict === 'runOnceMore' && holder.number !== undefined) this.standIns.add(holder.number);
-      this.answers.push({ ...holder, outcome: 'duplicate' });
+      this.results.push({ ...holder, outcome: 'duplicate' });
     }
   }
 
   #create(job: CheckedJob, holders: Holder[], state: JobState): void {
     const insertIndex = this.inserts.push(job) - 1;
     holders.push({ insertIndex, state });
-    this.answers.push({ insertIndex, state, outcome: 'created' });
+    this.results.push({ insertIndex, state, outcome: 'created' });
   }
 
   #replace(job: CheckedJob, holder: Holder, state: JobState): void {
     if (holder.insertIndex !== undefined) this.inserts[holder.insertIndex] = job;
     else if (holder.number !== undefined) this.replaces.set(holder.number, job);
     holder.state = state;
-    this.answers.push({ ...holder, outcome: 'replaced' });
+    this.results.push({ ...holder, outcome: 'replaced' });
   }
 
   #stateOf({ row }: CheckedJob): JobState {

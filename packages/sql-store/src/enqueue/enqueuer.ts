@@ -7,7 +7,7 @@ import { DedupePlan, keyName } from './dedupe-plan.js';
 import { type CheckedJob, jobRow, jobRows } from './new-jobs.js';
 
 export interface Stored {
-  readonly answers: Enqueued[];
+  readonly results: Enqueued[];
   /** The jobs that were stored or locked, with their queue and the time until they can start. */
   readonly starts: readonly EnqueuedRow[];
 }
@@ -38,7 +38,7 @@ export class Enqueuer {
   }
 
   async enqueue(jobs: readonly CheckedJob[], request: EnqueueRequest | undefined): Promise<Stored> {
-    if (jobs.length === 0) return { answers: [], starts: [] };
+    if (jobs.length === 0) return { results: [], starts: [] };
     const queueIds = await this.#queues.idsOf(jobs.map(({ queue }) => queue));
     const keyed = jobs.some(({ dedupe }) => dedupe !== undefined);
     if (!keyed && request === undefined) return this.#plain(this.#database, jobs, queueIds);
@@ -51,13 +51,13 @@ export class Enqueuer {
    */
   async enqueueIn(
     queries: Queries,
-    kept: Queries | undefined,
+    session: Queries | undefined,
     jobs: readonly CheckedJob[],
     request: EnqueueRequest | undefined,
   ): Promise<Stored> {
-    if (jobs.length === 0) return { answers: [], starts: [] };
+    if (jobs.length === 0) return { results: [], starts: [] };
     const names = jobs.map(({ queue }) => queue);
-    const queueIds = await this.#queues.idsIn(queries, kept, names);
+    const queueIds = await this.#queues.idsIn(queries, session, names);
     return this.#within({ queries, owner: 'caller' }, jobs, queueIds, request);
   }
 
@@ -77,10 +77,10 @@ export class Enqueuer {
 
   async #plain(queries: Queries, jobs: readonly CheckedJob[], queueIds: ReadonlyMap<string, number>): Promise<Stored> {
     const rows = await queries.run('enqueue', [jobRows(jobs, queueIds)]);
-    const answers = rows.map(({ number, waits_ms }): Enqueued => {
+    const results = rows.map(({ number, waits_ms }): Enqueued => {
       return { id: this.#jobIds.id(number), state: waits_ms > 0 ? 'scheduled' : 'ready', outcome: 'created' };
     });
-    return { answers, starts: rows };
+    return { results, starts: rows };
   }
 
   async #keyed(
@@ -94,10 +94,10 @@ export class Enqueuer {
     // Inserted jobs go last, because the commit check may look for the last job.
     const starts = [...taken, ...inserted];
     const numbers = inserted.map(({ number }) => number);
-    const answers = plan.answers.map(({ number, insertIndex, state, outcome }): Enqueued => {
+    const results = plan.results.map(({ number, insertIndex, state, outcome }): Enqueued => {
       return { id: this.#jobIds.id(number ?? numbers[insertIndex ?? 0] ?? 0), state, outcome };
     });
-    return { answers, starts };
+    return { results, starts };
   }
 
   /**
@@ -157,11 +157,11 @@ export class Enqueuer {
     const [known] = await queries.run('findRequest', [id, LIMITS.requestKeptMs]);
     if (known !== undefined) {
       if (known.fingerprint !== fingerprint) throw new RequestMismatchError(id);
-      return { answers: JSON.parse(known.answer) as Enqueued[], starts: [] };
+      return { results: JSON.parse(known.answer) as Enqueued[], starts: [] };
     }
     const stored = await store();
-    const { length } = stored.answers;
-    await queries.run('keepRequest', [id, fingerprint, length, JSON.stringify(stored.answers)]);
+    const { length } = stored.results;
+    await queries.run('keepRequest', [id, fingerprint, length, JSON.stringify(stored.results)]);
     return stored;
   }
 }

@@ -30,14 +30,14 @@ class EventTable implements SqlDatabase {
   async run(name: string, values: readonly unknown[]): Promise<never[]> {
     this.queries++;
     if (this.isDown) throw new Error('database is down');
-    return this.#answer(name, values) as never[];
+    return this.#result(name, values) as never[];
   }
 
-  async transaction<Answer>(): Promise<Answer> {
+  async transaction<Result>(): Promise<Result> {
     throw new Error('This fake does not support transactions.');
   }
 
-  #answer(name: string, values: readonly unknown[]): readonly object[] {
+  #result(name: string, values: readonly unknown[]): readonly object[] {
     if (name === 'lastEvent') return [{ id: this.#rows.length }];
     if (name !== 'events') return [];
     const [after, seen] = values as [number, number[]];
@@ -53,7 +53,7 @@ function listening(signal?: AbortSignal) {
 }
 
 /** Returns an array that grows as events arrive. */
-function told(events: AsyncIterable<StoreEvent>): readonly string[] {
+function collectKinds(events: AsyncIterable<StoreEvent>): readonly string[] {
   const kinds: string[] = [];
   void (async () => {
     for await (const event of events) kinds.push('queue' in event ? `${event.kind} ${event.queue}` : event.kind);
@@ -73,7 +73,7 @@ it('polls for events from the call to listen() for as long as there is a listene
   const { table, feed, events } = listening();
   await vi.advanceTimersByTimeAsync(1000);
   table.pause('mail');
-  const kinds = told(events);
+  const kinds = collectKinds(events);
   await vi.advanceTimersByTimeAsync(1000);
   expect(kinds).toEqual(['paused mail']);
   expect(await queriesLater(table)).toBeGreaterThan(100);
@@ -110,7 +110,7 @@ it('reports a gap and no earlier events if the database was down when listening 
   table.pause('before');
   table.isDown = true;
   const feed = new EventFeed(table, NAMES, 1);
-  const kinds = told(feed.listen(EVERYTHING, undefined));
+  const kinds = collectKinds(feed.listen(EVERYTHING, undefined));
   await vi.advanceTimersByTimeAsync(1000);
   table.isDown = false;
   await vi.advanceTimersByTimeAsync(1000);

@@ -128,16 +128,16 @@ export class EventFeed {
     await this.#database.run('listenOn', [LISTENING_MS]);
     for (let rows = READ_EVENTS_MAX; rows === READ_EVENTS_MAX; ) {
       const events = await this.#database.run('events', [this.#floor, [...this.#seen.keys()], READ_EVENTS_MAX]);
-      for (const event of events) this.#note(event);
+      for (const event of events) this.#record(event);
       rows = events.length;
     }
     this.#raiseFloor();
     this.#wake();
   }
 
-  #note(row: EventRow): void {
+  #record(row: EventRow): void {
     this.#seen.set(row.id, performance.now());
-    this.#buffer.record(this.#happening(row), row.at_ms);
+    this.#buffer.record(this.#toEvent(row), row.at_ms);
   }
 
   #raiseFloor(): void {
@@ -154,7 +154,7 @@ export class EventFeed {
     this.#buffer.interrupt();
   }
 
-  #happening(row: EventRow): StoreEventData {
+  #toEvent(row: EventRow): StoreEventData {
     const { count, attempt } = row;
     const kind = row.kind as Exclude<StoreEventData['kind'], 'gap' | 'clockJumped'>;
     const queue = row.queue;

@@ -17,7 +17,7 @@ import type { LocatedRow, Queries } from '../statements.js';
 import { skippingLocks, WAIT_MS_MAX } from './locked-leases.js';
 
 export interface Settled {
-  readonly answers: SettleResult[];
+  readonly results: SettleResult[];
   /** The jobs that are waiting again, with their queue and delay. */
   readonly starts: readonly { readonly queue_id: number; readonly waits_ms: number | null }[];
   /** The workers whose leases were extended. */
@@ -33,7 +33,7 @@ export interface SettleCall {
   readonly isAck: boolean;
   readonly run: (
     queries: Queries,
-    places: readonly number[],
+    positions: readonly number[],
   ) => Promise<readonly (LeaseKey & Partial<SettledRow> & { readonly worker?: string })[]>;
 }
 
@@ -59,7 +59,7 @@ export class SettleChecks {
       leases,
       isEachOk: true,
       isAck: true,
-      run: (queries, places) => queries.run('ack', [places.map((place) => leases[place]!)]),
+      run: (queries, positions) => queries.run('ack', [positions.map((position) => leases[position]!)]),
     };
   }
 
@@ -78,8 +78,8 @@ export class SettleChecks {
       leases,
       isEachOk: false,
       isAck: false,
-      run: (queries, places) =>
-        queries.run('fail', [places.map((place) => ({ ...leases[place]!, ...ends[place]! })), 'failed']),
+      run: (queries, positions) =>
+        queries.run('fail', [positions.map((position) => ({ ...leases[position]!, ...ends[position]! })), 'failed']),
     };
   }
 
@@ -94,8 +94,8 @@ export class SettleChecks {
       leases,
       isEachOk: false,
       isAck: false,
-      run: (queries, places) =>
-        queries.run('release', [places.map((place) => ({ ...leases[place]!, delay_ms: delays[place]! }))]),
+      run: (queries, positions) =>
+        queries.run('release', [positions.map((position) => ({ ...leases[position]!, delay_ms: delays[position]! }))]),
     };
   }
 
@@ -107,13 +107,14 @@ export class SettleChecks {
       return checkedMs(`extend[${index}].leaseMs`, item.leaseMs, LIMITS.leaseMsMin, LIMITS.leaseMsMax);
     });
     const leases = this.#leases(items);
-    const same = (place: number) => leases.flatMap((lease, index) => (isSame(lease, leases[place]!) ? [index] : []));
+    const same = (position: number) =>
+      leases.flatMap((lease, index) => (isSame(lease, leases[position]!) ? [index] : []));
     return {
       leases,
       isEachOk: true,
       isAck: false,
-      run: (queries, places) => {
-        const all = items.length === places.length ? places.map((place) => [place]) : places.map(same);
+      run: (queries, positions) => {
+        const all = items.length === positions.length ? positions.map((position) => [position]) : positions.map(same);
         return extendLeases(
           queries,
           all.map((ones) => ({ ...leases[ones[0]!]!, lease_ms: lengths[ones.at(-1)!]!, times: ones.length })),
@@ -160,30 +161,34 @@ export function errorColumns(error: JobError): ErrorColumns {
 
 /** Settles leases, and looks up the reason for each one that could not be settled. */
 export async function settle(queries: Queries, call: SettleCall): Promise<Settled> {
-  const places = firstPositions(call.leases);
-  const rows = places.length === 0 ? [] : await call.run(queries, places);
-  const answers =
-    rows.length === call.leases.length ? rows.map(() => 'ok' as const) : await resultsOf(queries, call, places, rows);
+  const positions = firstPositions(call.leases);
+  const rows = positions.length === 0 ? [] : await call.run(queries, positions);
+  const results =
+    rows.length === call.leases.length
+      ? rows.map(() => 'ok' as const)
+      : await resultsOf(queries, call, positions, rows);
   const workers = new Set(rows.map(({ worker }) => worker).filter((worker) => worker !== undefined));
-  return { answers, starts: rows.filter(isStart), workers: [...workers] };
+  return { results, starts: rows.filter(isStart), workers: [...workers] };
 }
 
 /** The slow path, for a call with a duplicate lease or one that was not settled. */
 async function resultsOf(
   queries: Queries,
   call: SettleCall,
-  places: readonly number[],
+  positions: readonly number[],
   rows: readonly LeaseKey[],
 ): Promise<SettleResult[]> {
   const settled = new Set(rows.map(leaseName));
-  const first = new Set(places);
-  const areOk = call.leases.map((lease, place) => settled.has(leaseName(lease)) && (call.isEachOk || first.has(place)));
+  const first = new Set(positions);
+  const areOk = call.leases.map(
+    (lease, position) => settled.has(leaseName(lease)) && (call.isEachOk || first.has(position)),
+  );
   const located = await locate(
     queries,
-    call.leases.filter((_, place) => !areOk[place]),
+    call.leases.filter((_, position) => !areOk[position]),
   );
-  return call.leases.map(({ number, token }, place) =>
-    areOk[place] ? 'ok' : resultOf(located.get(number), call.isAck ? token : undefined),
+  return call.leases.map(({ number, token }, position) =>
+    areOk[position] ? 'ok' : resultOf(located.get(number), call.isAck ? token : undefined),
   );
 }
 
@@ -210,20 +215,21 @@ export function resultOf(located: LocatedRow | undefined, ackedWith: number | un
 
 /** The index of the first occurrence of each lease, skipping malformed ones. */
 function firstPositions(leases: readonly LeaseKey[]): number[] {
-  if (areInOrder(leases)) return leases.map((_, place) => place);
+  if (areInOrder(leases)) return leases.map((_, position) => position);
   const seen = new Set<string>();
-  return leases.flatMap((lease, place) => {
+  return leases.flatMap((lease, position) => {
     const name = leaseName(lease);
     if (lease.number === NO_MATCH || lease.token === NO_MATCH || seen.has(name)) return [];
     seen.add(name);
-    return [place];
+    return [position];
   });
 }
 
 /** The fast path: a claim returns strictly increasing tokens, which rules out duplicates. */
 function areInOrder(leases: readonly LeaseKey[]): boolean {
   return leases.every(
-    ({ number, token }, place) => number !== NO_MATCH && token > (place === 0 ? NO_MATCH : leases[place - 1]!.token),
+    ({ number, token }, position) =>
+      number !== NO_MATCH && token > (position === 0 ? NO_MATCH : leases[position - 1]!.token),
   );
 }
 

@@ -3,7 +3,7 @@ import type { CheckedClaim } from '@holdfast/contract/rules';
 
 interface WaitingClaim {
   readonly request: CheckedClaim;
-  readonly answer: (jobs: LeasedJob[]) => void;
+  readonly finish: (jobs: LeasedJob[]) => void;
   /** The claim has resolved, so jobs that arrive for it are released. */
   isFinished: boolean;
 }
@@ -47,7 +47,7 @@ export class WaitingClaims {
   readonly #groups = new Map<string, WaitingGroup>();
   /** When each group last found jobs, or began to wait. */
   readonly #foundAtMs = new Map<string, number>();
-  #looks = 0;
+  #pollsInFlight = 0;
   /** Called when no poll is in flight any more. */
   readonly #ended: (() => void)[] = [];
 
@@ -64,12 +64,12 @@ export class WaitingClaims {
 
   wait(request: CheckedClaim, signal: AbortSignal | undefined): Promise<LeasedJob[]> {
     return new Promise((resolve) => {
-      const end = () => claim.answer([]);
+      const end = () => claim.finish([]);
       const timer = setTimeout(end, request.waitMs);
       const claim: WaitingClaim = {
         request,
         isFinished: false,
-        answer: (jobs) => {
+        finish: (jobs) => {
           if (claim.isFinished) return;
           claim.isFinished = true;
           clearTimeout(timer);
@@ -86,7 +86,7 @@ export class WaitingClaims {
   /** Polls for the claims on these queues, or for all claims if `queues` is undefined. */
   wake(queues?: readonly string[]): void {
     for (const group of this.#groups.values()) {
-      if (queues === undefined || queues.some((queue) => group.queues.has(queue))) void this.#look(group);
+      if (queues === undefined || queues.some((queue) => group.queues.has(queue))) void this.#poll(group);
     }
   }
 
@@ -98,8 +98,8 @@ export class WaitingClaims {
 
   /** Ends all claims. Resolves when the polls in flight have finished and their jobs have been released. */
   async endAll(): Promise<void> {
-    for (const group of [...this.#groups.values()]) for (const claim of [...group.claims]) claim.answer([]);
-    if (this.#looks > 0) await new Promise<void>((resolve) => this.#ended.push(resolve));
+    for (const group of [...this.#groups.values()]) for (const claim of [...group.claims]) claim.finish([]);
+    if (this.#pollsInFlight > 0) await new Promise<void>((resolve) => this.#ended.push(resolve));
   }
 
   #join(claim: WaitingClaim): void {
@@ -111,7 +111,7 @@ export class WaitingClaims {
     if (!this.#foundAtMs.has(name)) this.found(claim.request);
     if (group.poll === undefined) this.#pollLater(group);
     // A job that became ready after the claim's own query, but before it joined, has woken nobody.
-    void this.#look(group);
+    void this.#poll(group);
   }
 
   #pollLater(group: WaitingGroup): void {
@@ -119,7 +119,7 @@ export class WaitingClaims {
     const idleMs = performance.now() - (this.#foundAtMs.get(group.name) ?? 0);
     const inMs = Math.min(pollMs, Math.max(pollMsMin, idleMs / POLLS));
     group.poll = setTimeout(async () => {
-      await this.#look(group);
+      await this.#poll(group);
       if (this.#groups.get(group.name) === group) this.#pollLater(group);
     }, inMs);
   }
@@ -134,11 +134,11 @@ export class WaitingClaims {
     this.#groups.delete(name);
   }
 
-  async #look(group: WaitingGroup): Promise<void> {
+  async #poll(group: WaitingGroup): Promise<void> {
     group.again = true;
     if (group.isPolling) return;
     group.isPolling = true;
-    this.#looks++;
+    this.#pollsInFlight++;
     try {
       while (group.again) {
         group.again = false;
@@ -148,7 +148,7 @@ export class WaitingClaims {
       // The store's health reports the error, and the next poll retries.
     } finally {
       group.isPolling = false;
-      if (--this.#looks === 0) for (const ended of this.#ended.splice(0)) ended();
+      if (--this.#pollsInFlight === 0) for (const ended of this.#ended.splice(0)) ended();
     }
   }
 
@@ -158,7 +158,7 @@ export class WaitingClaims {
       if (jobs.length === 0) return;
       this.found(claim.request);
       if (claim.isFinished) await this.#options.handBack(jobs);
-      else claim.answer(jobs);
+      else claim.finish(jobs);
     }
   }
 }

@@ -78,11 +78,14 @@ export class WorkerRegistry {
   /** Sorted by name. */
   async list(): Promise<WorkerSummary[]> {
     const { database, processId } = this.#options;
-    const [busyRows, crews] = await Promise.all([database.run('busyWorkers', []), database.run('crews', [processId])]);
+    const [busyRows, heartbeats] = await Promise.all([
+      database.run('busyWorkers', []),
+      database.run('crews', [processId]),
+    ]);
     const nowMs = busyRows[0]?.at_ms ?? 0;
     const busy = new Map(busyRows.map((row) => [row.worker ?? '', row.busy]));
     const shown = new Map<WorkerName, Shown>();
-    for (const { workers, told_at_ms } of crews) {
+    for (const { workers, told_at_ms } of heartbeats) {
       const isSilent = told_at_ms < nowMs - SILENT_MS;
       for (const worker of JSON.parse(workers) as ReportedWorker[]) {
         add(shown, summary(worker, told_at_ms, worker.waiting && !isSilent));
@@ -106,11 +109,11 @@ export class WorkerRegistry {
     this.#timer = setTimeout(() => {
       this.#isNew = false;
       this.#scheduleHeartbeat(HEARTBEAT_MS);
-      void this.#tell();
+      void this.#sendHeartbeat();
     }, ms).unref();
   }
 
-  async #tell(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     const { database, processId } = this.#options;
     // The store's health reports the error, and the next heartbeat repeats everything.
     await database.run('tellWorkers', [processId, JSON.stringify(this.#own()), LIMITS.workerSeenMs]).catch(() => {});

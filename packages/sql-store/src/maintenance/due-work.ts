@@ -28,21 +28,21 @@ export class DueWork {
   }
 
   async check(): Promise<DueWorkRow> {
-    const [look] = await this.#options.database.run('look', []);
-    if (look === undefined) throw new Error('The database returned no row for the due-work query.');
+    const [due] = await this.#options.database.run('look', []);
+    if (due === undefined) throw new Error('The database returned no row for the due-work query.');
     this.#checkedAtMs = performance.now();
-    this.nextInMs = nextOf(look);
-    return look;
+    this.nextInMs = nextOf(due);
+    return due;
   }
 
   /** Processes the work that `due` reports, and any that becomes due in the meantime. */
-  async process(look: DueWorkRow): Promise<void> {
-    for (let steps = this.#stepsOf(look); steps.length > 0; ) {
+  async process(due: DueWorkRow): Promise<void> {
+    for (let steps = this.#stepsOf(due); steps.length > 0; ) {
       const isDone = await roundRobin(steps);
       // A check only sees the earliest item of each kind, so the next one is visible only now.
-      const later = await this.check();
+      const nextDue = await this.check();
       // Anything still due is locked by another transaction, and is left to the next sweep.
-      steps = isDone ? [] : this.#stepsOf(later);
+      steps = isDone ? [] : this.#stepsOf(nextDue);
     }
   }
 
@@ -51,11 +51,11 @@ export class DueWork {
     if (performance.now() - this.#checkedAtMs >= RECHECK_MS) await this.process(await this.check());
   }
 
-  #stepsOf(look: DueWorkRow): DueStep[] {
+  #stepsOf(due: DueWorkRow): DueStep[] {
     const all: readonly (readonly [number | null, DueStep])[] = [
-      [look.lease_ends_in_ms, () => this.#endLeases()],
-      [look.job_expires_in_ms, () => this.#expireJobs()],
-      [look.due_in_ms, () => this.#promote()],
+      [due.lease_ends_in_ms, () => this.#endLeases()],
+      [due.job_expires_in_ms, () => this.#expireJobs()],
+      [due.due_in_ms, () => this.#promote()],
     ];
     return all.flatMap(([inMs, step]) => (isOver(inMs) ? [step] : []));
   }

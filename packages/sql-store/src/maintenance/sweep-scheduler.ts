@@ -19,7 +19,7 @@ export class SweepScheduler {
   #atMs = Number.POSITIVE_INFINITY;
   /** When the earliest job that this process scheduled is due. */
   #requestedAtMs = Number.POSITIVE_INFINITY;
-  #turning: Promise<void> | undefined;
+  #running: Promise<void> | undefined;
   #stopped = false;
 
   constructor(options: SweepSchedulerOptions) {
@@ -40,7 +40,7 @@ export class SweepScheduler {
   async stop(): Promise<void> {
     this.#stopped = true;
     clearTimeout(this.#timer);
-    await this.#turning;
+    await this.#running;
   }
 
   #wakeIn(ms: number): void {
@@ -53,17 +53,17 @@ export class SweepScheduler {
 
   #wake(): void {
     this.#timer = undefined;
-    if (this.#turning !== undefined) {
+    if (this.#running !== undefined) {
       this.#wakeIn(WAIT_MS_MIN);
       return;
     }
-    this.#turning = this.#turn().finally(() => {
-      this.#turning = undefined;
+    this.#running = this.#run().finally(() => {
+      this.#running = undefined;
     });
   }
 
   /** Errors are reported through the store's health, and the next sweep retries. */
-  async #turn(): Promise<void> {
+  async #run(): Promise<void> {
     const { sweepMs, sweep, leads } = this.#options;
     let nextMs = sweepMs;
     try {

@@ -28,7 +28,7 @@ class OldJob implements SqlDatabase {
     return this.#rows(name) as never[];
   }
 
-  async transaction<Answer>(): Promise<Answer> {
+  async transaction<Result>(): Promise<Result> {
     throw new Error('This fake does not support transactions.');
   }
 
@@ -87,7 +87,7 @@ class Backlog implements SqlDatabase {
     return (await this.#rows(name)) as never[];
   }
 
-  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return work(this);
   }
 

@@ -31,7 +31,7 @@ export interface SweepOptions {
 export class Sweep {
   readonly #options: SweepOptions;
   readonly #due: DueWork;
-  #slowAtMs = Number.NEGATIVE_INFINITY;
+  #cleanedAtMs = Number.NEGATIVE_INFINITY;
   /** The database time at which the next job reaches its retention age. */
   #retainAtMs = Number.NEGATIVE_INFINITY;
 
@@ -51,13 +51,13 @@ export class Sweep {
 
   /** Like `runDue`, followed by ledger folding, retention and cleanup. */
   async runAll(minAgeMs: number | null = MIN_AGE_MS): Promise<number> {
-    const look = await this.#due.check();
-    await this.#due.process(look);
-    const isChanged = look.to_fold || [look.job_expires_in_ms, look.due_in_ms, look.lease_ends_in_ms].some(isOver);
+    const due = await this.#due.check();
+    await this.#due.process(due);
+    const isChanged = due.to_fold || [due.job_expires_in_ms, due.due_in_ms, due.lease_ends_in_ms].some(isOver);
     if (isChanged) await this.#finish('fold', []);
-    if (isChanged || look.to_catch_up) await this.#finish('catchUp', []);
-    if (isChanged || look.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
-    await this.#slowly();
+    if (isChanged || due.to_catch_up) await this.#finish('catchUp', []);
+    if (isChanged || due.at_ms >= this.#retainAtMs) await this.#retain(minAgeMs);
+    await this.#cleanUp();
     await this.#due.processIfDue();
     return this.#due.nextInMs;
   }
@@ -74,36 +74,36 @@ export class Sweep {
     const { database, retention } = this.#options;
     this.#retainAtMs = Number.NEGATIVE_INFINITY;
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const head of await database.run('endedHeads', [])) {
-      const bounds = boundsOf(retentionOf(retention, head.name), head.state);
+    for (const oldest of await database.run('endedHeads', [])) {
+      const bounds = boundsOf(retentionOf(retention, oldest.name), oldest.state);
       if (bounds === undefined) continue;
       // A job that was skipped is tried again by the next sweep.
-      if (!(await this.#retainQueue(head, bounds, minAgeMs))) nextMs = Number.NEGATIVE_INFINITY;
-      if (bounds.ageMs !== null) nextMs = Math.min(nextMs, keptUntilMs(head.ended_at_ms, bounds.ageMs));
+      if (!(await this.#retainQueue(oldest, bounds, minAgeMs))) nextMs = Number.NEGATIVE_INFINITY;
+      if (bounds.ageMs !== null) nextMs = Math.min(nextMs, keptUntilMs(oldest.ended_at_ms, bounds.ageMs));
     }
     this.#retainAtMs = nextMs;
   }
 
   /** @returns whether every job beyond the bounds was deleted */
   async #retainQueue(
-    head: OldestEndedRow,
+    oldest: OldestEndedRow,
     { count, ageMs, bytes }: RetentionBounds,
     minAgeMs: number | null,
   ): Promise<boolean> {
     const { database } = this.#options;
-    const of = [head.queue_id, head.state] as const;
+    const of = [oldest.queue_id, oldest.state] as const;
     let isComplete = true;
     const forget = (find: () => Promise<readonly { readonly number: number }[]>) =>
       this.#inBatches(async () => {
         const numbers = (await find()).map(({ number }) => number);
         if (numbers.length === 0) return false;
-        const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, head.state, minAgeMs]);
+        const [{ count: deleted } = { count: 0 }] = await database.run('forget', [numbers, oldest.state, minAgeMs]);
         if (deleted < numbers.length) isComplete = false;
         // Skipped jobs would be found again and again.
         return numbers.length >= BATCH_ROWS && deleted > 0;
       });
     await forget(() => database.run('beyondCount', [...of, count, BATCH_ROWS]));
-    if (ageMs !== null && keptUntilMs(head.ended_at_ms, ageMs) <= head.at_ms) {
+    if (ageMs !== null && keptUntilMs(oldest.ended_at_ms, ageMs) <= oldest.at_ms) {
       const grainMs = Math.max(1, Math.min(GRAIN_MS_MAX, Math.floor(ageMs / 100)));
       await forget(() => database.run('beyondAge', [...of, ageMs, grainMs, BATCH_ROWS]));
     }
@@ -111,9 +111,9 @@ export class Sweep {
     return isComplete;
   }
 
-  async #slowly(): Promise<void> {
-    if (performance.now() - this.#slowAtMs < SLOW_MS) return;
-    this.#slowAtMs = performance.now();
+  async #cleanUp(): Promise<void> {
+    if (performance.now() - this.#cleanedAtMs < SLOW_MS) return;
+    this.#cleanedAtMs = performance.now();
     await this.#finish('forgetEvents', [EVENTS_KEPT_MS]);
     await this.#finish('forgetLeaseExpiries', [LIMITS.leaseExpiriesKept]);
     await this.#finish('forgetDeaths', []);

@@ -11,7 +11,7 @@ export function toExportedJob(
   row: ExportRow,
   attempts: readonly AttemptRow[],
   notes: readonly AttemptNoteRow[],
-  acts: readonly ActionRow[],
+  actions: readonly ActionRow[],
 ): ExportedJob {
   const isLive = row.end_number === null;
   return {
@@ -36,7 +36,7 @@ export function toExportedJob(
     ...(isLive ? {} : { end: endOf(row) }),
     ...(row.cloned_from === null ? {} : { clonedFrom: row.cloned_from }),
     attemptLog: attemptLog(row, attempts, notes),
-    acts: acts.map(actionOf),
+    acts: actions.map(actionOf),
     historyCut: false,
   };
 }

@@ -30,7 +30,7 @@ export function addJobRows(
   }
   add('attempt', ...endedAttempts(job).map((attempt) => attemptRow(job.number, attempt)));
   add('note', ...job.attemptLog.flatMap((attempt) => noteRow(job.number, attempt)));
-  add('act', ...job.acts.map((act) => actionRow(job.number, act, queueId)));
+  add('act', ...job.acts.map((action) => actionRow(job.number, action, queueId)));
   const { key, takenUntilMs } = job.dedupe ?? {};
   if (key === undefined || takenUntilMs === undefined) return;
   add(job.end === undefined ? 'key_holder' : 'key_window', {
@@ -140,19 +140,19 @@ function attemptRow(number: number, { error, ...attempt }: ExportedAttempt): Tab
 
 function noteRow(number: number, { token, progress, lines, droppedLines }: ExportedAttempt): TableRow[] {
   if (progress === undefined && lines === undefined && droppedLines === undefined) return [];
-  const told = { progress: progress ?? null, lines: JSON.stringify(lines ?? []), dropped_lines: droppedLines ?? 0 };
-  return [{ number, token, ...told }];
+  const note = { progress: progress ?? null, lines: JSON.stringify(lines ?? []), dropped_lines: droppedLines ?? 0 };
+  return [{ number, token, ...note }];
 }
 
-function actionRow(number: number, act: OperatorAction, queueId: (queue: string) => number): TableRow {
+function actionRow(number: number, action: OperatorAction, queueId: (queue: string) => number): TableRow {
   return {
     number,
-    act: act.act,
-    at_ms: act.atMs,
-    actor: act.actor,
-    reason: act.reason ?? null,
-    priority: act.priority ?? null,
-    from_queue_id: act.fromQueue === undefined ? null : queueId(act.fromQueue),
-    to_queue_id: act.toQueue === undefined ? null : queueId(act.toQueue),
+    act: action.act,
+    at_ms: action.atMs,
+    actor: action.actor,
+    reason: action.reason ?? null,
+    priority: action.priority ?? null,
+    from_queue_id: action.fromQueue === undefined ? null : queueId(action.fromQueue),
+    to_queue_id: action.toQueue === undefined ? null : queueId(action.toQueue),
   };
 }

@@ -37,39 +37,39 @@ export class MovableSqlStore implements MovableStore {
   }
 
   storeId(): Promise<string | undefined> {
-    const { looks } = this.#database;
+    const { looks: checks } = this.#database;
     return this.#failures.told(async () => {
       if (!(await this.#database.isThere())) return undefined;
       // An empty store can also have been moved here.
-      return (await looks.wasOpened()) ? (await looks.reach()).store_id : looks.heldId();
+      return (await checks.wasOpened()) ? (await checks.reach()).store_id : checks.heldId();
     });
   }
 
-  async readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer> {
+  async readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result> {
     await this.#failures.told(() => this.#database.requireStore());
     await this.#requireNoHeartbeats();
     return this.#failures.across(
-      (work: (held: LockedStore) => Promise<Answer>) => this.#database.reading(work),
-      async ({ looks, rows }) => {
-        await this.#requireClosed(looks);
-        await this.#requireNoLease(looks);
-        const before = await looks.reach();
-        const requireUnchanged = async () => this.#requireSame(before, await looks.reach());
+      (work: (held: LockedStore) => Promise<Result>) => this.#database.reading(work),
+      async ({ looks: checks, rows }) => {
+        await this.#requireClosed(checks);
+        await this.#requireNoLease(checks);
+        const before = await checks.reach();
+        const requireUnchanged = async () => this.#requireSame(before, await checks.reach());
         return read(new StoreExport(rows, identityOf(before), requireUnchanged));
       },
     );
   }
 
-  async take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer> {
+  async take<Result>(contents: StoreContents, check: (copy: StoreContents) => Promise<Result>): Promise<Result> {
     await this.#failures.told(() => this.#database.make());
     await this.#requireNoHeartbeats();
     return this.#failures.across(
-      (work: (held: LockedTarget) => Promise<Answer>) => this.#database.writing(work),
-      async ({ looks, rows, tables }) => {
-        await this.#requireEmpty(looks, contents.identity.storeId);
-        await importStore(contents, tables((await looks.reach()).at_ms));
+      (work: (held: LockedTarget) => Promise<Result>) => this.#database.writing(work),
+      async ({ looks: checks, rows, tables }) => {
+        await this.#requireEmpty(checks, contents.identity.storeId);
+        await importStore(contents, tables((await checks.reach()).at_ms));
         // Other connections cannot see the uncommitted copy, so it cannot change.
-        return check(new StoreExport(rows, identityOf(await looks.reach()), async () => {}));
+        return check(new StoreExport(rows, identityOf(await checks.reach()), async () => {}));
       },
     );
   }
@@ -78,53 +78,53 @@ export class MovableSqlStore implements MovableStore {
     return this.#database.end();
   }
 
-  async #requireClosed(looks: MoveChecks): Promise<void> {
-    const open = await looks.openProcess();
+  async #requireClosed(checks: MoveChecks): Promise<void> {
+    const open = await checks.openProcess();
     if (open === undefined) return;
-    throw this.#refused(`is open in process ${open.pid} on ${open.host}`, 'Stop the application first.');
+    throw this.#rejection(`is open in process ${open.pid} on ${open.host}`, 'Stop the application first.');
   }
 
-  async #requireNoLease(looks: MoveChecks): Promise<void> {
-    const lease = await looks.liveLease();
+  async #requireNoLease(checks: MoveChecks): Promise<void> {
+    const lease = await checks.liveLease();
     if (lease === undefined) return;
     const many = `${lease.leases} active leases, including one`;
     const problem = `has ${lease.leases === 1 ? 'an active lease' : many} held by worker ${lease.worker}`;
-    throw this.#refused(problem, 'Stop all workers, and wait until their leases have ended.');
+    throw this.#rejection(problem, 'Stop all workers, and wait until their leases have ended.');
   }
 
   /** A process without a session holds no lock, so it is detected by waiting for its next worker heartbeat. */
   async #requireNoHeartbeats(): Promise<void> {
-    const { looks } = this.#database;
-    const first = await looks.tellers(HEARTBEAT_TTL_MS);
+    const { looks: checks } = this.#database;
+    const first = await checks.tellers(HEARTBEAT_TTL_MS);
     for (
-      let tellers = first;
-      tellers.some(({ ago_ms }) => ago_ms < NEXT_HEARTBEAT_MS);
-      tellers = await looks.tellers(HEARTBEAT_TTL_MS)
+      let heartbeats = first;
+      heartbeats.some(({ ago_ms }) => ago_ms < NEXT_HEARTBEAT_MS);
+      heartbeats = await checks.tellers(HEARTBEAT_TTL_MS)
     ) {
-      if (tellers.some((teller) => !first.some((other) => isSame(teller, other))))
-        throw this.#refused('has workers', STOP_FIRST);
-      await looks.pauseAMoment();
+      if (heartbeats.some((heartbeat) => !first.some((other) => isSame(heartbeat, other))))
+        throw this.#rejection('has workers', STOP_FIRST);
+      await checks.pauseAMoment();
     }
   }
 
-  async #requireEmpty(looks: MoveChecks, incomingId: string): Promise<void> {
-    await this.#requireClosed(looks);
+  async #requireEmpty(checks: MoveChecks, incomingId: string): Promise<void> {
+    await this.#requireClosed(checks);
     const nextStep = 'Choose another schema with --schema, or drop this one.';
-    const heldId = await looks.heldId();
-    if (heldId !== undefined) throw this.#refused('is not empty', heldId === incomingId ? OVERTAKEN : nextStep);
-    if (!(await looks.wasOpened())) return;
+    const heldId = await checks.heldId();
+    if (heldId !== undefined) throw this.#rejection('is not empty', heldId === incomingId ? OVERTAKEN : nextStep);
+    if (!(await checks.wasOpened())) return;
     const problem =
       'is empty but was opened before, and a process that still has it open would keep using the old store id';
-    throw this.#refused(problem, nextStep);
+    throw this.#rejection(problem, nextStep);
   }
 
   #requireSame(before: StoreCounters, after: StoreCounters): void {
     const names = ['next_job_number', 'next_token', 'next_end_number', 'next_process_id'] as const;
     if (names.every((name) => before[name] === after[name])) return;
-    throw this.#refused('was modified while it was being read, so nothing was moved', STOP_FIRST);
+    throw this.#rejection('was modified while it was being read, so nothing was moved', STOP_FIRST);
   }
 
-  #refused(problem: string, nextStep: string): MoveRejectedError {
+  #rejection(problem: string, nextStep: string): MoveRejectedError {
     return new MoveRejectedError(this.location, problem, nextStep);
   }
 }

@@ -41,9 +41,9 @@ describe('MoveFailures', () => {
   });
 
   it('passes Holdfast errors through, and classifies a rejected statement and a full disk', async () => {
-    const refused = new MoveRejectedError('a', 'b', 'c');
+    const rejection = new MoveRejectedError('a', 'b', 'c');
     const some = await answered();
-    await expect(some.told(failing(refused))).rejects.toBe(refused);
+    await expect(some.told(failing(rejection))).rejects.toBe(rejection);
     await expect(some.told(failing(REFUSED))).rejects.toMatchObject({ code: 'STORE_OPEN_FAILED', cause: REFUSED });
     await expect(some.told(failing(FULL))).rejects.toMatchObject({ code: 'STORE_FULL' });
   });

@@ -24,21 +24,21 @@ export class MoveFailures {
   }
 
   /** Runs a call that involves only this store, and classifies its error. */
-  async told<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+  async told<Result>(call: () => Promise<Result>): Promise<Result> {
     try {
-      const answer = await call();
+      const result = await call();
       this.#hasResponded = true;
-      return answer;
+      return result;
     } catch (error) {
       throw this.#failureOf(error);
     }
   }
 
   /** Runs `work` in a transaction. Errors of `work` may come from the other store, so they are rethrown unchanged. */
-  async across<Held, Answer>(
-    transaction: (work: (held: Held) => Promise<Answer>) => Promise<Answer>,
-    work: (held: Held) => Promise<Answer>,
-  ): Promise<Answer> {
+  async across<Held, Result>(
+    transaction: (work: (held: Held) => Promise<Result>) => Promise<Result>,
+    work: (held: Held) => Promise<Result>,
+  ): Promise<Result> {
     let thrown: { readonly error: unknown } | undefined;
     try {
       return await transaction(async (held) => {

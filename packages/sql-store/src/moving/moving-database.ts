@@ -67,22 +67,22 @@ export interface MovingDatabase {
    * Runs `work` while no other process can open or change the store.
    * @throws MoveRejectedError if the store is in use
    */
-  reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer>;
+  reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result>;
   /**
    * Runs `work` atomically while no other process can open the store.
    * @throws MoveRejectedError if the store is in use
    */
-  writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer>;
+  writing<Result>(work: (store: LockedTarget) => Promise<Result>): Promise<Result>;
   end(): Promise<void>;
 }
 
-export function identityOf(reach: StoreCounters): StoreIdentity {
+export function identityOf(counters: StoreCounters): StoreIdentity {
   return {
-    storeId: reach.store_id,
-    nextNumber: reach.next_job_number,
-    nextToken: reach.next_token,
-    nextEnd: reach.next_end_number,
+    storeId: counters.store_id,
+    nextNumber: counters.next_job_number,
+    nextToken: counters.next_token,
+    nextEnd: counters.next_end_number,
     // Jobs are ranked by this database's clock. The target has another clock, and must rank new jobs after them.
-    rankFloorMs: reach.at_ms,
+    rankFloorMs: counters.at_ms,
   };
 }

@@ -79,8 +79,8 @@ export class StoreExport implements StoreContents {
       yield ids.flatMap((id) => {
         const row = rows.get(id);
         if (row === undefined) return [];
-        const { fingerprint, at_ms, answer } = row;
-        return [{ id, fingerprint, atMs: at_ms, answers: JSON.parse(answer) as Enqueued[] }];
+        const { fingerprint, at_ms, answer: result } = row;
+        return [{ id, fingerprint, atMs: at_ms, answers: JSON.parse(result) as Enqueued[] }];
       });
     }
   }
@@ -89,10 +89,10 @@ export class StoreExport implements StoreContents {
     const jobs = await this.#rows.jobs(first, last);
     const attempts = byNumber(await this.#rows.attempts(first, last));
     const notes = byNumber(await this.#rows.notes(first, last));
-    const acts = byNumber(await this.#rows.acts(first, last));
+    const actions = byNumber(await this.#rows.acts(first, last));
     return jobs.map((job) => {
       const { number } = job;
-      return toExportedJob(job, attempts.get(number) ?? [], notes.get(number) ?? [], acts.get(number) ?? []);
+      return toExportedJob(job, attempts.get(number) ?? [], notes.get(number) ?? [], actions.get(number) ?? []);
     });
   }
 }

@@ -16,7 +16,10 @@ export async function importStore(contents: StoreContents, tables: TableWriter):
   const tally = new Tally();
   for await (const jobs of contents.jobs()) {
     await queues.addAll(
-      jobs.flatMap(({ queue, acts }) => [queue, ...acts.flatMap(({ fromQueue, toQueue }) => [fromQueue, toQueue])]),
+      jobs.flatMap(({ queue, acts: actions }) => [
+        queue,
+        ...actions.flatMap(({ fromQueue, toQueue }) => [fromQueue, toQueue]),
+      ]),
     );
     const rows: RowsByTable = {};
     for (const job of jobs) {
@@ -42,8 +45,8 @@ async function importKeysAndRequests(contents: StoreContents, tables: TableWrite
     await tables.insert('key_window', rows);
   }
   for await (const requests of contents.requests()) {
-    const rows = requests.map(({ id, fingerprint, atMs, answers }) => {
-      return { id, fingerprint, at_ms: atMs, jobs: answers.length, answer: JSON.stringify(answers) };
+    const rows = requests.map(({ id, fingerprint, atMs, answers: results }) => {
+      return { id, fingerprint, at_ms: atMs, jobs: results.length, answer: JSON.stringify(results) };
     });
     await tables.insert('request', rows);
   }

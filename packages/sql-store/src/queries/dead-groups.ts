@@ -12,12 +12,12 @@ import type { DeadGroupRow, SqlDatabase } from '../statements.js';
 
 const CURSOR = /^(\d{1,15})\.([0-9a-z-]{1,40})$/;
 
-interface Place {
+interface Position {
   readonly count: number;
   readonly fingerprint: string;
 }
 
-interface Kind extends Place {
+interface Group extends Position {
   readonly rows: readonly DeadGroupRow[];
 }
 
@@ -37,53 +37,53 @@ export async function deadGroupList(
   { limit, cursor }: PageRequest,
 ): Promise<DeadGroupPage> {
   const after = cursor === undefined ? undefined : parseCursor(cursor);
-  const kinds = (await kindsOf(parts, filter)).sort(inOrder);
-  const rest = after === undefined ? kinds : kinds.filter((kind) => inOrder(kind, after) > 0);
+  const groups = (await groupsOf(parts, filter)).sort(inOrder);
+  const rest = after === undefined ? groups : groups.filter((group) => inOrder(group, after) > 0);
   const page = rest.slice(0, limit);
   const samples = await samplesOf(parts, page, filter.name);
   const last = page.at(-1);
   return {
-    groups: page.map((kind) => shown(kind, samples.get(kind.fingerprint) ?? [])),
+    groups: page.map((group) => toDeadGroup(group, samples.get(group.fingerprint) ?? [])),
     ...(last === undefined || rest.length === page.length ? {} : { next: `${last.count}.${last.fingerprint}` }),
-    total: { value: kinds.length, relation: 'exact' },
+    total: { value: groups.length, relation: 'exact' },
   };
 }
 
-function parseCursor(cursor: string): Place {
+function parseCursor(cursor: string): Position {
   const [, count, fingerprint] = cursor.match(CURSOR) ?? [];
   if (count === undefined || fingerprint === undefined) throw new CursorInvalidError();
   return { count: Number(count), fingerprint };
 }
 
-function inOrder(one: Place, other: Place): number {
+function inOrder(one: Position, other: Position): number {
   if (one.count !== other.count) return other.count - one.count;
   if (one.fingerprint === other.fingerprint) return 0;
   return one.fingerprint < other.fingerprint ? -1 : 1;
 }
 
-async function kindsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<Kind[]> {
+async function groupsOf(parts: DeadGroupParts, filter: DeadGroupFilter): Promise<Group[]> {
   const { database, queues } = parts;
   const { queue, name, errorClass, text, firstDeadFromMs = 0 } = filter;
   const [queueId] = queue === undefined ? [null] : await queues.known([queue]);
   if (queueId === undefined) return [];
-  const byKind = new Map<string, DeadGroupRow[]>();
+  const byFingerprint = new Map<string, DeadGroupRow[]>();
   for (const row of await database.run('deaths', [queueId, name ?? null, errorClass ?? null])) {
     if (text !== undefined && !containsText(textOf(row), text)) continue;
-    const rows = byKind.get(row.fingerprint) ?? [];
+    const rows = byFingerprint.get(row.fingerprint) ?? [];
     rows.push(row);
-    byKind.set(row.fingerprint, rows);
+    byFingerprint.set(row.fingerprint, rows);
   }
-  return [...byKind]
+  return [...byFingerprint]
     .filter(([, rows]) => rows.every(({ first_at_ms }) => first_at_ms >= firstDeadFromMs))
     .map(([fingerprint, rows]) => ({ fingerprint, rows, count: sumOf(rows) }));
 }
 
-async function samplesOf(parts: DeadGroupParts, kinds: readonly Kind[], name: string | undefined) {
+async function samplesOf(parts: DeadGroupParts, groups: readonly Group[], name: string | undefined) {
   const samples = new Map<string, string[]>();
-  if (kinds.length === 0) return samples;
+  if (groups.length === 0) return samples;
   const { database, jobIds } = parts;
-  const queueIds = new Set(kinds.flatMap(({ rows }) => rows.map(({ queue_id }) => queue_id)));
-  const fingerprints = kinds.map(({ fingerprint }) => fingerprint);
+  const queueIds = new Set(groups.flatMap(({ rows }) => rows.map(({ queue_id }) => queue_id)));
+  const fingerprints = groups.map(({ fingerprint }) => fingerprint);
   const values = [fingerprints, [...queueIds], name ?? null, LIMITS.deadGroupSamples] as const;
   for (const row of await database.run('deathSamples', [...values])) {
     samples.set(row.fingerprint, [...(samples.get(row.fingerprint) ?? []), jobIds.id(row.number)]);
@@ -91,7 +91,7 @@ async function samplesOf(parts: DeadGroupParts, kinds: readonly Kind[], name: st
   return samples;
 }
 
-function shown({ fingerprint, rows, count }: Kind, samples: readonly string[]): DeadGroup {
+function toDeadGroup({ fingerprint, rows, count }: Group, samples: readonly string[]): DeadGroup {
   const [first] = rows;
   return {
     fingerprint,

@@ -32,15 +32,15 @@ export class JobBrowser {
 
   async browse(filter: JobFilter, page: PageRequest): Promise<Page<JobRow>> {
     const below = page.cursor === undefined ? null : this.#parts.jobIds.cursor(page.cursor);
-    const place = await this.#parts.queues.scopeOf(filter);
-    if (place === undefined) {
+    const scope = await this.#parts.queues.scopeOf(filter);
+    if (scope === undefined) {
       const total = { value: 0, relation: 'exact' } as const;
       return { rows: [], total, ...(isSearch(filter) ? { scan: { scanned: 0, exhausted: true } } : {}) };
     }
-    if (isSearch(filter)) return this.#search(filter, place, below, page);
+    if (isSearch(filter)) return this.#search(filter, scope, below, page);
     const [rows, [counted]] = await Promise.all([
-      this.#slice(filter, place, page)(page.limit + 1, below),
-      this.#parts.database.run('count', [place, COUNTED_MAX + 1]),
+      this.#slice(filter, scope, page)(page.limit + 1, below),
+      this.#parts.database.run('count', [scope, COUNTED_MAX + 1]),
     ]);
     const shown = await this.#shown(rows.slice(0, page.limit), page);
     const next = rows.length > page.limit ? shown.at(-1)?.id : undefined;
@@ -60,16 +60,16 @@ export class JobBrowser {
     bounds: SearchBounds,
     found: (row: SearchRow) => void,
   ): Promise<Searched> {
-    const place = await this.#scopeOf(filter, snapshot);
-    if (place === undefined) return { scanned: 0 };
-    return searchJobs(this.#slice(filter, place), rowMatcher(filter, this.#parts.rows), found, below, bounds);
+    const scope = await this.#scopeOf(filter, snapshot);
+    if (scope === undefined) return { scanned: 0 };
+    return searchJobs(this.#slice(filter, scope), rowMatcher(filter, this.#parts.rows), found, below, bounds);
   }
 
   /** Returns all matching job numbers in enqueue order. The filter must not need a search. */
   async numbers(filter: JobFilter & { readonly state: JobState }, snapshot: string): Promise<number[]> {
-    const place = await this.#scopeOf(filter, snapshot);
-    if (place === undefined) return [];
-    const rows = await this.#parts.database.run('numbers', [{ ...place, state: filter.state }]);
+    const scope = await this.#scopeOf(filter, snapshot);
+    if (scope === undefined) return [];
+    const rows = await this.#parts.database.run('numbers', [{ ...scope, state: filter.state }]);
     return rows.map(({ number }) => number);
   }
 
@@ -79,19 +79,19 @@ export class JobBrowser {
     snapshot: string,
     states: readonly JobState[],
   ): Promise<{ readonly state: JobState; readonly queue: string; readonly count: number }[]> {
-    const place = await this.#scopeOf(filter, snapshot);
-    if (place === undefined) return [];
+    const scope = await this.#scopeOf(filter, snapshot);
+    if (scope === undefined) return [];
     const counts = states.map(async (state) => {
-      const rows = await this.#parts.database.run('countByQueue', [{ ...place, state }]);
+      const rows = await this.#parts.database.run('countByQueue', [{ ...scope, state }]);
       return rows.map(({ queue, count }) => ({ state, queue, count }));
     });
     return (await Promise.all(counts)).flat();
   }
 
-  async #search(filter: JobFilter, place: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
+  async #search(filter: JobFilter, scope: JobScope, below: number | null, page: PageRequest): Promise<Page<JobRow>> {
     const { jobIds, rows } = this.#parts;
     const found: SearchRow[] = [];
-    const slice = this.#slice(filter, place, page, await this.#idMatch(filter));
+    const slice = this.#slice(filter, scope, page, await this.#idMatch(filter));
     const bounds = { limit: page.limit, scanMax: page.scanMax ?? LIMITS.pageScanDefault, longestMs: PAGE_MS_MAX };
     const { next, scanned } = await searchJobs(
       slice,
@@ -105,12 +105,12 @@ export class JobBrowser {
       rows: await this.#shown(found, page),
       ...(next === undefined ? {} : { next: jobIds.id(next) }),
       total: { value: found.length, relation: exhausted && below === null ? 'exact' : 'atLeast' },
-      scan: { scanned, exhausted, ...(exhausted ? {} : { candidates: await this.#candidates(place) }) },
+      scan: { scanned, exhausted, ...(exhausted ? {} : { candidates: await this.#candidates(scope) }) },
     };
   }
 
   /** Returns a reader for the jobs in scope that match the filter's id. It fetches only the payload columns in use. */
-  #slice(filter: JobFilter, place: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
+  #slice(filter: JobFilter, scope: JobScope, page?: PageRequest, idMatch: IdMatch = 'whole'): Slice {
     const { database, jobIds } = this.#parts;
     const isListed = page?.withPayload === true;
     const withText = isListed || filter.payload !== undefined || filter.text !== undefined;
@@ -118,8 +118,8 @@ export class JobBrowser {
       (where: JobScope): Slice =>
       (rows, below) =>
         database.run('page', [where, below, rows, withText, isListed]);
-    if (filter.id === undefined) return sliceOf(place);
-    return sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...place, numbers }));
+    if (filter.id === undefined) return sliceOf(scope);
+    return sliceOfRanges(jobIds.ranges(filter.id, idMatch), (numbers) => sliceOf({ ...scope, numbers }));
   }
 
   async #idMatch({ id = '' }: JobFilter): Promise<IdMatch> {
@@ -154,7 +154,7 @@ export class JobBrowser {
 
   /** The indexed part of the filter, or `undefined` if nothing can match. */
   async #scopeOf(filter: JobFilter, snapshot: string): Promise<JobScope | undefined> {
-    const place = await this.#parts.queues.scopeOf(filter);
-    return place && { ...place, since: snapshot };
+    const scope = await this.#parts.queues.scopeOf(filter);
+    return scope && { ...scope, since: snapshot };
   }
 }

@@ -42,8 +42,8 @@ export async function searchJobs(
   let place = below;
   for (;;) {
     const wanted = Math.min(SLICE_ROWS, scanMax - scanned);
-    const looked = await slice(wanted, place);
-    for (const row of looked) {
+    const scannedRows = await slice(wanted, place);
+    for (const row of scannedRows) {
       const isFound = matches(row);
       if (isFound && count === limit) return { scanned, ...nextOf(place) };
       scanned++;
@@ -52,7 +52,7 @@ export async function searchJobs(
       count++;
       found(row);
     }
-    if (looked.length < wanted) return { scanned };
+    if (scannedRows.length < wanted) return { scanned };
     if (scanned >= scanMax || performance.now() > untilMs) return { scanned, ...nextOf(place) };
   }
 }

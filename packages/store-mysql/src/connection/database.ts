@@ -60,7 +60,7 @@ export class Database implements SqlDatabase {
     this.#connections = new IdleConnections({
       take: () => taken(options.pool),
       sameOf: (connection) => connection.connection ?? connection,
-      runSql: (connection) => connection.query({ sql: 'select 1' }),
+      ask: (connection) => connection.query({ sql: 'select 1' }),
       close: (connection) => connection.destroy(),
     });
   }
@@ -82,14 +82,14 @@ export class Database implements SqlDatabase {
     );
   }
 
-  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return this.#in('transaction', (own) =>
       work({ run: (name, values) => STEPS[name].run(own, values) }),
-    ) as Promise<Answer>;
+    ) as Promise<Result>;
   }
 
   /** Runs `work` in a transaction that is started by the statements in `begin`. */
-  begun<Answer>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
+  begun<Result>(begin: readonly string[], work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
     return this.#withRetries(() =>
       this.#connected('open', (connection, enter) => {
         const { rows } = this.#contextOn(connection);
@@ -110,20 +110,20 @@ export class Database implements SqlDatabase {
   }
 
   /** Runs `work` on a single connection, in autocommit mode. */
-  connected<Answer>(work: (runSql: StepContext['rows']) => Promise<Answer>): Promise<Answer> {
+  connected<Result>(work: (runSql: StepContext['rows']) => Promise<Result>): Promise<Result> {
     return this.#in('autocommit', ({ rows }) => work(rows));
   }
 
-  #in<Answer extends readonly unknown[] | unknown>(
+  #in<Result extends readonly unknown[] | unknown>(
     scope: Scope,
-    run: (work: StepContext) => Promise<Answer>,
+    run: (work: StepContext) => Promise<Result>,
     hasWork?: (work: StepContext) => Promise<boolean>,
-  ): Promise<Answer> {
+  ): Promise<Result> {
     return this.#withRetries(() =>
       this.#connected(scope === 'autocommit' ? 'sent' : 'open', async (connection, enter) => {
         const work = this.#contextOn(connection);
         // Only steps have `hasWork`, and they return arrays.
-        if (hasWork !== undefined && !(await hasWork(work))) return [] as unknown as Answer;
+        if (hasWork !== undefined && !(await hasWork(work))) return [] as unknown as Result;
         if (scope === 'autocommit') return run(work);
         // The store's own connections already use READ COMMITTED.
         const begin = scope === 'transaction' && this.#options.isOwnPool ? BEGIN[scope].slice(1) : BEGIN[scope];
@@ -132,18 +132,18 @@ export class Database implements SqlDatabase {
     );
   }
 
-  async #inTransaction<Answer>(
+  async #inTransaction<Result>(
     connection: MysqlPoolConnection,
     begin: readonly string[],
-    work: () => Promise<Answer>,
+    work: () => Promise<Result>,
     enter: (phase: Phase) => void,
-  ): Promise<Answer> {
+  ): Promise<Result> {
     for (const text of begin) await this.#send(connection, text);
     try {
-      const answer = await work();
+      const result = await work();
       enter('committing');
       await this.#send(connection, 'commit');
-      return answer;
+      return result;
     } catch (error) {
       // A lost connection is closed instead, which makes the server roll back.
       if (!isLost(error)) await this.#send(connection, 'rollback').catch(ignore);
@@ -155,8 +155,8 @@ export class Database implements SqlDatabase {
     const { environment, schema } = this.#options;
     const { now, random } = environment;
     const rows = async <Row>(query: SqlText): Promise<readonly Row[]> => {
-      const [answer] = await this.#send(connection, schema?.qualify(query.text) ?? query.text, boundValues(query));
-      return Array.isArray(answer) ? (answer as Row[]) : [];
+      const [result] = await this.#send(connection, schema?.qualify(query.text) ?? query.text, boundValues(query));
+      return Array.isArray(result) ? (result as Row[]) : [];
     };
     return { now, random, rows };
   }
@@ -168,10 +168,10 @@ export class Database implements SqlDatabase {
     return withTimeout(callTimeoutMs, query);
   }
 
-  async #connected<Answer>(
+  async #connected<Result>(
     phase: Phase,
-    work: (connection: MysqlPoolConnection, enter: (phase: Phase) => void) => Promise<Answer>,
-  ): Promise<Answer> {
+    work: (connection: MysqlPoolConnection, enter: (phase: Phase) => void) => Promise<Result>,
+  ): Promise<Result> {
     const { location, reached } = this.#options;
     let connection: MysqlPoolConnection;
     try {
@@ -182,13 +182,13 @@ export class Database implements SqlDatabase {
     }
     let now = phase;
     try {
-      const answer = await work(connection, (next) => {
+      const result = await work(connection, (next) => {
         now = next;
       });
       this.#connections.used(connection);
       giveBack(connection);
       reached(undefined);
-      return answer;
+      return result;
     } catch (error) {
       const lost = isLost(error);
       if (lost) connection.destroy();
@@ -198,7 +198,7 @@ export class Database implements SqlDatabase {
     }
   }
 
-  #withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+  #withRetries<Result>(call: () => Promise<Result>): Promise<Result> {
     return withRetries(call, this.location, mysqlErrors);
   }
 }

@@ -13,8 +13,8 @@ export async function privilegeAdvice(database: Database, schema: Schema, cause:
     const given = await database.runSql<{ name: string }>(sql`
       select privilege_type as name from information_schema.user_privileges
       union select privilege_type from information_schema.schema_privileges where replace(table_schema, '\\\\', '') = ${schema.database}`);
-    const lacked = NEEDED.filter((right) => !given.some(({ name }) => name === right));
-    return row && adviceOn(grantee(row.user), schema, lacked.length === 0 ? NEEDED : lacked);
+    const missing = NEEDED.filter((right) => !given.some(({ name }) => name === right));
+    return row && adviceOn(grantee(row.user), schema, missing.length === 0 ? NEEDED : missing);
   } catch {
     // The caller still reports the original error.
     return undefined;

@@ -44,7 +44,7 @@ function lockHeld(): StoreFailedError {
 export class MysqlLink implements SessionLink {
   readonly silenceMs: number;
   readonly #options: MysqlLinkOptions;
-  #kept: SessionHandle | undefined;
+  #session: SessionHandle | undefined;
 
   constructor(options: MysqlLinkOptions) {
     this.silenceMs = sessionTimeoutMs(options.callTimeoutMs);
@@ -53,21 +53,21 @@ export class MysqlLink implements SessionLink {
 
   /** For queries that must not wait for a pool connection. `undefined` while disconnected. */
   get work(): StepContext | undefined {
-    return this.#kept && this.#contextOn(this.#kept);
+    return this.#session && this.#contextOn(this.#session);
   }
 
   async connect(processId: number, listener: SessionListener): Promise<SessionConnection> {
     const connection = await this.#options.pool.getConnection();
     const lost = (error?: unknown) => {
-      if (this.#kept?.connection === connection) this.#kept = undefined;
+      if (this.#session?.connection === connection) this.#session = undefined;
       listener.lost(error);
     };
     connection.on('error', lost);
     connection.on('end', () => lost());
-    const kept = { connection, lost };
+    const session = { connection, lost };
     try {
-      const begun = await this.#begin(kept, processId);
-      this.#kept = kept;
+      const begun = await this.#begin(session, processId);
+      this.#session = session;
       return begun;
     } catch (error) {
       connection.destroy();
@@ -75,8 +75,8 @@ export class MysqlLink implements SessionLink {
     }
   }
 
-  async #begin(kept: SessionHandle, processId: number): Promise<SessionConnection> {
-    const runSql = <Row>(query: SqlText) => this.#runSql<Row>(kept, query);
+  async #begin(session: SessionHandle, processId: number): Promise<SessionConnection> {
+    const runSql = <Row>(query: SqlText) => this.#runSql<Row>(session, query);
     const { schema, environment } = this.#options;
     // Makes the server close the connection and release its locks after this long without traffic.
     await runSql(sql`set session wait_timeout = ${Math.ceil(this.silenceMs / 1000)}`);
@@ -96,7 +96,7 @@ export class MysqlLink implements SessionLink {
     return {
       lostProcesses: affectedRows,
       queries: {
-        run: (name, values) => STEPS[name].run(this.#contextOn(kept), values),
+        run: (name, values) => STEPS[name].run(this.#contextOn(session), values),
       },
       leads: async () => Number((await runSql<{ leads: unknown }[]>(lead))[0]?.leads) === 1,
       ping: async () => {
@@ -105,18 +105,18 @@ export class MysqlLink implements SessionLink {
       },
       leave: () => runSql(sql`delete from hf.process where id = ${processId}`),
       end: () => {
-        if (this.#kept === kept) this.#kept = undefined;
-        kept.connection.destroy();
+        if (this.#session === session) this.#session = undefined;
+        session.connection.destroy();
       },
     };
   }
 
-  #contextOn(kept: SessionHandle): StepContext {
+  #contextOn(session: SessionHandle): StepContext {
     const { location, environment } = this.#options;
     const rows = async <Row>(query: SqlText) => {
       try {
-        const answer = await this.#runSql<unknown>(kept, query);
-        return (Array.isArray(answer) ? answer : []) as Row[];
+        const result = await this.#runSql<unknown>(session, query);
+        return (Array.isArray(result) ? result : []) as Row[];
       } catch (error) {
         throw callFailure(error, 'sent', location, mysqlErrors);
       }
@@ -125,16 +125,16 @@ export class MysqlLink implements SessionLink {
   }
 
   /** A timeout counts as a lost connection, because later queries would be stuck behind this one. */
-  async #runSql<Answer>(kept: SessionHandle, query: SqlText): Promise<Answer> {
+  async #runSql<Result>(session: SessionHandle, query: SqlText): Promise<Result> {
     const { schema, callTimeoutMs } = this.#options;
     const text = schema.qualify(query.text);
     const options = { typeCast: castNumbers, rowsAsArray: false, nestTables: false };
-    const asked = kept.connection.query({ sql: text, values: boundValues(query), ...options });
+    const sent = session.connection.query({ sql: text, values: boundValues(query), ...options });
     try {
-      const [answer] = await withTimeout(callTimeoutMs, asked);
-      return answer as Answer;
+      const [result] = await withTimeout(callTimeoutMs, sent);
+      return result as Result;
     } catch (error) {
-      if (!mysqlErrors.isRefusal(error)) kept.lost(error);
+      if (!mysqlErrors.isRefusal(error)) session.lost(error);
       throw error;
     }
   }

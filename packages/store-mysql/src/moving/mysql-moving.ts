@@ -47,7 +47,7 @@ export class MysqlMoving implements MovingDatabase {
     this.location = location;
     this.end = end;
     this.#pool = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
-    this.#runSql = this.#told(async (query) => (await this.#find()).database.runSql(query));
+    this.#runSql = this.#guarded(async (query) => (await this.#find()).database.runSql(query));
     this.checks = this.#checks(this.#runSql);
   }
 
@@ -83,7 +83,7 @@ export class MysqlMoving implements MovingDatabase {
    * One connection locks the tables, and a second then reads from a snapshot. LOCK TABLES restricts the queries that
    * its own connection can run.
    */
-  async reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
+  async reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result> {
     const found = await this.#find();
     return this.#holding(found, (holder) =>
       this.#transaction(found, READ, async (runSql) => {
@@ -99,7 +99,7 @@ export class MysqlMoving implements MovingDatabase {
   }
 
   /** Locks the `meta` row, which blocks any process that opens the store. */
-  async writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
+  async writing<Result>(work: (store: LockedTarget) => Promise<Result>): Promise<Result> {
     const found = await this.#find();
     return this.#transaction(found, WRITE, async (runSql) => {
       await this.#locking(() => runSql(sql`select 1 from hf.meta for update`));
@@ -108,12 +108,12 @@ export class MysqlMoving implements MovingDatabase {
     });
   }
 
-  #holding<Answer>(
+  #holding<Result>(
     { database, server, schema }: MigrationPlan,
-    work: (runSql: RunSql) => Promise<Answer>,
-  ): Promise<Answer> {
+    work: (runSql: RunSql) => Promise<Result>,
+  ): Promise<Result> {
     return database.connected(async (rows) => {
-      const runSql = this.#told(rows);
+      const runSql = this.#guarded(rows);
       await runSql(new SqlText(settingsOf(server)));
       const name = schema.lock('move');
       try {
@@ -130,12 +130,12 @@ export class MysqlMoving implements MovingDatabase {
     });
   }
 
-  #transaction<Answer>(
+  #transaction<Result>(
     { database, server }: MigrationPlan,
     begin: readonly string[],
-    work: (runSql: RunSql) => Promise<Answer>,
-  ): Promise<Answer> {
-    return database.begun([settingsOf(server), ...begin], (rows) => work(this.#told(rows)));
+    work: (runSql: RunSql) => Promise<Result>,
+  ): Promise<Result> {
+    return database.begun([settingsOf(server), ...begin], (rows) => work(this.#guarded(rows)));
   }
 
   async #locking(lock: () => Promise<unknown>): Promise<void> {
@@ -154,7 +154,7 @@ export class MysqlMoving implements MovingDatabase {
     }
   }
 
-  #told(rows: RunSql): RunSql {
+  #guarded(rows: RunSql): RunSql {
     return (query) => this.#failures.told(() => rows(query));
   }
 

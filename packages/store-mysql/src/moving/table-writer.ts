@@ -7,24 +7,24 @@ import type { StepContext } from '../sql/step-context.js';
 type Rows = readonly TableRow[];
 
 /** The tables whose layout differs from the shared one. Imported jobs get change 0, so every snapshot includes them. */
-const INSERTS: Partial<Record<TableName, (work: StepContext, rows: Rows) => Promise<void>>> = {
-  ready: (work, rows) => insertRows(work, 'hf.ready', rows.map(placed)),
-  scheduled: (work, rows) => insertRows(work, 'hf.scheduled', rows.map(placed)),
-  lease: (work, rows) => insertRows(work, 'hf.lease', rows.map(placed)),
-  async ended(work, rows) {
+const INSERTS: Partial<Record<TableName, (db: StepContext, rows: Rows) => Promise<void>>> = {
+  ready: (db, rows) => insertRows(db, 'hf.ready', rows.map(placed)),
+  scheduled: (db, rows) => insertRows(db, 'hf.scheduled', rows.map(placed)),
+  lease: (db, rows) => insertRows(db, 'hf.lease', rows.map(placed)),
+  async ended(db, rows) {
     await insertRows(
-      work,
+      db,
       'hf.ended',
       rows.map(({ error_kind: _, ...row }) => placed(row)),
     );
-    await insertRows(work, 'hf.death', rows.filter(({ error_kind }) => error_kind !== null).map(death));
+    await insertRows(db, 'hf.death', rows.filter(({ error_kind }) => error_kind !== null).map(death));
   },
-  death_count: (work, rows) => insertRows(work, 'hf.death_kind', deathKinds(rows)),
-  key_holder: (work, rows) => insertRows(work, 'hf.key_holder', rows.map(keyed)),
-  key_window: (work, rows) => insertRows(work, 'hf.key_window', rows.map(keyed)),
-  note: (work, rows) =>
+  death_count: (db, rows) => insertRows(db, 'hf.death_kind', deathKinds(rows)),
+  key_holder: (db, rows) => insertRows(db, 'hf.key_holder', rows.map(keyed)),
+  key_window: (db, rows) => insertRows(db, 'hf.key_window', rows.map(keyed)),
+  note: (db, rows) =>
     insertRows(
-      work,
+      db,
       'hf.note',
       rows.map(({ lines = null, ...row }) => ({ ...row, log_lines: lines })),
     ),
@@ -77,34 +77,34 @@ const PLACEHOLDER_ROW = {
 const NO_LEASE = { ...PLACEHOLDER_ROW, rank_ms: 0, keyed: 0, worker: '', leased_at_ms: 0, lease_ms: 0, deadline_ms: 0 };
 const NO_END = { ...PLACEHOLDER_ROW, state: 'cancelled', ended_at_ms: 0 };
 
-export function tableWriter(work: StepContext, atMs: number): TableWriter {
+export function tableWriter(db: StepContext, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {
       await insertRows(
-        work,
+        db,
         'hf.queue',
         names.map((name) => ({ name })),
       );
-      const rows = await work.rows<{ id: number; name: string }>(
+      const rows = await db.rows<{ id: number; name: string }>(
         sql`select id, name from hf.queue where name in (${names})`,
       );
       return new Map(rows.map(({ id, name }) => [name, id]));
     },
-    insert: (table, rows) => INSERTS[table]?.(work, rows) ?? insertRows(work, `hf.${table}`, rows),
+    insert: (table, rows) => INSERTS[table]?.(db, rows) ?? insertRows(db, `hf.${table}`, rows),
     async pause(
       queueId,
       { paused_since_ms = null, paused_until_ms = null, paused_actor = null, paused_reason = null },
     ) {
-      await work.rows(sql`
+      await db.rows(sql`
         update hf.queue set paused_since_ms = ${paused_since_ms}, paused_until_ms = ${paused_until_ms},
           paused_actor = ${paused_actor}, paused_reason = ${paused_reason} where id = ${queueId}`);
     },
     async become({ storeId, nextNumber, nextToken, nextEnd }: StoreIdentity) {
-      await work.rows(sql`update hf.meta set store_id = ${storeId}, opened = 1`);
-      await advanceCounter(work, 'job', 'number', nextNumber, NO_JOB);
-      await advanceCounter(work, 'lease', 'token', nextToken, NO_LEASE);
-      await advanceCounter(work, 'ended', 'end_number', nextEnd, NO_END);
+      await db.rows(sql`update hf.meta set store_id = ${storeId}, opened = 1`);
+      await advanceCounter(db, 'job', 'number', nextNumber, NO_JOB);
+      await advanceCounter(db, 'lease', 'token', nextToken, NO_LEASE);
+      await advanceCounter(db, 'ended', 'end_number', nextEnd, NO_END);
     },
   };
 }
@@ -114,7 +114,7 @@ export function tableWriter(work: StepContext, atMs: number): TableWriter {
  * server never reuses a lower value, even after a restart.
  */
 async function advanceCounter(
-  work: StepContext,
+  db: StepContext,
   table: string,
   column: string,
   next: number,
@@ -122,8 +122,8 @@ async function advanceCounter(
 ): Promise<void> {
   const last = next - 1;
   const [where, name] = [new SqlText(`hf.${table}`), new SqlText(column)];
-  const reached = await work.rows(sql`select 1 from ${where} where ${name} >= ${last} limit 1`);
+  const reached = await db.rows(sql`select 1 from ${where} where ${name} >= ${last} limit 1`);
   if (last === 0 || reached.length > 0) return;
-  await insertRows(work, `hf.${table}`, [{ [column]: last, ...row }]);
-  await work.rows(sql`delete from ${where} where ${name} = ${last}`);
+  await insertRows(db, `hf.${table}`, [{ [column]: last, ...row }]);
+  await db.rows(sql`delete from ${where} where ${name} = ${last}`);
 }

@@ -20,21 +20,21 @@ type Table = keyof typeof KEYS;
 /**
  * Deletes a batch of matching rows, skipping locked ones. A plain `delete` would wait for every locked row it scans.
  */
-export async function deleteBatch(work: StepContext, table: Table, condition: SqlText) {
-  const keys = await work.rows<object>(
+export async function deleteBatch(db: StepContext, table: Table, condition: SqlText) {
+  const keys = await db.rows<object>(
     sql`${keysOf(table, condition)} limit ${new SqlText(String(DELETE_BATCH_ROWS))} for update skip locked`,
   );
-  for (const slice of slices(keys)) await work.rows(deletion(table, slice));
+  for (const slice of slices(keys)) await db.rows(deletion(table, slice));
   return [{ more: keys.length === DELETE_BATCH_ROWS }];
 }
 
 /** Builds a step that deletes old rows. It starts no transaction if there are none. */
-export function forgetWhere<Values>(table: Table, isOld: (work: StepContext, values: Values) => SqlText) {
+export function forgetWhere<Values>(table: Table, isOld: (db: StepContext, values: Values) => SqlText) {
   return {
     scope: 'transaction',
-    hasWork: async (work: StepContext, values: Values) =>
-      (await work.rows(sql`${keysOf(table, isOld(work, values))} limit 1`)).length > 0,
-    run: (work: StepContext, values: Values) => deleteBatch(work, table, isOld(work, values)),
+    hasWork: async (db: StepContext, values: Values) =>
+      (await db.rows(sql`${keysOf(table, isOld(db, values))} limit 1`)).length > 0,
+    run: (db: StepContext, values: Values) => deleteBatch(db, table, isOld(db, values)),
   } as const;
 }
 

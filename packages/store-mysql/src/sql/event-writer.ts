@@ -18,15 +18,15 @@ export interface NewEvent {
 const COLUMNS = ['number', 'name', 'attempt', 'worker', 'error_class', 'error_message', 'actor', 'count'] as const;
 
 /** Writes events, if any process is listening. */
-export async function writeEvents(work: StepContext, moment: Moment, happenings: readonly NewEvent[]): Promise<void> {
+export async function writeEvents(db: StepContext, moment: Moment, events: readonly NewEvent[]): Promise<void> {
   if (!moment.hasListeners) return;
-  const rows = happenings.map((happening) => ({
+  const rows = events.map((event) => ({
     at_ms: moment.atMs,
-    kind: happening.kind,
-    queue_id: happening.queue_id,
-    ...(Object.fromEntries(COLUMNS.map((column) => [column, happening[column] ?? null])) as Record<string, SqlValue>),
+    kind: event.kind,
+    queue_id: event.queue_id,
+    ...(Object.fromEntries(COLUMNS.map((column) => [column, event[column] ?? null])) as Record<string, SqlValue>),
   }));
-  await insertRows(work, 'hf.event', rows);
+  await insertRows(db, 'hf.event', rows);
 }
 
 export function jobEvent(

@@ -14,13 +14,8 @@ export type NewRow = Readonly<Record<string, SqlValue>>;
  * Inserts rows in order. All rows must have the columns of the first.
  * @param suffix a clause to append, such as `on duplicate key update`
  */
-export async function insertRows(
-  work: StepContext,
-  table: string,
-  rows: readonly NewRow[],
-  suffix = '',
-): Promise<void> {
-  for (const slice of slicesOf(rows)) await work.rows(insertion(work, table, slice, suffix));
+export async function insertRows(db: StepContext, table: string, rows: readonly NewRow[], suffix = ''): Promise<void> {
+  for (const slice of slicesOf(rows)) await db.rows(insertion(db, table, slice, suffix));
 }
 
 /**
@@ -30,18 +25,18 @@ export async function insertRows(
  * @returns the generated numbers
  */
 export async function insertNumbered(
-  work: StepContext,
+  db: StepContext,
   table: string,
   rows: readonly NewRow[],
   isOwn = sql`true`,
 ): Promise<number[]> {
   const numbers: number[] = [];
   for (const slice of slicesOf(rows)) {
-    const { inserted } = await insert(work, insertion(work, table, slice, ''));
-    const check = inserted === undefined && work.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
+    const { inserted } = await insert(db, insertion(db, table, slice, ''));
+    const check = inserted === undefined && db.latest !== undefined ? sql` from dual where ${isOwn}` : sql``;
     // An insert with a known row count gets evenly spaced numbers in every `innodb_autoinc_lock_mode`. The manual only
     // promises this for values without subqueries, so test/transactions/early-rollback.test.ts verifies it.
-    const [first] = await work.rows<{ number: number; step: number }>(
+    const [first] = await db.rows<{ number: number; step: number }>(
       sql`select ${inserted ?? LAST_INSERTED} as number, @@auto_increment_increment as step${check}`,
     );
     if (first === undefined) throw new StoreFailedError('rejected', INTERLEAVED_INSERT);
@@ -55,12 +50,12 @@ export function updating(columns: readonly string[]): string {
   return ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`;
 }
 
-function insertion(work: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
+function insertion(db: StepContext, table: string, rows: readonly NewRow[], suffix: string): SqlText {
   const columns = Object.keys(rows[0] ?? {});
   const values = rows.map((row, index) => {
     const all = columns.map((column) => row[column] ?? null);
     if (index > 0) return sql`(${all})`;
-    const guarded = all.map((value, place) => (place === 0 ? unlessRolledBack(work, value) : sql`${value}`));
+    const guarded = all.map((value, place) => (place === 0 ? unlessRolledBack(db, value) : sql`${value}`));
     return sql`(${joined(guarded, ', ')})`;
   });
   return sql`insert into ${new Text(`${table} (${columns.join(', ')}) values `)}${joined(values, ', ')}${new Text(suffix)}`;

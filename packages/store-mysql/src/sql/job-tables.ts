@@ -58,7 +58,7 @@ const NUMBERS_MAX = 1000;
 
 /** Locks and returns the rows of these jobs, in job order. */
 export async function lockJobs<Row>(
-  work: StepContext,
+  db: StepContext,
   table: Table,
   numbers: readonly number[],
   where = sql`true`,
@@ -68,7 +68,7 @@ export async function lockJobs<Row>(
   for (const slice of slices(numbers.toSorted((one, other) => one - other))) {
     const from = new SqlText(`hf.${table} x force index (${BY_NUMBER[table]})`);
     rows.push(
-      ...(await work.rows<Row>(
+      ...(await db.rows<Row>(
         sql`select x.* from ${from} where x.number in (${slice}) and ${where} order by x.number ${lock}`,
       )),
     );
@@ -81,13 +81,13 @@ export async function lockJobs<Row>(
  * table, waiting for unrelated locks, so the keys are joined instead. A table alias would need a default database.
  */
 export async function deleteRows(
-  work: StepContext,
+  db: StepContext,
   table: Table | 'job' | 'attempt' | 'note' | 'act' | 'death' | 'key_holder' | 'ledger' | 'job_change',
   keys: readonly number[],
   by: { readonly column: string; readonly index: string } = byNumber(table),
 ): Promise<void> {
   for (const slice of slices(keys)) {
-    await work.rows(sql`${byIndex(table, by, slice)} where ${notRolledBack(work)}`);
+    await db.rows(sql`${byIndex(table, by, slice)} where ${notRolledBack(db)}`);
   }
 }
 
@@ -127,15 +127,15 @@ export function entryColumns({ atMs, changedIn }: Change) {
 
 /** Inserts each job into `ready` or `scheduled`, as `isReady` decides. */
 export async function insertWaiting(
-  work: StepContext,
+  db: StepContext,
   rows: readonly WaitingRow[],
   isReady: (row: WaitingRow) => boolean,
 ): Promise<void> {
   const rowOf = (row: WaitingRow): NewRow => {
     return { ...liveColumns(row), updated_at_ms: row.updated_at_ms, expires_at_ms: row.expires_at_ms };
   };
-  await insertRows(work, 'hf.ready', rows.filter(isReady).map(rowOf));
-  await insertRows(work, 'hf.scheduled', rows.filter((row) => !isReady(row)).map(rowOf));
+  await insertRows(db, 'hf.ready', rows.filter(isReady).map(rowOf));
+  await insertRows(db, 'hf.scheduled', rows.filter((row) => !isReady(row)).map(rowOf));
 }
 
 interface FreedRow {
@@ -150,7 +150,7 @@ interface FreedRow {
  * @returns the released keys, in job order
  */
 export async function freeKeys(
-  work: StepContext,
+  db: StepContext,
   rows: readonly Pick<LiveRow, 'number' | 'keyed'>[],
 ): Promise<readonly FreedRow[]> {
   // A library may return the column as a boolean.
@@ -159,13 +159,13 @@ export async function freeKeys(
   const freed: FreedRow[] = [];
   for (const slice of slices(numbers)) {
     freed.push(
-      ...(await work.rows<FreedRow>(
+      ...(await db.rows<FreedRow>(
         sql`select * from hf.key_holder force index (primary) where number in (${slice}) order by number for update`,
       )),
     );
   }
   await deleteRows(
-    work,
+    db,
     'key_holder',
     freed.map(({ number }) => number),
   );
@@ -174,7 +174,7 @@ export async function freeKeys(
 
 /** Records attempts that ended without completing their job. */
 export async function recordAttempts(
-  work: StepContext,
+  db: StepContext,
   rows: readonly LeaseRow[],
   endedAtMs: number,
   endOf: (row: LeaseRow) => { readonly outcome: string } & NewRow,
@@ -188,7 +188,7 @@ export async function recordAttempts(
     ended_at_ms: endedAtMs,
     ...endOf(row),
   }));
-  await insertRows(work, 'hf.attempt', attempts);
+  await insertRows(db, 'hf.attempt', attempts);
 }
 
 export function* slices<Item>(items: readonly Item[], most = NUMBERS_MAX): Generator<readonly Item[]> {
@@ -206,15 +206,15 @@ export interface WindowKey {
  * an application's transaction, locking a missing key would lock its gap and block other inserts.
  * @param still rechecked on delete, because a later job may have taken over the window
  */
-export async function deleteWindows(work: StepContext, matches: readonly SqlText[], still = sql`true`): Promise<void> {
+export async function deleteWindows(db: StepContext, matches: readonly SqlText[], still = sql`true`): Promise<void> {
   for (const slice of slices(matches, WINDOWS_MAX)) {
-    const look = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
-    const seen = await work.rows<WindowKey>(look);
-    const latest = (await work.latest?.rows<WindowKey>(look)) ?? [];
+    const lookup = sql`select queue_id, dedupe_key from hf.key_window force index (primary) where ${anyOf(slice)}`;
+    const seen = await db.rows<WindowKey>(lookup);
+    const latest = (await db.latest?.rows<WindowKey>(lookup)) ?? [];
     const found = new Map([...seen, ...latest].map((key) => [`${key.queue_id} ${key.dedupe_key}`, key]));
     for (const { queue_id, dedupe_key } of found.values()) {
-      await work.rows(
-        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notRolledBack(work)}`,
+      await db.rows(
+        sql`delete from hf.key_window where queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and ${still} and ${notRolledBack(db)}`,
       );
     }
   }

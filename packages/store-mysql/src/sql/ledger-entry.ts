@@ -13,13 +13,13 @@ export class LedgerEntry {
   }
 
   /** Appends one ledger row per queue. */
-  async note(work: StepContext, { atMs }: Moment): Promise<void> {
+  async write(db: StepContext, { atMs }: Moment): Promise<void> {
     const step = Math.floor(atMs / THROUGHPUT_STEP_MS);
     const rows = [...this.#queues].map(([queue_id, counts]) => ({
       queue_id,
       step,
       ...Object.fromEntries(COUNTS.map((count) => [count, counts.get(count) ?? 0])),
     }));
-    await insertRows(work, 'hf.ledger', rows);
+    await insertRows(db, 'hf.ledger', rows);
   }
 }

@@ -33,9 +33,9 @@ export function notRolledBack({ mark }: StepContext): SqlText {
  * Wraps a value so that its insert fails, in every `sql_mode`, if the mark is gone. `insert … select … where` is not an
  * option, because it may not get consecutive numbers.
  */
-export function unlessRolledBack(work: StepContext, value: SqlValue): SqlText {
-  if (work.mark === undefined) return sql`${value}`;
-  return sql`if((select 1 union all select 1 from dual where not ${notRolledBack(work)}), ${value}, null)`;
+export function unlessRolledBack(db: StepContext, value: SqlValue): SqlText {
+  if (db.mark === undefined) return sql`${value}`;
+  return sql`if((select 1 union all select 1 from dual where not ${notRolledBack(db)}), ${value}, null)`;
 }
 
 /** The single clock reading of a call, and whether any process listens for events. */
@@ -59,23 +59,23 @@ export function momentColumns({ now }: Environment): SqlText {
   return sql`${now} as at_ms, (select h.until_ms from hf.listening h) as heard_until_ms`;
 }
 
-export async function momentOf(work: StepContext): Promise<Moment> {
-  const [row] = await work.rows<MomentRow>(sql`select ${momentColumns(work)}`);
+export async function momentOf(db: StepContext): Promise<Moment> {
+  const [row] = await db.rows<MomentRow>(sql`select ${momentColumns(db)}`);
   if (row === undefined) throw new Error('The database returned no row for the current time.');
   return momentIn(row);
 }
 
 /** Must be called in the transaction that moves the jobs, before it moves them. */
-export async function changeOf(work: StepContext): Promise<Change> {
-  const { inserted = LAST_INSERTED } = await beginChange(work);
-  const [row] = await work.rows<ChangeRow>(sql`select ${momentColumns(work)}, ${inserted} as changed_in`);
+export async function changeOf(db: StepContext): Promise<Change> {
+  const { inserted = LAST_INSERTED } = await beginChange(db);
+  const [row] = await db.rows<ChangeRow>(sql`select ${momentColumns(db)}, ${inserted} as changed_in`);
   if (row === undefined) throw new Error('The database returned no row for the current time.');
   return changeIn(row);
 }
 
 /** Inserts the `job_change` row, for a call that reads its id along with other data. */
-export async function beginChange(work: StepContext): Promise<Insertion> {
-  return work.mark === undefined ? insert(work, NEW_CHANGE) : { inserted: work.mark };
+export async function beginChange(db: StepContext): Promise<Insertion> {
+  return db.mark === undefined ? insert(db, NEW_CHANGE) : { inserted: db.mark };
 }
 
 export const NEW_CHANGE = sql`insert into hf.job_change () values ()`;
@@ -85,8 +85,8 @@ interface Insertion {
   readonly inserted?: number;
 }
 
-export async function insert(work: StepContext, statement: SqlText): Promise<Insertion> {
-  return (await work.rows<Insertion>(statement))[0] ?? {};
+export async function insert(db: StepContext, statement: SqlText): Promise<Insertion> {
+  return (await db.rows<Insertion>(statement))[0] ?? {};
 }
 
 /** On an application's connection, this may belong to a row that the application inserted in between. */

@@ -35,17 +35,17 @@ interface Operator {
 }
 
 async function recordActions(
-  work: StepContext,
+  db: StepContext,
   rows: readonly { readonly number: number; readonly queue_id: number }[],
   { atMs }: Moment,
   { act, actor, reason, priority, toQueueId }: Operator,
 ): Promise<void> {
-  const acts = rows.map(({ number, queue_id }) => {
+  const actions = rows.map(({ number, queue_id }) => {
     const isMoved = toQueueId !== undefined;
     const queues = { from_queue_id: isMoved ? queue_id : null, to_queue_id: toQueueId ?? null };
     return { number, act, at_ms: atMs, actor, reason, priority: priority ?? null, ...queues };
   });
-  await insertRows(work, 'hf.act', acts);
+  await insertRows(db, 'hf.act', actions);
 }
 
 /** Matches the jobs that have not changed since a plan's snapshot. */
@@ -69,34 +69,34 @@ function isLease(row: Gone): row is Gone & LeaseRow {
 }
 
 /** Cancels the jobs in the given order. */
-async function cancelJobs(work: StepContext, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
+async function cancelJobs(db: StepContext, gone: readonly Gone[], change: Change, cause: string): Promise<void> {
   const { atMs } = change;
   const leases = gone.filter(isLease);
-  await recordAttempts(work, leases, atMs, () => ({ outcome: 'cancelled' }));
+  await recordAttempts(db, leases, atMs, () => ({ outcome: 'cancelled' }));
   await insertRows(
-    work,
+    db,
     'hf.ended',
     gone.map((row) => ({ ...endOf(row, change), state: 'cancelled', cancel_cause: cause })),
   );
   await deleteRows(
-    work,
+    db,
     'lease',
     leases.map(({ token }) => token),
     BY_TOKEN,
   );
   for (const place of ['ready', 'scheduled'] as const) {
-    await deleteRows(work, place, numbersOf(gone.filter(({ was }) => was === place)));
+    await deleteRows(db, place, numbersOf(gone.filter(({ was }) => was === place)));
   }
-  await freeKeys(work, gone);
+  await freeKeys(db, gone);
   const ledger = new LedgerEntry();
   for (const { queue_id, was, attempts } of gone) {
     ledger.add(queue_id, was, -1);
     if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
     ledger.add(queue_id, 'cancelled');
   }
-  await ledger.note(work, change);
+  await ledger.write(db, change);
   await writeEvents(
-    work,
+    db,
     change,
     gone.map((row) => jobEvent('cancelled', row)),
   );
@@ -104,10 +104,10 @@ async function cancelJobs(work: StepContext, gone: readonly Gone[], change: Chan
 
 export const cancel: Step<'cancel'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot, actor, reason]) {
-    const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
-    const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
-    const leases = await lockJobs<LeaseRow>(work, 'lease', numbers, planned(snapshot));
+  async run(db, [numbers, snapshot, actor, reason]) {
+    const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
+    const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
+    const leases = await lockJobs<LeaseRow>(db, 'lease', numbers, planned(snapshot));
     const places = new Map(numbers.map((number, place) => [number, place]));
     const gone: Gone[] = [
       ...ready.map((row) => ({ ...row, was: 'ready' as const })),
@@ -115,9 +115,9 @@ export const cancel: Step<'cancel'> = {
       ...leases.map((row) => ({ ...row, was: 'leased' as const })),
     ].sort((one, other) => (places.get(one.number) ?? 0) - (places.get(other.number) ?? 0));
     if (gone.length === 0) return [];
-    const change = await changeOf(work);
-    await cancelJobs(work, gone, change, 'operator');
-    await recordActions(work, gone, change, { act: 'cancel', actor, reason });
+    const change = await changeOf(db);
+    await cancelJobs(db, gone, change, 'operator');
+    await recordActions(db, gone, change, { act: 'cancel', actor, reason });
     return affectedRows(gone);
   },
 };
@@ -125,10 +125,10 @@ export const cancel: Step<'cancel'> = {
 /** Cancels up to `limit` each of expired ready and scheduled jobs, earliest expiry first. */
 export const expireJobs: Step<'expireJobs'> = {
   scope: 'transaction',
-  async run(work, [limit]) {
-    const change = await changeOf(work);
+  async run(db, [limit]) {
+    const change = await changeOf(db);
     const late = (table: 'ready' | 'scheduled') =>
-      work.rows<WaitingRow>(sql`
+      db.rows<WaitingRow>(sql`
         select x.* from ${new SqlText(`hf.${table} x force index (${table}_expiry)`)} where x.expires_at_ms <= ${change.atMs}
         order by x.expires_at_ms, x.number limit ${new SqlText(String(limit))} for update skip locked`);
     const ready = (await late('ready')).map((row) => ({ ...row, was: 'ready' as const }));
@@ -136,22 +136,22 @@ export const expireJobs: Step<'expireJobs'> = {
     const gone = [...ready, ...scheduled].sort(
       (one, other) => (one.expires_at_ms ?? 0) - (other.expires_at_ms ?? 0) || one.number - other.number,
     );
-    if (gone.length > 0) await cancelJobs(work, gone, change, 'expired');
+    if (gone.length > 0) await cancelJobs(db, gone, change, 'expired');
     return affectedRows(gone);
   },
 };
 
 /** Removes jobs from their dead groups. */
-async function leaveDeadGroups(work: StepContext, rows: readonly EndedRow[]): Promise<void> {
-  await deleteRows(work, 'death', numbersOf(rows.filter(({ state }) => state === 'dead')));
+async function leaveDeadGroups(db: StepContext, rows: readonly EndedRow[]): Promise<void> {
+  await deleteRows(db, 'death', numbersOf(rows.filter(({ state }) => state === 'dead')));
 }
 
 export const redrive: Step<'redrive'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot, actor, reason]) {
-    const gone = await lockJobs<EndedRow>(work, 'ended', numbers, sql`x.state = 'dead' and ${planned(snapshot)}`);
+  async run(db, [numbers, snapshot, actor, reason]) {
+    const gone = await lockJobs<EndedRow>(db, 'ended', numbers, sql`x.state = 'dead' and ${planned(snapshot)}`);
     if (gone.length === 0) return [];
-    const change = await changeOf(work);
+    const change = await changeOf(db);
     const { atMs } = change;
     const again = gone.map((row) => ({
       ...row,
@@ -162,23 +162,23 @@ export const redrive: Step<'redrive'> = {
       keyed: 0,
       expires_at_ms: null,
     }));
-    await insertWaiting(work, again, () => true);
+    await insertWaiting(db, again, () => true);
     await deleteRows(
-      work,
+      db,
       'ended',
       gone.map(({ end_number }) => end_number),
       BY_END,
     );
-    await leaveDeadGroups(work, gone);
-    await recordActions(work, gone, change, { act: 'redrive', actor, reason });
+    await leaveDeadGroups(db, gone);
+    await recordActions(db, gone, change, { act: 'redrive', actor, reason });
     const ledger = new LedgerEntry();
     for (const { queue_id } of gone) {
       ledger.add(queue_id, 'dead', -1);
       ledger.add(queue_id, 'ready');
     }
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     await writeEvents(
-      work,
+      db,
       change,
       gone.map((row) => jobEvent('redriven', row)),
     );
@@ -189,24 +189,24 @@ export const redrive: Step<'redrive'> = {
 /** A job whose rank is in the future is ranked as if it were enqueued now. */
 export const runNow: Step<'runNow'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot, actor, reason]) {
-    const gone = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
+  async run(db, [numbers, snapshot, actor, reason]) {
+    const gone = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
     if (gone.length === 0) return [];
-    const change = await changeOf(work);
+    const change = await changeOf(db);
     const { atMs } = change;
     const now = gone.map((row) => {
       return { ...row, ...entryColumns(change), rank_ms: Math.min(row.rank_ms, atMs), run_at_ms: atMs };
     });
-    await insertWaiting(work, now, () => true);
-    await deleteRows(work, 'scheduled', numbersOf(gone));
-    await recordActions(work, gone, change, { act: 'runNow', actor, reason });
+    await insertWaiting(db, now, () => true);
+    await deleteRows(db, 'scheduled', numbersOf(gone));
+    await recordActions(db, gone, change, { act: 'runNow', actor, reason });
     const ledger = new LedgerEntry();
     for (const { queue_id, attempts } of gone) {
       ledger.add(queue_id, 'scheduled', -1);
       if (attempts > 0) ledger.add(queue_id, 'retrying', -1);
       ledger.add(queue_id, 'ready');
     }
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     return affectedRows(gone);
   },
 };
@@ -214,20 +214,20 @@ export const runNow: Step<'runNow'> = {
 /** Ready jobs are reinserted, because priority is part of their primary key. For plans, the job is unchanged. */
 export const reprioritise: Step<'reprioritise'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot, actor, reason, priority]) {
-    const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
-    const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
+  async run(db, [numbers, snapshot, actor, reason, priority]) {
+    const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
+    const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
     const gone = [...ready, ...scheduled];
     if (gone.length === 0) return [];
-    await deleteRows(work, 'ready', numbersOf(ready));
+    await deleteRows(db, 'ready', numbersOf(ready));
     const ranked = ready.map((row) => ({ ...row, priority }));
-    await insertWaiting(work, ranked, () => true);
+    await insertWaiting(db, ranked, () => true);
     for (const slice of slices(numbersOf(scheduled))) {
-      await work.rows(
+      await db.rows(
         sql`update hf.scheduled force index (primary) set priority = ${priority} where number in (${slice})`,
       );
     }
-    await recordActions(work, gone, await momentOf(work), { act: 'reprioritise', actor, reason, priority });
+    await recordActions(db, gone, await momentOf(db), { act: 'reprioritise', actor, reason, priority });
     return affectedRows(gone);
   },
 };
@@ -235,23 +235,23 @@ export const reprioritise: Step<'reprioritise'> = {
 /** Jobs are reinserted, because the queue is part of a ready job's primary key. Those already in it are skipped. */
 export const transfer: Step<'transfer'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot, actor, reason, queueId]) {
+  async run(db, [numbers, snapshot, actor, reason, queueId]) {
     const elsewhere = sql`x.queue_id <> ${queueId} and ${planned(snapshot)}`;
-    const ready = queueId > 0 ? await lockJobs<WaitingRow>(work, 'ready', numbers, elsewhere) : [];
-    const scheduled = queueId > 0 ? await lockJobs<WaitingRow>(work, 'scheduled', numbers, elsewhere) : [];
+    const ready = queueId > 0 ? await lockJobs<WaitingRow>(db, 'ready', numbers, elsewhere) : [];
+    const scheduled = queueId > 0 ? await lockJobs<WaitingRow>(db, 'scheduled', numbers, elsewhere) : [];
     const gone = [...ready, ...scheduled];
     if (gone.length === 0) return [];
-    const change = await changeOf(work);
+    const change = await changeOf(db);
     const isReady = new Set(numbersOf(ready));
-    const came = gone.map((row) => ({ ...row, queue_id: queueId, keyed: 0, changed_in: change.changedIn }));
-    await deleteRows(work, 'ready', numbersOf(ready));
-    await deleteRows(work, 'scheduled', numbersOf(scheduled));
-    await insertWaiting(work, came, ({ number }) => isReady.has(number));
+    const moved = gone.map((row) => ({ ...row, queue_id: queueId, keyed: 0, changed_in: change.changedIn }));
+    await deleteRows(db, 'ready', numbersOf(ready));
+    await deleteRows(db, 'scheduled', numbersOf(scheduled));
+    await insertWaiting(db, moved, ({ number }) => isReady.has(number));
     for (const slice of slices(numbersOf(gone))) {
-      await work.rows(sql`update hf.job force index (primary) set queue_id = ${queueId} where number in (${slice})`);
+      await db.rows(sql`update hf.job force index (primary) set queue_id = ${queueId} where number in (${slice})`);
     }
-    await freeKeys(work, gone);
-    await recordActions(work, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
+    await freeKeys(db, gone);
+    await recordActions(db, gone, change, { act: 'transfer', actor, reason, toQueueId: queueId });
     const ledger = new LedgerEntry();
     for (const { number, queue_id, attempts } of gone) {
       const place = isReady.has(number) ? 'ready' : 'scheduled';
@@ -261,50 +261,50 @@ export const transfer: Step<'transfer'> = {
       ledger.add(queue_id, 'retrying', -1);
       ledger.add(queueId, 'retrying');
     }
-    await ledger.note(work, change);
-    return affectedRows(came);
+    await ledger.write(db, change);
+    return affectedRows(moved);
   },
 };
 
 /** Deletes jobs and their history, but not their dedupe keys. */
-async function forgetJobs(work: StepContext, numbers: readonly number[]): Promise<void> {
-  for (const table of ['job', 'attempt', 'act', 'note'] as const) await deleteRows(work, table, numbers);
+async function forgetJobs(db: StepContext, numbers: readonly number[]): Promise<void> {
+  for (const table of ['job', 'attempt', 'act', 'note'] as const) await deleteRows(db, table, numbers);
 }
 
 /** Removes jobs in any state but `leased`. */
 export const remove: Step<'remove'> = {
   scope: 'transaction',
-  async run(work, [numbers, snapshot]) {
-    const ready = await lockJobs<WaitingRow>(work, 'ready', numbers, planned(snapshot));
-    const scheduled = await lockJobs<WaitingRow>(work, 'scheduled', numbers, planned(snapshot));
-    const ended = await lockJobs<EndedRow>(work, 'ended', numbers, planned(snapshot));
+  async run(db, [numbers, snapshot]) {
+    const ready = await lockJobs<WaitingRow>(db, 'ready', numbers, planned(snapshot));
+    const scheduled = await lockJobs<WaitingRow>(db, 'scheduled', numbers, planned(snapshot));
+    const ended = await lockJobs<EndedRow>(db, 'ended', numbers, planned(snapshot));
     const gone = [
       ...ready.map((row) => ({ ...row, was: 'ready' as const })),
       ...scheduled.map((row) => ({ ...row, was: 'scheduled' as const })),
       ...ended.map((row) => ({ ...row, was: row.state, keyed: 0 })),
     ].sort((one, other) => one.number - other.number);
     if (gone.length === 0) return [];
-    const moment = await momentOf(work);
-    await deleteRows(work, 'ready', numbersOf(ready));
-    await deleteRows(work, 'scheduled', numbersOf(scheduled));
+    const moment = await momentOf(db);
+    await deleteRows(db, 'ready', numbersOf(ready));
+    await deleteRows(db, 'scheduled', numbersOf(scheduled));
     await deleteRows(
-      work,
+      db,
       'ended',
       ended.map(({ end_number }) => end_number),
       BY_END,
     );
-    await leaveDeadGroups(work, ended);
-    await endWindowsOf(work, numbersOf(gone));
-    await forgetJobs(work, numbersOf(gone));
-    await freeKeys(work, gone);
+    await leaveDeadGroups(db, ended);
+    await endWindowsOf(db, numbersOf(gone));
+    await forgetJobs(db, numbersOf(gone));
+    await freeKeys(db, gone);
     const ledger = new LedgerEntry();
     for (const { queue_id, was, attempts } of gone) {
       ledger.add(queue_id, was, -1);
       if (was === 'scheduled' && attempts > 0) ledger.add(queue_id, 'retrying', -1);
     }
-    await ledger.note(work, moment);
+    await ledger.write(db, moment);
     await writeEvents(
-      work,
+      db,
       moment,
       gone.map((row) => jobEvent('removed', row)),
     );
@@ -313,44 +313,44 @@ export const remove: Step<'remove'> = {
 };
 
 /** Deletes the dedupe windows that belong to these jobs. */
-async function endWindowsOf(work: StepContext, numbers: readonly number[]): Promise<void> {
+async function endWindowsOf(db: StepContext, numbers: readonly number[]): Promise<void> {
   for (const slice of slices(numbers, 200)) {
-    const keyed = await work.rows<{ number: number; queue_id: number; dedupe_key: string }>(sql`
+    const keyed = await db.rows<{ number: number; queue_id: number; dedupe_key: string }>(sql`
       select number, queue_id, dedupe_key from hf.job force index (primary)
       where number in (${slice}) and dedupe_key is not null`);
     const windows = keyed.map(
       ({ number, queue_id, dedupe_key }) =>
         sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key} and number = ${number})`,
     );
-    await deleteWindows(work, windows, sql`number in (${slice})`);
+    await deleteWindows(db, windows, sql`number in (${slice})`);
   }
 }
 
 /** Retention: deletes the jobs that are still in this state and are not awaited. */
 export const forget: Step<'forget'> = {
   scope: 'transaction',
-  async run(work, [numbers, state, minAgeMs]) {
-    const isOld = minAgeMs === null ? sql`true` : sql`x.ended_at_ms <= ${work.now} - ${minAgeMs}`;
+  async run(db, [numbers, state, minAgeMs]) {
+    const isOld = minAgeMs === null ? sql`true` : sql`x.ended_at_ms <= ${db.now} - ${minAgeMs}`;
     const fits = sql`x.state = ${state} and ${isOld}`;
     const gone = await lockJobs<EndedRow>(
-      work,
+      db,
       'ended',
-      await notAwaited(work, numbers),
+      await notAwaited(db, numbers),
       fits,
       sql`for update skip locked`,
     );
     if (gone.length === 0) return [];
     await deleteRows(
-      work,
+      db,
       'ended',
       gone.map(({ end_number }) => end_number),
       BY_END,
     );
-    await leaveDeadGroups(work, gone);
-    await forgetJobs(work, numbersOf(gone));
+    await leaveDeadGroups(db, gone);
+    await forgetJobs(db, numbersOf(gone));
     const ledger = new LedgerEntry();
     for (const row of gone) ledger.add(row.queue_id, row.state, -1);
-    await ledger.note(work, await momentOf(work));
+    await ledger.write(db, await momentOf(db));
     return [{ count: gone.length }];
   },
 };

@@ -8,30 +8,30 @@ import type { Step } from './step.js';
 
 export const holdAwaited: Step<'holdAwaited'> = {
   scope: 'transaction',
-  async run(work, [numbers, process_id, forMs]) {
-    const until_ms = (await momentOf(work)).atMs + forMs;
+  async run(db, [numbers, process_id, forMs]) {
+    const until_ms = (await momentOf(db)).atMs + forMs;
     const rows = numbers.toSorted((one, other) => one - other).map((number) => ({ number, process_id, until_ms }));
-    await insertRows(work, 'hf.awaited', rows, updating(['until_ms']));
+    await insertRows(db, 'hf.awaited', rows, updating(['until_ms']));
     return [];
   },
 };
 
 export const releaseAwaited: Step<'releaseAwaited'> = {
   scope: 'transaction',
-  async run(work, [numbers, processId]) {
+  async run(db, [numbers, processId]) {
     for (const slice of slices(numbers)) {
-      await work.rows(sql`delete from hf.awaited where number in (${slice}) and process_id = ${processId}`);
+      await db.rows(sql`delete from hf.awaited where number in (${slice}) and process_id = ${processId}`);
     }
     return [];
   },
 };
 
-export const forgetAwaited: Step<'forgetAwaited'> = forgetWhere('awaited', (work) => sql`until_ms < ${work.now}`);
+export const forgetAwaited: Step<'forgetAwaited'> = forgetWhere('awaited', (db) => sql`until_ms < ${db.now}`);
 
 export const ends: Step<'ends'> = {
   scope: 'autocommit',
-  run: (work, [numbers]) =>
-    work.rows<EndRow>(sql`
+  run: (db, [numbers]) =>
+    db.rows<EndRow>(sql`
       select e.number, q.name as queue, e.state, e.result_text, e.result_bytes, e.result_size,
         a.error_class, a.error_message, a.error_stack
       from hf.ended e join hf.queue q on q.id = e.queue_id
@@ -41,11 +41,11 @@ export const ends: Step<'ends'> = {
 };
 
 /** Those of these jobs that no process waits for. */
-export async function notAwaited(work: StepContext, numbers: readonly number[]): Promise<number[]> {
+export async function notAwaited(db: StepContext, numbers: readonly number[]): Promise<number[]> {
   const left = new Set(numbers);
   for (const slice of slices(numbers)) {
-    const held = sql`select number from hf.awaited where number in (${slice}) and until_ms >= ${work.now}`;
-    for (const { number } of await work.rows<{ number: number }>(held)) left.delete(number);
+    const held = sql`select number from hf.awaited where number in (${slice}) and until_ms >= ${db.now}`;
+    for (const { number } of await db.rows<{ number: number }>(held)) left.delete(number);
   }
   return [...left];
 }

@@ -24,11 +24,11 @@ interface OpenQueueRow extends ChangeRow {
  * Returns the queues with claimable jobs; an idle claim runs only this query. It avoids `exists`, for which MariaDB
  * would materialize all jobs of the queues, at about a second per million.
  */
-function openQueues(work: StepContext, [queueIds, names]: Values): Promise<readonly OpenQueueRow[]> {
-  return work.rows<OpenQueueRow>(sql`
-    select q.id, ${momentColumns(work)}, ${CHANGED_IN} from hf.queue q
-    where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${work.now})
-      and (select 1 from hf.ready r force index (primary) where r.queue_id = q.id and ${wanted(names, work.now)} limit 1) is not null`);
+function openQueues(db: StepContext, [queueIds, names]: Values): Promise<readonly OpenQueueRow[]> {
+  return db.rows<OpenQueueRow>(sql`
+    select q.id, ${momentColumns(db)}, ${CHANGED_IN} from hf.queue q
+    where q.id in (${queueIds}) and (q.paused_since_ms is null or q.paused_until_ms <= ${db.now})
+      and (select 1 from hf.ready r force index (primary) where r.queue_id = q.id and ${wanted(names, db.now)} limit 1) is not null`);
 }
 
 function wanted(names: Values[1], now: SqlText): SqlText {
@@ -42,26 +42,26 @@ function wanted(names: Values[1], now: SqlText): SqlText {
  */
 export const claim: Step<'claim'> = {
   scope: 'transaction',
-  hasWork: async (work, values) => (await openQueues(work, values)).length > 0,
-  async run(work, values) {
+  hasWork: async (db, values) => (await openQueues(db, values)).length > 0,
+  async run(db, values) {
     const [, , limit, leaseMs, worker] = values;
-    await beginChange(work);
-    const queues = await openQueues(work, values);
+    await beginChange(db);
+    const queues = await openQueues(db, values);
     const [first] = queues;
     if (first === undefined) return [];
     const picked: WaitingRow[] = [];
-    for (const { id } of queues) picked.push(...(await pick(work, id, values)));
+    for (const { id } of queues) picked.push(...(await pick(db, id, values)));
     const taken = picked.sort(inOrder).slice(0, limit);
-    return taken.length === 0 ? [] : lease(work, changeIn(first), taken, leaseMs, worker);
+    return taken.length === 0 ? [] : lease(db, changeIn(first), taken, leaseMs, worker);
   },
 };
 
 /** Locks the next jobs of a queue, skipping those that a concurrent claim has locked. */
-function pick(work: StepContext, queueId: number, [, names, limit]: Values): Promise<readonly WaitingRow[]> {
+function pick(db: StepContext, queueId: number, [, names, limit]: Values): Promise<readonly WaitingRow[]> {
   // Not every server accepts a bound limit. The value was validated as an integer.
   const most = new SqlText(String(limit));
-  return work.rows<WaitingRow>(sql`
-    select r.* from hf.ready r force index (primary) where r.queue_id = ${queueId} and ${wanted(names, work.now)}
+  return db.rows<WaitingRow>(sql`
+    select r.* from hf.ready r force index (primary) where r.queue_id = ${queueId} and ${wanted(names, db.now)}
     order by r.priority, r.rank_ms, r.number limit ${most} for update skip locked`);
 }
 
@@ -70,7 +70,7 @@ function inOrder(one: WaitingRow, other: WaitingRow): number {
 }
 
 async function lease(
-  work: StepContext,
+  db: StepContext,
   change: Change,
   jobs: readonly WaitingRow[],
   leaseMs: number,
@@ -85,17 +85,17 @@ async function lease(
     lease_ms: leaseMs,
     deadline_ms: change.atMs + leaseMs,
   }));
-  const tokens = await insertNumbered(work, 'hf.lease', leases);
+  const tokens = await insertNumbered(db, 'hf.lease', leases);
   const numbers = jobs.map(({ number }) => number);
-  await deleteRows(work, 'ready', numbers);
+  await deleteRows(db, 'ready', numbers);
   const ledger = new LedgerEntry();
   for (const { queue_id } of jobs) {
     ledger.add(queue_id, 'total_claimed');
     ledger.add(queue_id, 'ready', -1);
     ledger.add(queue_id, 'leased');
   }
-  await ledger.note(work, change);
-  const stored = await storedJobs(work, numbers);
+  await ledger.write(db, change);
+  const stored = await storedJobs(db, numbers);
   return leases.flatMap(({ number, queue_id, priority, attempts }, index) => {
     const job = stored.get(number);
     return job === undefined ? [] : [{ ...job, number, queue_id, priority, attempts, token: tokens[index] ?? 0 }];
@@ -104,10 +104,10 @@ async function lease(
 
 type StoredRow = Omit<ClaimRow, 'queue_id' | 'priority' | 'attempts' | 'token'>;
 
-async function storedJobs(work: StepContext, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
+async function storedJobs(db: StepContext, numbers: readonly number[]): Promise<ReadonlyMap<number, StoredRow>> {
   const jobs = new Map<number, StoredRow>();
   for (const slice of slices(numbers)) {
-    const rows = await work.rows<StoredRow>(sql`
+    const rows = await db.rows<StoredRow>(sql`
       select number, name, max_attempts, payload_text, payload_bytes, headers, timeout_ms, enqueued_at_ms, backoff_name
       from hf.job force index (primary) where number in (${slice})`);
     for (const row of rows) jobs.set(row.number, row);

@@ -5,13 +5,13 @@ import type { Step } from './step.js';
 /** Counts dead jobs at query time, which is affordable because retention limits their number. */
 export const deaths: Step<'deaths'> = {
   scope: 'autocommit',
-  run(work, [queueId, name, errorClass]) {
+  run(db, [queueId, name, errorClass]) {
     const conditions = [
       queueId === null ? sql`q.name not like 'holdfast.%'` : sql`d.queue_id = ${queueId}`,
       ...(name === null ? [] : [sql`d.name = ${name}`]),
       ...(errorClass === null ? [] : [sql`k.error_class = ${errorClass}`]),
     ];
-    return work.rows<DeadGroupRow>(sql`
+    return db.rows<DeadGroupRow>(sql`
       select d.kind as fingerprint, q.id as queue_id, q.name as queue, d.name, d.jobs as count, k.error_class, k.message,
         k.frame, d.first_at_ms, d.last_at_ms
       from (
@@ -24,14 +24,14 @@ export const deaths: Step<'deaths'> = {
 
 export const deathSamples: Step<'deathSamples'> = {
   scope: 'autocommit',
-  run(work, [fingerprints, queueIds, name, limit]) {
+  run(db, [fingerprints, queueIds, name, limit]) {
     const isNamed = name === null ? sql`true` : sql`name = ${name}`;
     const each = fingerprints.map(
       (kind) => sql`(select kind as fingerprint, number, end_number from hf.death force index (death_of_kind)
         where kind = ${kind} and queue_id in (${queueIds}) and ${isNamed}
         order by end_number desc limit ${new SqlText(String(limit))})`,
     );
-    return work.rows<{ fingerprint: string; number: number }>(
+    return db.rows<{ fingerprint: string; number: number }>(
       sql`select fingerprint, number from (${joined(each, ' union all ')}) x order by end_number desc`,
     );
   },
@@ -46,15 +46,15 @@ const KINDS_MAX = 500;
  */
 export const forgetDeaths: Step<'forgetDeaths'> = {
   scope: 'transaction',
-  async run(work) {
-    const held = await work.rows<{ kind: string }>(sql`
+  async run(db) {
+    const held = await db.rows<{ kind: string }>(sql`
       select k.kind from hf.death_kind k where not exists (select 1 from hf.death d where d.kind = k.kind)
       limit ${new SqlText(String(KINDS_MAX))} for update skip locked`);
     const kinds = held.map(({ kind }) => kind);
     if (kinds.length === 0) return [];
-    const used = await work.rows<{ kind: string }>(sql`select distinct kind from hf.death where kind in (${kinds})`);
+    const used = await db.rows<{ kind: string }>(sql`select distinct kind from hf.death where kind in (${kinds})`);
     const gone = kinds.filter((kind) => !used.some((row) => row.kind === kind));
-    for (const kind of gone) await work.rows(sql`delete from hf.death_kind where kind = ${kind}`);
+    for (const kind of gone) await db.rows(sql`delete from hf.death_kind where kind = ${kind}`);
     return [{ more: gone.length === KINDS_MAX }];
   },
 };

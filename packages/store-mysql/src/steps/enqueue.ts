@@ -22,24 +22,24 @@ interface NumberedRow extends WaitingRow {
   readonly job: NewJobRow;
 }
 
-export const enqueue: Step<'enqueue'> = { scope: 'transaction', run: (work, [jobs]) => enqueueJobs(work, jobs) };
+export const enqueue: Step<'enqueue'> = { scope: 'transaction', run: (db, [jobs]) => enqueueJobs(db, jobs) };
 export const enqueueKeyed: Step<'enqueueKeyed'> = {
   scope: 'transaction',
-  run: (work, [jobs]) => enqueueJobs(work, jobs),
+  run: (db, [jobs]) => enqueueJobs(db, jobs),
 };
 
-async function enqueueJobs(work: StepContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
-  const change = await changeOf(work);
+async function enqueueJobs(db: StepContext, jobs: readonly NewJobRow[]): Promise<EnqueuedRow[]> {
+  const change = await changeOf(db);
   const numbers = await insertNumbered(
-    work,
+    db,
     'hf.job',
     jobs.map((job) => ({ ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from: null })),
     sql`(select enqueued_at_ms from hf.job where number = ${LAST_INSERTED}) = ${change.atMs}`,
   );
   const rows = jobs.map((job, index) => numbered(job, numbers[index] ?? 0, change));
-  await insertWaiting(work, rows, isReady);
-  await holdKeys(work, rows, change);
-  await recordEnqueued(work, change, rows);
+  await insertWaiting(db, rows, isReady);
+  await holdKeys(db, rows, change);
+  await recordEnqueued(db, change, rows);
   return rows.map(({ number, queue_id, waits_ms }) => ({ number, queue_id, waits_ms }));
 }
 
@@ -73,25 +73,25 @@ function isReady(row: WaitingRow): boolean {
   return (row as NumberedRow).waits_ms <= 0;
 }
 
-async function holdKeys(work: StepContext, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
+async function holdKeys(db: StepContext, rows: readonly NumberedRow[], { atMs }: Moment): Promise<void> {
   const holders = rows.flatMap(({ number, queue_id, job: { dedupe_key, key_for_ms } }) =>
     dedupe_key === null
       ? []
       : [{ number, queue_id, dedupe_key, until_ms: key_for_ms === null ? 0 : atMs + key_for_ms }],
   );
-  await insertRows(work, 'hf.key_holder', holders);
-  await endWindows(work, holders);
+  await insertRows(db, 'hf.key_holder', holders);
+  await endWindows(db, holders);
 }
 
 /** Deletes the dedupe windows of keys that a live job now holds. */
-function endWindows(work: StepContext, keys: readonly WindowKey[]): Promise<void> {
+function endWindows(db: StepContext, keys: readonly WindowKey[]): Promise<void> {
   return deleteWindows(
-    work,
+    db,
     keys.map(({ queue_id, dedupe_key }) => sql`(queue_id = ${queue_id} and dedupe_key = ${dedupe_key})`),
   );
 }
 
-async function recordEnqueued(work: StepContext, moment: Moment, rows: readonly NumberedRow[]): Promise<void> {
+async function recordEnqueued(db: StepContext, moment: Moment, rows: readonly NumberedRow[]): Promise<void> {
   const ledger = new LedgerEntry();
   const sums = new Map<number, number>();
   for (const row of rows) {
@@ -99,10 +99,10 @@ async function recordEnqueued(work: StepContext, moment: Moment, rows: readonly 
     ledger.add(row.queue_id, isReady(row) ? 'ready' : 'scheduled');
     sums.set(row.queue_id, (sums.get(row.queue_id) ?? 0) + 1);
   }
-  await ledger.note(work, moment);
+  await ledger.write(db, moment);
   const queues = [...sums].sort(([one], [other]) => one - other);
   await writeEvents(
-    work,
+    db,
     moment,
     queues.map(([queue_id, count]) => ({ kind: 'enqueued', queue_id, count })),
   );
@@ -110,11 +110,11 @@ async function recordEnqueued(work: StepContext, moment: Moment, rows: readonly 
 
 export const holdWaiting: Step<'holdWaiting'> = {
   scope: 'transaction',
-  async run(work, [numbers]) {
-    const { atMs } = await momentOf(work);
+  async run(db, [numbers]) {
+    const { atMs } = await momentOf(db);
     const held: EnqueuedRow[] = [];
     for (const number of numbers) {
-      const row = (await lockWaiting(work, number))?.row;
+      const row = (await lockWaiting(db, number))?.row;
       if (row?.keyed) held.push({ number, queue_id: row.queue_id, waits_ms: row.run_at_ms - atMs });
     }
     return held;
@@ -123,40 +123,38 @@ export const holdWaiting: Step<'holdWaiting'> = {
 
 export const replace: Step<'replace'> = {
   scope: 'transaction',
-  async run(work, [[job], number]) {
-    const change = await changeOf(work);
-    const was = await lockWaiting(work, number);
+  async run(db, [[job], number]) {
+    const change = await changeOf(db);
+    const was = await lockWaiting(db, number);
     // A transfer or a redrive leaves a job waiting without its dedupe key.
     if (was === undefined || Number(was.row.keyed) === 0 || was.row.queue_id !== job.queue_id) return [];
     const row = numbered(job, number, change);
-    await deleteWaiting(work, was);
-    await rewriteJob(work, row, change);
-    await insertWaiting(work, [row], isReady);
+    await deleteWaiting(db, was);
+    await rewriteJob(db, row, change);
+    await insertWaiting(db, [row], isReady);
     const ledger = new LedgerEntry();
     ledger.add(job.queue_id, was.place, -1);
     if (was.place === 'scheduled' && was.row.attempts > 0) ledger.add(job.queue_id, 'retrying', -1);
     ledger.add(job.queue_id, isReady(row) ? 'ready' : 'scheduled');
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     return [{ number, queue_id: job.queue_id, waits_ms: row.waits_ms }];
   },
 };
 
 /** Overwrites the job and deletes its history. */
-async function rewriteJob(work: StepContext, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
+async function rewriteJob(db: StepContext, { number, job }: NumberedRow, { atMs }: Moment): Promise<void> {
   const j = { ...jobColumns(job), enqueued_at_ms: atMs };
-  await work.rows(sql`
+  await db.rows(sql`
     update hf.job set queue_id = ${j.queue_id}, name = ${j.name}, max_attempts = ${j.max_attempts},
       backoff_base_ms = ${j.backoff_base_ms}, backoff_max_ms = ${j.backoff_max_ms}, backoff_doubles = ${j.backoff_doubles},
       backoff_jitter = ${j.backoff_jitter}, backoff_name = ${j.backoff_name}, payload_text = ${j.payload_text},
       payload_bytes = ${j.payload_bytes}, payload_size = ${j.payload_size}, headers = ${j.headers},
       timeout_ms = ${j.timeout_ms}, dedupe_key = ${j.dedupe_key}, enqueued_at_ms = ${j.enqueued_at_ms}, cloned_from = null
-    where number = ${number} and ${notRolledBack(work)}`);
+    where number = ${number} and ${notRolledBack(db)}`);
   const untilMs = job.key_for_ms === null ? 0 : atMs + job.key_for_ms;
-  await work.rows(
-    sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notRolledBack(work)}`,
-  );
-  if (job.dedupe_key !== null) await endWindows(work, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
-  await deleteHistory(work, number);
+  await db.rows(sql`update hf.key_holder set until_ms = ${untilMs} where number = ${number} and ${notRolledBack(db)}`);
+  if (job.dedupe_key !== null) await endWindows(db, [{ queue_id: job.queue_id, dedupe_key: job.dedupe_key }]);
+  await deleteHistory(db, number);
 }
 
 interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expires_in_ms' | 'key_for_ms'> {
@@ -166,8 +164,8 @@ interface OriginRow extends Omit<NewJobRow, 'delay_ms' | 'starts_at_ms' | 'expir
 /** Copies a job, optionally with a new payload. */
 export const clone: Step<'clone'> = {
   scope: 'transaction',
-  async run(work, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {
-    const [origin] = await work.rows<OriginRow>(sql`
+  async run(db, [number, text, bytes, size, actor, reason]: Statements['clone']['values']) {
+    const [origin] = await db.rows<OriginRow>(sql`
       select j.*, coalesce(r.priority, s.priority, l.priority, e.priority) as priority
       from hf.job j left join hf.ready r on r.number = j.number left join hf.scheduled s on s.number = j.number
         left join hf.lease l on l.number = j.number left join hf.ended e on e.number = j.number where j.number = ${number}`);
@@ -183,13 +181,13 @@ export const clone: Step<'clone'> = {
       expires_in_ms: null,
       key_for_ms: null,
     };
-    const change = await changeOf(work);
+    const change = await changeOf(db);
     const stored = { ...jobColumns(job), enqueued_at_ms: change.atMs, cloned_from };
-    const [id = 0] = await insertNumbered(work, 'hf.job', [stored]);
+    const [id = 0] = await insertNumbered(db, 'hf.job', [stored]);
     const row = numbered(job, id, change);
-    await insertWaiting(work, [row], isReady);
-    await insertRows(work, 'hf.act', [{ number: id, act: 'clone', at_ms: change.atMs, actor, reason }]);
-    await recordEnqueued(work, change, [row]);
+    await insertWaiting(db, [row], isReady);
+    await insertRows(db, 'hf.act', [{ number: id, act: 'clone', at_ms: change.atMs, actor, reason }]);
+    await recordEnqueued(db, change, [row]);
     return [{ number: id, queue_id: row.queue_id }];
   },
 };

@@ -4,24 +4,24 @@ import type { Step } from './step.js';
 
 export const listenOn: Step<'listenOn'> = {
   scope: 'autocommit',
-  async run(work, [forMs]) {
-    await work.rows(sql`
-      update hf.listening set until_ms = greatest(until_ms, ${work.now} + ${forMs})
-      where until_ms < ${work.now} + ${Math.floor(forMs / 2)}`);
+  async run(db, [forMs]) {
+    await db.rows(sql`
+      update hf.listening set until_ms = greatest(until_ms, ${db.now} + ${forMs})
+      where until_ms < ${db.now} + ${Math.floor(forMs / 2)}`);
     return [];
   },
 };
 
 export const lastEvent: Step<'lastEvent'> = {
   scope: 'autocommit',
-  run: (work) => work.rows<{ id: number }>(sql`select coalesce(max(id), 0) as id from hf.event`),
+  run: (db) => db.rows<{ id: number }>(sql`select coalesce(max(id), 0) as id from hf.event`),
 };
 
 export const events: Step<'events'> = {
   scope: 'autocommit',
-  run(work, [after, seen, limit]) {
+  run(db, [after, seen, limit]) {
     const isNew = seen.length === 0 ? sql`` : sql`and e.id not in (${seen})`;
-    return work.rows<EventRow>(sql`
+    return db.rows<EventRow>(sql`
       select e.*, q.name as queue from hf.event e join hf.queue q on q.id = e.queue_id
       where e.id > ${after} ${isNew} order by e.id limit ${new SqlText(String(limit))}`);
   },

@@ -119,45 +119,45 @@ function wanted({ state, queueId, name, errorFingerprint, since, numbers }: JobS
 /** `straight_join` reads the state's own table first, so a page is fast even if few jobs are in that state. */
 export const page: Step<'page'> = {
   scope: 'autocommit',
-  run(work, [place, below, limit, withPayload, withBytes]) {
-    const number = new SqlText(`${place.state === undefined ? 'j' : STATE_TABLES[place.state].alias}.number`);
+  run(db, [scope, below, limit, withPayload, withBytes]) {
+    const number = new SqlText(`${scope.state === undefined ? 'j' : STATE_TABLES[scope.state].alias}.number`);
     const from = below === null ? sql`` : sql`and ${number} < ${below}`;
     const payload = withPayload ? sql`, j.payload_text` : sql``;
     const bytes = withBytes ? sql`, j.payload_bytes` : sql``;
-    return work.rows<SearchRow>(sql`
-      select straight_join ${rowColumns(work, place.state)}${payload}${bytes} from ${joins(place)}
-      where ${wanted(place)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
+    return db.rows<SearchRow>(sql`
+      select straight_join ${rowColumns(db, scope.state)}${payload}${bytes} from ${joins(scope)}
+      where ${wanted(scope)} ${from} order by ${number} desc limit ${new SqlText(String(limit))}`);
   },
 };
 
 export const count: Step<'count'> = {
   scope: 'autocommit',
-  run(work, [place, limit]) {
+  run(db, [scope, limit]) {
     const from =
-      place.state === undefined ? 'job j' : `${STATE_TABLES[place.state].table} ${STATE_TABLES[place.state].alias}`;
-    return work.rows<{ count: number }>(sql`
+      scope.state === undefined ? 'job j' : `${STATE_TABLES[scope.state].table} ${STATE_TABLES[scope.state].alias}`;
+    return db.rows<{ count: number }>(sql`
       select count(*) as count from (
-        select 1 from ${new SqlText(`hf.${from}`)} where ${wanted(place)} limit ${new SqlText(String(limit))}) x`);
+        select 1 from ${new SqlText(`hf.${from}`)} where ${wanted(scope)} limit ${new SqlText(String(limit))}) x`);
   },
 };
 
 export const countByQueue: Step<'countByQueue'> = {
   scope: 'autocommit',
-  run(work, [place]) {
-    const { table, alias } = STATE_TABLES[place.state];
+  run(db, [scope]) {
+    const { table, alias } = STATE_TABLES[scope.state];
     const from = new SqlText(`hf.${table} ${alias} join hf.queue q on q.id = ${alias}.queue_id`);
-    return work.rows<{ queue: string; count: number }>(sql`
-      select q.name as queue, count(*) as count from ${from} where ${wanted(place)} group by q.name`);
+    return db.rows<{ queue: string; count: number }>(sql`
+      select q.name as queue, count(*) as count from ${from} where ${wanted(scope)} group by q.name`);
   },
 };
 
 export const numbers: Step<'numbers'> = {
   scope: 'autocommit',
-  run(work, [place]) {
-    const { table, alias } = STATE_TABLES[place.state];
+  run(db, [scope]) {
+    const { table, alias } = STATE_TABLES[scope.state];
     const from = new SqlText(`${alias}.number from hf.${table} ${alias}`);
-    return work.rows<{ number: number }>(sql`
-      select ${from} where ${wanted(place)} order by ${new SqlText(`${alias}.number`)}`);
+    return db.rows<{ number: number }>(sql`
+      select ${from} where ${wanted(scope)} order by ${new SqlText(`${alias}.number`)}`);
   },
 };
 
@@ -166,27 +166,27 @@ type DetailRow = Omit<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>;
 /** One job with its payload, result and history. */
 export const detail: Step<'detail'> = {
   scope: 'snapshot',
-  async run(work, [number]) {
-    const [row] = await work.rows<DetailRow>(sql`
-      select ${rowColumns(work, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
+  async run(db, [number]) {
+    const [row] = await db.rows<DetailRow>(sql`
+      select ${rowColumns(db, undefined)}, j.payload_text, j.payload_bytes, j.headers, j.timeout_ms, j.dedupe_key, j.cloned_from,
         e.result_text, e.result_bytes, e.result_size, e.cancel_cause, e.token as acked_token, e.worker as acked_worker,
         e.leased_at_ms as acked_leased_at_ms
       from ${joins({})} where j.number = ${number}`);
     if (row === undefined) return [];
-    return [{ ...row, ...(await historyOf(work, number)) }];
+    return [{ ...row, ...(await historyOf(db, number)) }];
   },
 };
 
 async function historyOf(
-  work: StepContext,
+  db: StepContext,
   number: number,
 ): Promise<Pick<JobDetailRow, 'attempt_log' | 'notes' | 'acts'>> {
   return {
-    attempt_log: await work.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
-    notes: await work.rows<AttemptNoteRow>(
+    attempt_log: await db.rows<AttemptRow>(sql`select * from hf.attempt where number = ${number} order by token`),
+    notes: await db.rows<AttemptNoteRow>(
       sql`select ${NOTE_COLUMNS} from hf.note where number = ${number} order by token`,
     ),
-    acts: await work.rows<ActionRow>(sql`
+    acts: await db.rows<ActionRow>(sql`
       select a.*, f.name as from_queue, t.name as to_queue from hf.act a
         left join hf.queue f on f.id = a.from_queue_id left join hf.queue t on t.id = a.to_queue_id
       where a.number = ${number} order by a.id`),
@@ -195,10 +195,10 @@ async function historyOf(
 
 export const leases: Step<'leases'> = {
   scope: 'autocommit',
-  run(work, [limit]) {
-    return work.rows<StoredLeaseRow>(sql`
+  run(db, [limit]) {
+    return db.rows<StoredLeaseRow>(sql`
       select l.number, q.name as queue, l.name, l.worker, l.attempts, j.max_attempts, l.token, l.leased_at_ms, l.lease_ms,
-        l.deadline_ms - ${work.now} as remaining_ms, l.extensions, n.progress
+        l.deadline_ms - ${db.now} as remaining_ms, l.extensions, n.progress
       from hf.lease l join hf.job j on j.number = l.number join hf.queue q on q.id = l.queue_id
         left join hf.note n on n.number = l.number and n.token = l.token
       order by l.deadline_ms, l.token limit ${new SqlText(String(limit))}`);
@@ -207,8 +207,8 @@ export const leases: Step<'leases'> = {
 
 export const leaseExpiries: Step<'leaseExpiries'> = {
   scope: 'autocommit',
-  run(work, [after, limit]) {
-    return work.rows<ExpiryRow>(sql`
+  run(db, [after, limit]) {
+    return db.rows<ExpiryRow>(sql`
       select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
       from hf.lease_expiry x join hf.queue q on q.id = x.queue_id
       where x.id > ${after} order by x.id desc limit ${new SqlText(String(limit))}`);

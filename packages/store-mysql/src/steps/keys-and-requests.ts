@@ -19,10 +19,10 @@ const KEY = new SqlText('`key`');
  */
 export const lockNames: Step<'lockNames'> = {
   scope: 'transaction',
-  async run(work, [kind, names]) {
+  async run(db, [kind, names]) {
     const slots = new Set(names.map((name) => slotOf(`${kind} ${name}`)));
     for (const slice of slices([...slots].sort((one, other) => one - other))) {
-      await work.rows(
+      await db.rows(
         sql`select slot from hf.name_lock force index (primary) where slot in (${slice}) order by slot for update`,
       );
     }
@@ -40,15 +40,15 @@ function slotOf(name: string): number {
  */
 export const keyHolders: Step<'keyHolders'> = {
   scope: 'autocommit',
-  async run(work, [keys]) {
-    const seen = await holdersOf(work, keys);
-    if (work.latest === undefined) return seen;
-    const latest = new Map((await holdersOf(work.latest, keys)).map((row) => [row.number, row]));
+  async run(db, [keys]) {
+    const seen = await holdersOf(db, keys);
+    if (db.latest === undefined) return seen;
+    const latest = new Map((await holdersOf(db.latest, keys)).map((row) => [row.number, row]));
     const own = new Map(seen.map((row) => [row.number, row]));
     const unsure = [...new Set([...own.keys(), ...latest.keys()])].filter(
       (number) => !own.has(number) || !latest.has(number),
     );
-    const live = await liveOf(work, unsure);
+    const live = await liveOf(db, unsure);
     const sure = [...own.keys()].filter((number) => latest.has(number));
     return [...sure, ...live]
       .sort((one, other) => one - other)
@@ -62,12 +62,12 @@ export const keyHolders: Step<'keyHolders'> = {
 const IS_LIVE = sql`coalesce(r.number, s.number,
   (select l.number from hf.lease l force index (lease_number) where l.number = k.number)) is not null`;
 
-async function holdersOf(work: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
+async function holdersOf(db: StepContext, keys: readonly KeyRow[]): Promise<KeyHolderRow[]> {
   const rows: KeyHolderRow[] = [];
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(k.queue_id = ${queue_id} and k.dedupe_key = ${key})`);
     rows.push(
-      ...(await work.rows<KeyHolderRow>(sql`
+      ...(await db.rows<KeyHolderRow>(sql`
         select k.queue_id, k.dedupe_key as ${KEY}, k.number,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled' else 'leased' end as state
         from hf.key_holder k left join hf.ready r on r.number = k.number left join hf.scheduled s on s.number = k.number
@@ -78,9 +78,9 @@ async function holdersOf(work: StepContext, keys: readonly KeyRow[]): Promise<Ke
 }
 
 /** A locking read, which sees both the latest commits and the transaction's own changes. */
-async function liveOf(work: StepContext, numbers: readonly number[]): Promise<number[]> {
+async function liveOf(db: StepContext, numbers: readonly number[]): Promise<number[]> {
   if (numbers.length === 0) return [];
-  const rows = await work.rows<{ number: number }>(sql`
+  const rows = await db.rows<{ number: number }>(sql`
     select number from hf.key_holder force index (primary) where number in (${numbers}) order by number lock in share mode`);
   return rows.map(({ number }) => number);
 }
@@ -100,20 +100,20 @@ interface WindowRow extends KeyRow {
 
 export const keyWindows: Step<'keyWindows'> = {
   scope: 'autocommit',
-  async run(work, [keys]) {
-    const seen = await windowsOf(work, keys);
-    if (work.latest === undefined) return seen;
+  async run(db, [keys]) {
+    const seen = await windowsOf(db, keys);
+    if (db.latest === undefined) return seen;
     const nameOf = ({ queue_id, key }: KeyRow) => JSON.stringify([queue_id, key]);
     const own = new Map(seen.map((row) => [nameOf(row), row]));
-    const latest = new Map((await windowsOf(work.latest, keys)).map((row) => [nameOf(row), row]));
+    const latest = new Map((await windowsOf(db.latest, keys)).map((row) => [nameOf(row), row]));
     const isUnsure = (key: KeyRow) => own.get(nameOf(key))?.number !== latest.get(nameOf(key))?.number;
     const sure = seen.filter((row) => !isUnsure(row));
-    return [...sure, ...(await windowsOf(work, keys.filter(isUnsure), 'locked'))];
+    return [...sure, ...(await windowsOf(db, keys.filter(isUnsure), 'locked'))];
   },
 };
 
 async function windowsOf(
-  work: StepContext,
+  db: StepContext,
   keys: readonly KeyRow[],
   how: 'plain' | 'locked' = 'plain',
 ): Promise<WindowRow[]> {
@@ -121,9 +121,9 @@ async function windowsOf(
   for (const slice of slices(keys, PAIRS_MAX)) {
     const pairs = slice.map(({ queue_id, key }) => sql`(w.queue_id = ${queue_id} and w.dedupe_key = ${key})`);
     rows.push(
-      ...(await work.rows<WindowRow>(sql`
+      ...(await db.rows<WindowRow>(sql`
         select w.queue_id, w.dedupe_key as ${KEY}, w.number from hf.key_window w force index (primary)
-        where w.until_ms > ${work.now} and ${anyOf(pairs)} ${how === 'locked' ? sql`lock in share mode` : sql``}`)),
+        where w.until_ms > ${db.now} and ${anyOf(pairs)} ${how === 'locked' ? sql`lock in share mode` : sql``}`)),
     );
   }
   return rows;
@@ -132,22 +132,22 @@ async function windowsOf(
 /** Requests are immutable, so a match in either view is valid. */
 export const findRequest: Step<'findRequest'> = {
   scope: 'autocommit',
-  async run(work, [id, keptMs]) {
+  async run(db, [id, keptMs]) {
     const find = (where: StepContext) =>
       where.rows<{ fingerprint: string; answer: string }>(
         sql`select fingerprint, answer from hf.request where id = ${id} and at_ms > ${where.now} - ${keptMs}`,
       );
-    const seen = await find(work);
-    return seen.length > 0 || work.latest === undefined ? seen : find(work.latest);
+    const seen = await find(db);
+    return seen.length > 0 || db.latest === undefined ? seen : find(db.latest);
   },
 };
 
 export const keepRequest: Step<'keepRequest'> = {
   scope: 'transaction',
-  async run(work, [id, fingerprint, jobs, answer]) {
-    const [now] = await work.rows<{ at_ms: number }>(sql`select ${work.now} as at_ms`);
-    const row = { id, fingerprint, at_ms: now?.at_ms ?? 0, jobs, answer };
-    await insertRows(work, 'hf.request', [row], updating(['fingerprint', 'at_ms', 'jobs', 'answer']));
+  async run(db, [id, fingerprint, jobs, result]) {
+    const [now] = await db.rows<{ at_ms: number }>(sql`select ${db.now} as at_ms`);
+    const row = { id, fingerprint, at_ms: now?.at_ms ?? 0, jobs, answer: result };
+    await insertRows(db, 'hf.request', [row], updating(['fingerprint', 'at_ms', 'jobs', 'answer']));
     return [];
   },
 };
@@ -155,21 +155,21 @@ export const keepRequest: Step<'keepRequest'> = {
 /** Deletes requests that are too old, or beyond the limits on requests and jobs. */
 export const forgetRequests: Step<'forgetRequests'> = {
   scope: 'transaction',
-  async hasWork(work, [keptMs, kept, jobsKept]) {
-    const rows = await work.rows(sql`
+  async hasWork(db, [keptMs, kept, jobsKept]) {
+    const rows = await db.rows(sql`
       select count(*) from hf.request
-      having min(at_ms) <= ${work.now} - ${keptMs} or count(*) > ${kept} or sum(jobs) > ${jobsKept}`);
+      having min(at_ms) <= ${db.now} - ${keptMs} or count(*) > ${kept} or sum(jobs) > ${jobsKept}`);
     return rows.length > 0;
   },
-  async run(work, [keptMs, kept, jobsKept]) {
-    const [newest] = await work.rows<{ id: string; at_ms: number }>(sql`
+  async run(db, [keptMs, kept, jobsKept]) {
+    const [newest] = await db.rows<{ id: string; at_ms: number }>(sql`
       select id, at_ms from (
         select id, at_ms, row_number() over w as place, sum(jobs) over w as all_jobs
         from hf.request window w as (order by at_ms desc, id)) x
-      where at_ms <= ${work.now} - ${keptMs} or place > ${kept} or all_jobs > ${jobsKept} order by place limit 1`);
+      where at_ms <= ${db.now} - ${keptMs} or place > ${kept} or all_jobs > ${jobsKept} order by place limit 1`);
     if (newest === undefined) return [];
     const { id, at_ms } = newest;
-    return deleteBatch(work, 'request', sql`at_ms <= ${at_ms} and (at_ms < ${at_ms} or id >= ${id})`);
+    return deleteBatch(db, 'request', sql`at_ms <= ${at_ms} and (at_ms < ${at_ms} or id >= ${id})`);
   },
 };
 

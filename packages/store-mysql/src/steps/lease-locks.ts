@@ -8,7 +8,7 @@ type Found<Item> = Item & { readonly worker: string };
 
 export const holdLeases: Step<'holdLeases'> = {
   scope: 'transaction',
-  run: (work, [leases]) => tryLeases(work, leases),
+  run: (db, [leases]) => tryLeases(db, leases),
 };
 
 /**
@@ -17,10 +17,10 @@ export const holdLeases: Step<'holdLeases'> = {
  */
 export const leasesToAwait: Step<'leasesToAwait'> = {
   scope: 'readUncommitted',
-  async run(work, [leases]) {
+  async run(db, [leases]) {
     const acked = new Set<number>();
     for (const slice of slices(leases.map(({ number }) => number))) {
-      const rows = await work.rows<LeaseKey>(
+      const rows = await db.rows<LeaseKey>(
         sql`select number, token from hf.ended where number in (${slice}) and state = 'completed'`,
       );
       for (const { token } of rows) acked.add(token);
@@ -31,23 +31,23 @@ export const leasesToAwait: Step<'leasesToAwait'> = {
 
 /** Returns the live leases, and locks those that no other transaction has locked. */
 export async function tryLeases<Item extends LeaseKey>(
-  work: StepContext,
+  db: StepContext,
   items: readonly Item[],
 ): Promise<(Found<Item> & LeaseLockRow)[]> {
-  const held = await findLeases(work, items, sql`for update skip locked`);
+  const held = await findLeases(db, items, sql`for update skip locked`);
   const tokens = new Set(held.map(({ token }) => token));
   const others = items.filter(({ token }) => !tokens.has(token));
-  return [...held, ...(await findLeases(work, others))].map((row) => ({ ...row, is_locked: !tokens.has(row.token) }));
+  return [...held, ...(await findLeases(db, others))].map((row) => ({ ...row, is_locked: !tokens.has(row.token) }));
 }
 
 async function findLeases<Item extends LeaseKey>(
-  work: StepContext,
+  db: StepContext,
   items: readonly Item[],
   lock = sql``,
 ): Promise<Found<Item>[]> {
   const rows = new Map<number, Found<LeaseKey>>();
   for (const slice of slices(items.map(({ token }) => token))) {
-    const found = await work.rows<Found<LeaseKey>>(
+    const found = await db.rows<Found<LeaseKey>>(
       sql`select number, token, worker from hf.lease force index (primary) where token in (${slice}) ${lock}`,
     );
     for (const row of found) rows.set(row.token, row);

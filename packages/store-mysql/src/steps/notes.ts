@@ -9,10 +9,10 @@ export const NOTE_COLUMNS = new SqlText('number, token, progress, log_lines as `
 
 export const notedLeases: Step<'notedLeases'> = {
   scope: 'autocommit',
-  async run(work, [leases]) {
+  async run(db, [leases]) {
     const notes = new Map<number, AttemptNoteRow[]>();
     for (const slice of slices(leases.map(({ number }) => number))) {
-      const rows = await work.rows<AttemptNoteRow & LeaseKey>(
+      const rows = await db.rows<AttemptNoteRow & LeaseKey>(
         sql`select ${NOTE_COLUMNS} from hf.note where number in (${slice}) order by number, token`,
       );
       for (const row of rows) notes.set(row.number, [...(notes.get(row.number) ?? []), row]);
@@ -23,11 +23,11 @@ export const notedLeases: Step<'notedLeases'> = {
 
 export const keepNotes: Step<'keepNotes'> = {
   scope: 'transaction',
-  async run(work, [notes]) {
+  async run(db, [notes]) {
     const rows = notes.map(({ number, token, progress, lines, dropped_lines }) => {
       return { number, token, progress, log_lines: lines, dropped_lines };
     });
-    await insertRows(work, 'hf.note', rows, updating(['progress', 'log_lines', 'dropped_lines']));
+    await insertRows(db, 'hf.note', rows, updating(['progress', 'log_lines', 'dropped_lines']));
     return [];
   },
 };

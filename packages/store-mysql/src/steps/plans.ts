@@ -8,12 +8,12 @@ import type { Step } from './step.js';
 
 export const snapshot: Step<'snapshot'> = {
   scope: 'autocommit',
-  run: async (work) => [{ snapshot: await snapshotOf(work) }],
+  run: async (db) => [{ snapshot: await snapshotOf(db) }],
 };
 
 /** A single statement, so that both tables are read consistently. */
-async function snapshotOf(work: StepContext): Promise<string> {
-  const rows = await work.rows<VisibleChangeRow>(sql`
+async function snapshotOf(db: StepContext): Promise<string> {
+  const rows = await db.rows<VisibleChangeRow>(sql`
     select below as id, still_open, 1 as is_bound, @@auto_increment_increment as step from hf.settled_changes
     union all select id, null, 0, 0 from hf.job_change`);
   return snapshotText(rows);
@@ -22,8 +22,8 @@ async function snapshotOf(work: StepContext): Promise<string> {
 /** False for a forged snapshot, or one from after a restored backup. */
 export const hasBeen: Step<'hasBeen'> = {
   scope: 'autocommit',
-  async run(work, [end]) {
-    const [row] = await work.rows<{ number: number }>(sql`
+  async run(db, [end]) {
+    const [row] = await db.rows<{ number: number }>(sql`
       select greatest(s.below, coalesce((select max(id) + 1 from hf.job_change), 0)) as number from hf.settled_changes s`);
     return [{ has_been: BigInt(end) <= BigInt(row?.number ?? 0) }];
   },
@@ -31,13 +31,13 @@ export const hasBeen: Step<'hasBeen'> = {
 
 export const plannedCounts: Step<'plannedCounts'> = {
   scope: 'snapshot',
-  async run(work, [queueId]) {
+  async run(db, [queueId]) {
     const which = queueId === null ? sql`q.name not like 'holdfast.%'` : sql`q.id = ${queueId}`;
-    const rows = await work.rows<CountedRow & { readonly name: string }>(sql`
+    const rows = await db.rows<CountedRow & { readonly name: string }>(sql`
       select q.name, s.* from hf.queue q join (select queue_id, ${sums(JOB_STATES)} from ${COUNTED} group by queue_id) s
         on s.queue_id = q.id where ${which}`);
     const counts = rows.flatMap((row) => JOB_STATES.map((state) => [row.name, state, row[state]] as const));
-    return [{ snapshot: await snapshotOf(work), counts: counts.filter(([, , count]) => count > 0) }];
+    return [{ snapshot: await snapshotOf(db), counts: counts.filter(([, , count]) => count > 0) }];
   },
 };
 
@@ -59,39 +59,39 @@ interface SettledRow {
  */
 export const catchUp: Step<'catchUp'> = {
   scope: 'readUncommitted',
-  hasWork: async (work) => (await settledRows(work, sql``)).length > 0,
-  async run(work) {
-    const [settled] = await settledRows(work, sql`for update skip locked`);
+  hasWork: async (db) => (await settledRows(db, sql``)).length > 0,
+  async run(db) {
+    const [settled] = await settledRows(db, sql`for update skip locked`);
     if (settled === undefined) return [];
-    const stored = await changesBelow(work, settled.next_below, sql`limit ${new SqlText(String(CHANGES_MAX))}`);
+    const stored = await changesBelow(db, settled.next_below, sql`limit ${new SqlText(String(CHANGES_MAX))}`);
     const isAll = stored.length < CHANGES_MAX;
     const below = isAll ? settled.next_below : (stored.at(-1) ?? 0) + 1;
-    const ended = await changesBelow(work, below, sql`for update skip locked`);
+    const ended = await changesBelow(db, below, sql`for update skip locked`);
     const hasEnded = new Set(ended);
     const open = stored.filter((number) => !hasEnded.has(number)).join(',');
-    await deleteRows(work, 'job_change', ended, BY_ID);
-    await work.rows(sql`update hf.settled_changes set below = ${below}, still_open = ${open}`);
-    if (isAll) await recordNextBound(work);
+    await deleteRows(db, 'job_change', ended, BY_ID);
+    await db.rows(sql`update hf.settled_changes set below = ${below}, still_open = ${open}`);
+    if (isAll) await recordNextBound(db);
     return [{ more: !isAll }];
   },
 };
 
-function settledRows(work: StepContext, lock: SqlText): Promise<readonly SettledRow[]> {
-  return work.rows<SettledRow>(
+function settledRows(db: StepContext, lock: SqlText): Promise<readonly SettledRow[]> {
+  return db.rows<SettledRow>(
     sql`select next_below from hf.settled_changes where seen_at_s <= unix_timestamp() - ${SETTLED_AFTER_S} ${lock}`,
   );
 }
 
-async function changesBelow(work: StepContext, below: number, rest: SqlText): Promise<number[]> {
-  const rows = await work.rows<{ id: number }>(
+async function changesBelow(db: StepContext, below: number, rest: SqlText): Promise<number[]> {
+  const rows = await db.rows<{ id: number }>(
     sql`select id from hf.job_change force index (primary) where id < ${below} order by id ${rest}`,
   );
   return rows.map(({ id }) => id);
 }
 
 /** Records the bound for the next run. */
-async function recordNextBound(work: StepContext): Promise<void> {
-  const [last] = await work.rows<{ id: number | null }>(sql`select max(id) as id from hf.job_change`);
-  await work.rows(sql`
+async function recordNextBound(db: StepContext): Promise<void> {
+  const [last] = await db.rows<{ id: number | null }>(sql`select max(id) as id from hf.job_change`);
+  await db.rows(sql`
     update hf.settled_changes set next_below = greatest(below, ${(last?.id ?? 0) + 1}), seen_at_s = unix_timestamp()`);
 }

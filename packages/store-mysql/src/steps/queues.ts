@@ -31,18 +31,18 @@ type SummaryRow = Omit<QueueRow, 'throughput' | 'oldest_ready_at_ms' | 'is_pause
 
 export const queues: Step<'queues'> = {
   scope: 'snapshot',
-  async run(work, [names]) {
-    const rows = await work.rows<SummaryRow>(sql`
-      select q.*, s.*, ${work.now} as at_ms,
-        (q.paused_since_ms is not null and (q.paused_until_ms is null or q.paused_until_ms > ${work.now})) as is_paused
+  async run(db, [names]) {
+    const rows = await db.rows<SummaryRow>(sql`
+      select q.*, s.*, ${db.now} as at_ms,
+        (q.paused_since_ms is not null and (q.paused_until_ms is null or q.paused_until_ms > ${db.now})) as is_paused
       from hf.queue q left join (select queue_id, ${sums(COUNTS)} from ${COUNTED} group by queue_id) s on s.queue_id = q.id
       where ${names === null ? ALL : sql`q.name in (${names})`}`);
     if (rows.length === 0) return [];
     const oldest = await oldestReady(
-      work,
+      db,
       rows.filter(({ ready }) => ready > 0).map(({ id }) => id),
     );
-    const throughput = await throughputs(work, names === null ? ALL : sql`queue_id in (${rows.map(({ id }) => id)})`);
+    const throughput = await throughputs(db, names === null ? ALL : sql`queue_id in (${rows.map(({ id }) => id)})`);
     return rows.map((row) => ({
       ...row,
       ...(Object.fromEntries(COUNTS.map((count) => [count, row[count] ?? 0])) as CountedRow),
@@ -53,10 +53,7 @@ export const queues: Step<'queues'> = {
   },
 };
 
-async function oldestReady(
-  work: StepContext,
-  queueIds: readonly number[],
-): Promise<ReadonlyMap<number, number | null>> {
+async function oldestReady(db: StepContext, queueIds: readonly number[]): Promise<ReadonlyMap<number, number | null>> {
   const oldest = new Map<number, number | null>();
   for (const slice of slices(queueIds, UNION_QUEUES_MAX)) {
     const each = slice.map(
@@ -64,7 +61,7 @@ async function oldestReady(
         select run_at_ms from hf.ready force index (primary) where queue_id = ${id}
         order by priority, rank_ms, number limit ${new SqlText(String(OLDEST_SCAN_MAX))}) x)`,
     );
-    const rows = await work.rows<{ queue_id: number; at_ms: number | null }>(joined(each, ' union all '));
+    const rows = await db.rows<{ queue_id: number; at_ms: number | null }>(joined(each, ' union all '));
     for (const { queue_id, at_ms } of rows) oldest.set(queue_id, at_ms);
   }
   return oldest;
@@ -72,8 +69,8 @@ async function oldestReady(
 
 type Point = readonly [step: number, enqueued: number, completed: number, failed: number];
 
-async function throughputs(work: StepContext, where: SqlText): Promise<ReadonlyMap<number, readonly Point[]>> {
-  const rows = await work.rows<Record<'queue_id' | 'step' | 'enqueued' | 'completed' | 'failed', number>>(sql`
+async function throughputs(db: StepContext, where: SqlText): Promise<ReadonlyMap<number, readonly Point[]>> {
+  const rows = await db.rows<Record<'queue_id' | 'step' | 'enqueued' | 'completed' | 'failed', number>>(sql`
     select queue_id, step, cast(sum(enqueued) as signed) as enqueued, cast(sum(completed) as signed) as completed,
       cast(sum(failed) as signed) as failed from (
       select queue_id, step, enqueued, completed, failed from hf.throughput where ${where}
@@ -90,9 +87,9 @@ async function throughputs(work: StepContext, where: SqlText): Promise<ReadonlyM
 
 export const totals: Step<'totals'> = {
   scope: 'autocommit',
-  run(work) {
+  run(db) {
     const counts = COUNTS.filter((count) => count.startsWith('total_'));
-    return work.rows<CountedRow>(sql`select ${sums(counts)} from ${COUNTED}`);
+    return db.rows<CountedRow>(sql`select ${sums(counts)} from ${COUNTED}`);
   },
 };
 
@@ -104,8 +101,8 @@ type LedgerRow = CountedRow & { readonly id: number; readonly queue_id: number; 
 /** Folds a batch of the ledger into the counters. Concurrent calls take different rows. */
 export const fold: Step<'fold'> = {
   scope: 'transaction',
-  async run(work) {
-    const lines = await work.rows<LedgerRow>(
+  async run(db) {
+    const lines = await db.rows<LedgerRow>(
       sql`select * from hf.ledger order by id limit ${new SqlText(String(FOLD_ROWS_MAX))} for update skip locked`,
     );
     if (lines.length === 0) return [];
@@ -115,7 +112,7 @@ export const fold: Step<'fold'> = {
       COUNTS,
       (line, count) => line[count],
     );
-    await insertRows(work, 'hf.queue_count', counts, adding(COUNTS));
+    await insertRows(db, 'hf.queue_count', counts, adding(COUNTS));
     const moved = lines.filter((line) => line.total_enqueued > 0 || line.total_completed > 0 || line.total_failed > 0);
     const columns = ['enqueued', 'completed', 'failed'] as const;
     const series = added(
@@ -124,9 +121,9 @@ export const fold: Step<'fold'> = {
       columns,
       (line, column) => line[`total_${column}`],
     );
-    await insertRows(work, 'hf.throughput', series, adding(columns));
+    await insertRows(db, 'hf.throughput', series, adding(columns));
     await deleteRows(
-      work,
+      db,
       'ledger',
       lines.map(({ id }) => id),
       BY_ID,
@@ -169,16 +166,16 @@ export const forgetThroughput: Step<'forgetThroughput'> = forgetWhere(
 
 export const queueIds: Step<'queueIds'> = {
   scope: 'autocommit',
-  run: (work, [names]) =>
-    work.rows<{ id: number; name: string }>(sql`select id, name from hf.queue where name in (${names})`),
+  run: (db, [names]) =>
+    db.rows<{ id: number; name: string }>(sql`select id, name from hf.queue where name in (${names})`),
 };
 
 export const addQueues: Step<'addQueues'> = {
   // Queue ids are cached, so this commits explicitly instead of trusting a shared connection's autocommit setting.
   scope: 'transaction',
-  async run(work, [names]) {
+  async run(db, [names]) {
     const rows = [...new Set(names)].sort().map((name) => ({ name }));
-    await insertRows(work, 'hf.queue', rows, ' on duplicate key update id = id');
+    await insertRows(db, 'hf.queue', rows, ' on duplicate key update id = id');
     return [];
   },
 };
@@ -186,10 +183,10 @@ export const addQueues: Step<'addQueues'> = {
 /** Pausing a paused queue keeps its `paused_since_ms`. */
 export const pause: Step<'pause'> = {
   scope: 'transaction',
-  async run(work, [queueId, forMs, actor, reason]) {
-    const [was] = await work.rows<PauseRow>(sql`select * from hf.queue where id = ${queueId} for update`);
+  async run(db, [queueId, forMs, actor, reason]) {
+    const [was] = await db.rows<PauseRow>(sql`select * from hf.queue where id = ${queueId} for update`);
     if (was === undefined) return [];
-    const moment = await momentOf(work);
+    const moment = await momentOf(db);
     const { atMs } = moment;
     const isOver = was.paused_until_ms !== null && was.paused_until_ms <= atMs;
     const paused: PauseRow = {
@@ -198,10 +195,10 @@ export const pause: Step<'pause'> = {
       paused_actor: actor,
       paused_reason: reason,
     };
-    await work.rows(sql`
+    await db.rows(sql`
       update hf.queue set paused_since_ms = ${paused.paused_since_ms}, paused_until_ms = ${paused.paused_until_ms},
         paused_actor = ${actor}, paused_reason = ${reason} where id = ${queueId}`);
-    await writeEvents(work, moment, [{ kind: 'paused', queue_id: queueId, actor }]);
+    await writeEvents(db, moment, [{ kind: 'paused', queue_id: queueId, actor }]);
     return [paused];
   },
 };
@@ -209,17 +206,17 @@ export const pause: Step<'pause'> = {
 /** Returns a row if the queue was paused. */
 export const resume: Step<'resume'> = {
   scope: 'transaction',
-  async run(work, [name, actor]) {
-    const [held] = await work.rows<PauseRow & { readonly id: number }>(
+  async run(db, [name, actor]) {
+    const [held] = await db.rows<PauseRow & { readonly id: number }>(
       sql`select * from hf.queue where name = ${name} and paused_since_ms is not null for update`,
     );
     if (held === undefined) return [];
-    await work.rows(sql`
+    await db.rows(sql`
       update hf.queue set paused_since_ms = null, paused_until_ms = null, paused_actor = null, paused_reason = null
       where id = ${held.id}`);
-    const moment = await momentOf(work);
+    const moment = await momentOf(db);
     if (held.paused_until_ms !== null && held.paused_until_ms <= moment.atMs) return [];
-    await writeEvents(work, moment, [{ kind: 'resumed', queue_id: held.id, actor }]);
+    await writeEvents(db, moment, [{ kind: 'resumed', queue_id: held.id, actor }]);
     return [held];
   },
 };

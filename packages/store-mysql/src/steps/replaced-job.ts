@@ -22,31 +22,31 @@ interface Waiting {
 }
 
 /** Locks a waiting job. Returns `undefined` if the job is not waiting. */
-export async function lockWaiting(work: StepContext, number: number): Promise<Waiting | undefined> {
+export async function lockWaiting(db: StepContext, number: number): Promise<Waiting | undefined> {
   // The second view finds a job that this transaction has inserted itself.
-  for (const view of work.latest === undefined ? [] : [work.latest, work]) {
-    const waiting = await lockAsSeen(work, view, number);
+  for (const view of db.latest === undefined ? [] : [db.latest, db]) {
+    const waiting = await lockAsSeen(db, view, number);
     if (waiting !== undefined) return waiting;
   }
   for (const place of STATE_TABLES) {
-    const [row] = await lockJobs<WaitingRow>(work, place, [number]);
+    const [row] = await lockJobs<WaitingRow>(db, place, [number]);
     if (row !== undefined) return { place, row };
   }
   return undefined;
 }
 
-async function lockAsSeen(work: StepContext, view: StepContext, number: number): Promise<Waiting | undefined> {
+async function lockAsSeen(db: StepContext, view: StepContext, number: number): Promise<Waiting | undefined> {
   for (const place of STATE_TABLES) {
     const [seen] = await view.rows<WaitingRow>(sql`select * from ${tableOf(place)} where number = ${number}`);
     if (seen === undefined) continue;
-    const [row] = await work.rows<WaitingRow>(sql`select * ${byKey({ place, row: seen })} for update`);
+    const [row] = await db.rows<WaitingRow>(sql`select * ${byKey({ place, row: seen })} for update`);
     if (row !== undefined) return { place, row };
   }
   return undefined;
 }
 
-export async function deleteWaiting(work: StepContext, waiting: Waiting): Promise<void> {
-  await work.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notRolledBack(work)}`);
+export async function deleteWaiting(db: StepContext, waiting: Waiting): Promise<void> {
+  await db.rows(sql`delete ${tableOf(waiting.place)} ${byKey(waiting)} and ${notRolledBack(db)}`);
 }
 
 function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting): SqlText {
@@ -56,13 +56,13 @@ function byKey({ place, row: { number, queue_id, priority, rank_ms } }: Waiting)
 }
 
 /** The job is locked, so no history is added concurrently. */
-export async function deleteHistory(work: StepContext, number: number): Promise<void> {
+export async function deleteHistory(db: StepContext, number: number): Promise<void> {
   for (const [table, column] of HISTORY) {
     const key = new SqlText(column);
     const from = sql`from ${tableOf(table)} where number = ${number}`;
-    const rows = await work.latest?.rows<{ id: number }>(sql`select ${key} as id ${from}`);
-    if (rows === undefined) await deleteRows(work, table, [number]);
-    else for (const { id } of rows) await work.rows(sql`delete ${from} and ${key} = ${id} and ${notRolledBack(work)}`);
+    const rows = await db.latest?.rows<{ id: number }>(sql`select ${key} as id ${from}`);
+    if (rows === undefined) await deleteRows(db, table, [number]);
+    else for (const { id } of rows) await db.rows(sql`delete ${from} and ${key} = ${id} and ${notRolledBack(db)}`);
   }
 }
 

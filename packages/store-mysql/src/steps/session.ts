@@ -5,9 +5,9 @@ import type { Step } from './step.js';
 
 export const nextProcess: Step<'nextProcess'> = {
   scope: 'transaction',
-  async run(work) {
-    await work.rows(sql`update hf.meta set processes = processes + 1`);
-    return work.rows<{ id: number }>(sql`select processes as id from hf.meta`);
+  async run(db) {
+    await db.rows(sql`update hf.meta set processes = processes + 1`);
+    return db.rows<{ id: number }>(sql`select processes as id from hf.meta`);
   },
 };
 
@@ -20,12 +20,12 @@ interface StoredMetaRow {
 
 export const meta: Step<'meta'> = {
   scope: 'transaction',
-  async run(work) {
-    const [row] = await work.rows<StoredMetaRow>(sql`
-      select m.store_id, m.opened, ${work.now} as at_ms,
+  async run(db) {
+    const [row] = await db.rows<StoredMetaRow>(sql`
+      select m.store_id, m.opened, ${db.now} as at_ms,
         (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m for update`);
     if (row === undefined) return [];
-    if (row.opened === 0) await work.rows(sql`update hf.meta set opened = 1`);
+    if (row.opened === 0) await db.rows(sql`update hf.meta set opened = 1`);
     const { store_id, last_expiry, at_ms } = row;
     return [{ store_id, last_expiry, at_ms, is_new: row.opened === 0 }];
   },
@@ -33,7 +33,7 @@ export const meta: Step<'meta'> = {
 
 export const time: Step<'time'> = {
   scope: 'autocommit',
-  run: (work) => work.rows<{ at_ms: number }>(sql`select ${work.now} as at_ms`),
+  run: (db) => db.rows<{ at_ms: number }>(sql`select ${db.now} as at_ms`),
 };
 
 /**
@@ -42,9 +42,9 @@ export const time: Step<'time'> = {
  */
 export const storage: Step<'storage'> = {
   scope: 'autocommit',
-  async run(work) {
+  async run(db) {
     try {
-      return await work.rows<{ bytes: number | null; log_place: null }>(sql`
+      return await db.rows<{ bytes: number | null; log_place: null }>(sql`
         select ${FRESH} cast(sum(data_length + index_length) as signed) as bytes, null as log_place
         from information_schema.tables where ${new SqlText(OWN_TABLES)}`);
     } catch (error) {

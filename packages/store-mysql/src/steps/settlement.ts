@@ -25,11 +25,11 @@ import type { Step } from './step.js';
 type Settling<Item extends LeaseKey> = LeaseRow & { readonly item: Item };
 
 /** Locks and returns the live leases, in input order. */
-async function liveLeases<Item extends LeaseKey>(work: StepContext, items: readonly Item[]): Promise<Settling<Item>[]> {
+async function liveLeases<Item extends LeaseKey>(db: StepContext, items: readonly Item[]): Promise<Settling<Item>[]> {
   const rows = new Map<number, LeaseRow>();
   const tokens = items.map(({ token }) => token).sort((one, other) => one - other);
   for (const slice of slices(tokens)) {
-    const found = await work.rows<LeaseRow>(
+    const found = await db.rows<LeaseRow>(
       sql`select * from hf.lease force index (primary) where token in (${slice}) order by token for update`,
     );
     for (const row of found) rows.set(row.token, row);
@@ -50,10 +50,10 @@ function tokensOf(rows: readonly LeaseKey[]): number[] {
 
 export const ack: Step<'ack'> = {
   scope: 'transaction',
-  async run(work, [items]) {
-    const rows = await liveLeases(work, items);
+  async run(db, [items]) {
+    const rows = await liveLeases(db, items);
     if (rows.length === 0) return [];
-    const change = await changeOf(work);
+    const change = await changeOf(db);
     const ends = rows.map((row) => ({
       ...endOf(row, change),
       state: 'completed',
@@ -64,18 +64,18 @@ export const ack: Step<'ack'> = {
       worker: row.worker,
       leased_at_ms: row.leased_at_ms,
     }));
-    await insertRows(work, 'hf.ended', ends);
-    await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
-    await keepWindows(work, rows, change);
+    await insertRows(db, 'hf.ended', ends);
+    await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);
+    await keepWindows(db, rows, change);
     const ledger = new LedgerEntry();
     for (const { queue_id } of rows) {
       ledger.add(queue_id, 'total_completed');
       ledger.add(queue_id, 'leased', -1);
       ledger.add(queue_id, 'completed');
     }
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     await writeEvents(
-      work,
+      db,
       change,
       rows.map((row) => jobEvent('completed', row)),
     );
@@ -89,15 +89,15 @@ const LATER_WINDOW = ` on duplicate key update
   until_ms = greatest(until_ms, values(until_ms))`;
 
 /** Opens the dedupe windows of completed jobs. If two jobs share a key, the window that ends later wins. */
-async function keepWindows(work: StepContext, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
-  const freed = (await freeKeys(work, rows)).filter(({ until_ms }) => until_ms > atMs);
+async function keepWindows(db: StepContext, rows: readonly LeaseRow[], { atMs }: Moment): Promise<void> {
+  const freed = (await freeKeys(db, rows)).filter(({ until_ms }) => until_ms > atMs);
   const windows = freed.map(({ queue_id, dedupe_key, number, until_ms }) => ({
     queue_id,
     dedupe_key,
     number,
     until_ms,
   }));
-  await insertRows(work, 'hf.key_window', windows, LATER_WINDOW);
+  await insertRows(db, 'hf.key_window', windows, LATER_WINDOW);
 }
 
 interface RulesRow {
@@ -117,24 +117,24 @@ type ResolvedFailure = Settling<FailedLease> & {
 /** Ends unsuccessful attempts. */
 export const fail: Step<'fail'> = {
   scope: 'transaction',
-  async run(work, [items, outcome]) {
-    const rows = await liveLeases(work, items);
+  async run(db, [items, outcome]) {
+    const rows = await liveLeases(db, items);
     if (rows.length === 0) return [];
-    const change = await changeOf(work);
-    const failures = await resolveFailures(work, rows, change);
-    await recordFailures(work, failures, change, outcome);
-    await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
-    await countOrphanedLeases(work, rows, failures, change);
+    const change = await changeOf(db);
+    const failures = await resolveFailures(db, rows, change);
+    await recordFailures(db, failures, change, outcome);
+    await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);
+    await countOrphanedLeases(db, rows, failures, change);
     const again = failures.filter(({ state }) => state === 'scheduled').map((row) => waiting(row, change));
-    await insertWaiting(work, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
+    await insertWaiting(db, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     await endJobs(
-      work,
+      db,
       failures.filter(({ state }) => state !== 'scheduled'),
       change,
     );
-    await countFailures(work, failures, change, outcome);
+    await countFailures(db, failures, change, outcome);
     await writeEvents(
-      work,
+      db,
       change,
       failures.flatMap((row) => [
         ...(outcome === 'leaseExpired' ? [failure(row, outcome)] : []),
@@ -150,7 +150,7 @@ export const fail: Step<'fail'> = {
  * it would stay first among the overdue leases.
  */
 async function countOrphanedLeases(
-  work: StepContext,
+  db: StepContext,
   rows: readonly LeaseRow[],
   failures: readonly ResolvedFailure[],
   moment: Moment,
@@ -158,28 +158,28 @@ async function countOrphanedLeases(
   const withJob = new Set(tokensOf(failures));
   const ledger = new LedgerEntry();
   for (const { token, queue_id } of rows) if (!withJob.has(token)) ledger.add(queue_id, 'leased', -1);
-  await ledger.note(work, moment);
+  await ledger.write(db, moment);
 }
 
 async function resolveFailures(
-  work: StepContext,
+  db: StepContext,
   rows: readonly Settling<FailedLease>[],
   { atMs }: Moment,
 ): Promise<ResolvedFailure[]> {
   const rules = new Map<number, RulesRow>();
   for (const slice of slices(rows.map(({ number }) => number))) {
-    const found = await work.rows<RulesRow>(sql`
+    const found = await db.rows<RulesRow>(sql`
       select number, max_attempts, backoff_base_ms, backoff_max_ms, backoff_doubles, backoff_jitter
       from hf.job force index (primary) where number in (${slice})`);
     for (const row of found) rules.set(row.number, row);
   }
   return rows.flatMap((row) => {
     const rule = rules.get(row.number);
-    return rule === undefined ? [] : [resolveFailure(work, row, rule, atMs)];
+    return rule === undefined ? [] : [resolveFailure(db, row, rule, atMs)];
   });
 }
 
-function resolveFailure(work: StepContext, row: Settling<FailedLease>, rule: RulesRow, atMs: number): ResolvedFailure {
+function resolveFailure(db: StepContext, row: Settling<FailedLease>, rule: RulesRow, atMs: number): ResolvedFailure {
   const { ending, retry_ms } = row.item;
   const isLast = rule.max_attempts !== null && row.attempts >= rule.max_attempts;
   const backoff: Backoff = {
@@ -188,19 +188,19 @@ function resolveFailure(work: StepContext, row: Settling<FailedLease>, rule: Rul
     maxMs: rule.backoff_max_ms,
     jitter: rule.backoff_jitter,
   };
-  const retryMs = ending === 'delay' ? retry_ms : backoffMs(backoff, row.attempts, work.random);
+  const retryMs = ending === 'delay' ? retry_ms : backoffMs(backoff, row.attempts, db.random);
   const state = ending === 'cancel' ? 'cancelled' : ending === 'dead' || isLast ? 'dead' : 'scheduled';
   return { ...row, state, retryAtMs: atMs + retryMs };
 }
 
 async function recordFailures(
-  work: StepContext,
+  db: StepContext,
   failures: readonly ResolvedFailure[],
   { atMs }: Moment,
   outcome: 'failed' | 'leaseExpired',
 ): Promise<void> {
   const ends = new Map(failures.map((row) => [row.token, row]));
-  await recordAttempts(work, failures, atMs, ({ token }) => {
+  await recordAttempts(db, failures, atMs, ({ token }) => {
     const { state, item } = ends.get(token)!;
     const { error_class, error_message, error_stack } = item;
     return { outcome: state === 'cancelled' ? 'cancelled' : outcome, error_class, error_message, error_stack };
@@ -216,7 +216,7 @@ async function recordFailures(
     late_ms: item.late_ms,
     then_state: state,
   }));
-  await insertRows(work, 'hf.lease_expiry', expiries);
+  await insertRows(db, 'hf.lease_expiry', expiries);
 }
 
 /** A retry keeps its rank. */
@@ -224,26 +224,26 @@ function waiting(row: ResolvedFailure, change: Change): WaitingRow {
   return { ...row, ...entryColumns(change), run_at_ms: row.retryAtMs, expires_at_ms: null };
 }
 
-async function endJobs(work: StepContext, failures: readonly ResolvedFailure[], change: Change): Promise<void> {
+async function endJobs(db: StepContext, failures: readonly ResolvedFailure[], change: Change): Promise<void> {
   const ends = failures.map((row) => ({
     ...endOf(row, change),
     state: row.state,
     cancel_cause: row.state === 'cancelled' ? 'handler' : null,
   }));
-  const endNumbers = await insertNumbered(work, 'hf.ended', ends);
+  const endNumbers = await insertNumbered(db, 'hf.ended', ends);
   await recordDeadJobs(
-    work,
+    db,
     failures
       .map((row, index) => ({ ...row, endNumber: endNumbers[index] ?? 0 }))
       .filter(({ state }) => state === 'dead'),
     change.atMs,
   );
-  await freeKeys(work, failures);
+  await freeKeys(db, failures);
 }
 
 /** Records the error fingerprints of dead jobs, for dead groups. */
 async function recordDeadJobs(
-  work: StepContext,
+  db: StepContext,
   dead: readonly (ResolvedFailure & { readonly endNumber: number })[],
   atMs: number,
 ): Promise<void> {
@@ -254,15 +254,15 @@ async function recordDeadJobs(
     ]),
   );
   const inOrder = [...kinds.values()].sort((one, other) => (one.kind < other.kind ? -1 : 1));
-  await insertRows(work, 'hf.death_kind', inOrder, ' on duplicate key update kind = kind');
+  await insertRows(db, 'hf.death_kind', inOrder, ' on duplicate key update kind = kind');
   const deaths = dead.map(({ number, queue_id, name, item, endNumber }) => {
     return { number, kind: item.kind, queue_id, name, end_number: endNumber, died_at_ms: atMs };
   });
-  await insertRows(work, 'hf.death', deaths);
+  await insertRows(db, 'hf.death', deaths);
 }
 
 async function countFailures(
-  work: StepContext,
+  db: StepContext,
   failures: readonly ResolvedFailure[],
   moment: Moment,
   outcome: string,
@@ -280,7 +280,7 @@ async function countFailures(
       ledger.add(queue_id, 'retrying');
     }
   }
-  await ledger.note(work, moment);
+  await ledger.write(db, moment);
 }
 
 function endKind({ state }: ResolvedFailure): string {
@@ -296,12 +296,12 @@ function failure(row: ResolvedFailure, kind: string): NewEvent {
 /** Returns jobs to their queue without counting the attempt. */
 export const release: Step<'release'> = {
   scope: 'transaction',
-  async run(work, [items]) {
-    const rows = await liveLeases(work, items);
+  async run(db, [items]) {
+    const rows = await liveLeases(db, items);
     if (rows.length === 0) return [];
-    const change = await changeOf(work);
-    await recordAttempts(work, rows, change.atMs, () => ({ outcome: 'released' }));
-    await deleteRows(work, 'lease', tokensOf(rows), BY_TOKEN);
+    const change = await changeOf(db);
+    await recordAttempts(db, rows, change.atMs, () => ({ outcome: 'released' }));
+    await deleteRows(db, 'lease', tokensOf(rows), BY_TOKEN);
     const again = rows.map((row) => ({
       ...row,
       ...entryColumns(change),
@@ -309,14 +309,14 @@ export const release: Step<'release'> = {
       run_at_ms: change.atMs + row.item.delay_ms,
       expires_at_ms: null,
     }));
-    await insertWaiting(work, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
+    await insertWaiting(db, again, ({ run_at_ms }) => run_at_ms <= change.atMs);
     const ledger = new LedgerEntry();
     for (const { queue_id, attempts, item } of rows) {
       ledger.add(queue_id, 'leased', -1);
       ledger.add(queue_id, item.delay_ms > 0 ? 'scheduled' : 'ready');
       if (item.delay_ms > 0 && attempts > 1) ledger.add(queue_id, 'retrying');
     }
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     return rows.map((row) => settled(row, row.item.delay_ms));
   },
 };
@@ -324,11 +324,11 @@ export const release: Step<'release'> = {
 /** The new deadline counts from now. Deadlines are not indexed, so the update touches no index. */
 export const extend: Step<'extend'> = {
   scope: 'transaction',
-  async run(work, [items]) {
-    const tried = await tryLeases(work, items);
+  async run(db, [items]) {
+    const tried = await tryLeases(db, items);
     const rows = tried.filter((row) => !row.is_locked);
     if (rows.length === 0) return tried;
-    const { atMs } = await momentOf(work);
+    const { atMs } = await momentOf(db);
     const alike = new Map<string, ExtendedLease[]>();
     for (const row of rows) {
       const name = `${row.lease_ms} ${row.times}`;
@@ -337,7 +337,7 @@ export const extend: Step<'extend'> = {
     for (const group of alike.values()) {
       const { lease_ms, times } = group[0]!;
       for (const slice of slices(tokensOf(group))) {
-        await work.rows(sql`
+        await db.rows(sql`
           update hf.lease force index (primary)
           set lease_ms = ${lease_ms}, deadline_ms = ${atMs + lease_ms}, extensions = extensions + ${times} where token in (${slice})`);
       }
@@ -349,21 +349,21 @@ export const extend: Step<'extend'> = {
 /** The queue and state of each job, which explain why a settlement or an action skipped it. */
 export const locate: Step<'locate'> = {
   scope: 'autocommit',
-  async run(work, [numbers]) {
-    const seen = await locateIn(work, numbers);
-    if (work.latest === undefined) return seen;
+  async run(db, [numbers]) {
+    const seen = await locateIn(db, numbers);
+    if (db.latest === undefined) return seen;
     // An application's transaction can complete jobs itself. For any other state, the committed data is newer.
     const own = new Map(seen.filter(({ state }) => state === 'completed').map((row) => [row.number, row]));
-    const latest = (await locateIn(work.latest, numbers)).filter(({ number }) => !own.has(number));
+    const latest = (await locateIn(db.latest, numbers)).filter(({ number }) => !own.has(number));
     return [...own.values(), ...latest];
   },
 };
 
-async function locateIn(work: StepContext, numbers: readonly number[]): Promise<LocatedRow[]> {
+async function locateIn(db: StepContext, numbers: readonly number[]): Promise<LocatedRow[]> {
   const rows: LocatedRow[] = [];
   for (const slice of slices(numbers)) {
     rows.push(
-      ...(await work.rows<LocatedRow>(sql`
+      ...(await db.rows<LocatedRow>(sql`
         select j.number, q.name as queue, e.token,
           case when r.number is not null then 'ready' when s.number is not null then 'scheduled'
             when l.number is not null then 'leased' else e.state end as state

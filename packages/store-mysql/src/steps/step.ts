@@ -10,7 +10,7 @@ export type Scope = 'autocommit' | 'transaction' | 'snapshot' | 'readUncommitted
 /** Implements one store operation as a sequence of SQL statements. */
 export interface Step<Name extends StatementName> {
   readonly scope: Scope;
-  readonly run: (work: StepContext, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
+  readonly run: (db: StepContext, values: Statements[Name]['values']) => Promise<readonly Statements[Name]['row'][]>;
   /** A cheap check before the transaction starts. If it returns false, the step is skipped and returns no rows. */
-  readonly hasWork?: (work: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
+  readonly hasWork?: (db: StepContext, values: Statements[Name]['values']) => Promise<boolean>;
 }

@@ -25,9 +25,9 @@ interface FirstTimes {
 /** The leader runs this on every sweep, so it reads only indexes and small tables. */
 export const look: Step<'look'> = {
   scope: 'autocommit',
-  async run(work) {
-    const rows = await work.rows<FirstTimes>(sql`
-      select ${work.now} as at_ms, (select min(run_at_ms) from hf.scheduled) as due_at_ms,
+  async run(db) {
+    const rows = await db.rows<FirstTimes>(sql`
+      select ${db.now} as at_ms, (select min(run_at_ms) from hf.scheduled) as due_at_ms,
         (select min(deadline_ms) from hf.lease) as lease_ends_at_ms,
         (select min(expires_at_ms) from hf.ready where expires_at_ms is not null) as ready_expires_at_ms,
         (select min(expires_at_ms) from hf.scheduled where expires_at_ms is not null) as scheduled_expires_at_ms,
@@ -52,17 +52,17 @@ export const look: Step<'look'> = {
 /** Makes a batch of due jobs ready. Expired jobs are left to `expireJobs`. */
 export const promote: Step<'promote'> = {
   scope: 'transaction',
-  async run(work, [limit]) {
-    const change = await changeOf(work);
-    const due = await work.rows<WaitingRow>(sql`
+  async run(db, [limit]) {
+    const change = await changeOf(db);
+    const due = await db.rows<WaitingRow>(sql`
       select s.* from hf.scheduled s force index (scheduled_due)
       where s.run_at_ms <= ${change.atMs} and (s.expires_at_ms is null or s.expires_at_ms > ${change.atMs})
       order by s.run_at_ms, s.number ${atMost(limit)} for update skip locked`);
     if (due.length === 0) return [];
-    const came = due.map((row) => ({ ...row, updated_at_ms: row.run_at_ms, changed_in: change.changedIn }));
-    await insertWaiting(work, came, () => true);
+    const moved = due.map((row) => ({ ...row, updated_at_ms: row.run_at_ms, changed_in: change.changedIn }));
+    await insertWaiting(db, moved, () => true);
     await deleteRows(
-      work,
+      db,
       'scheduled',
       due.map(({ number }) => number),
     );
@@ -74,7 +74,7 @@ export const promote: Step<'promote'> = {
       ledger.add(queue_id, 'ready');
       counts.set(queue_id, (counts.get(queue_id) ?? 0) + 1);
     }
-    await ledger.note(work, change);
+    await ledger.write(db, change);
     return [...counts].map(([queue_id, count]) => ({ queue_id, count }));
   },
 };
@@ -82,14 +82,14 @@ export const promote: Step<'promote'> = {
 /** Finds the leases without locks first. Deadlines are not indexed, so a locking scan would block every lease. */
 export const overdueLeases: Step<'overdueLeases'> = {
   scope: 'transaction',
-  async run(work, [limit]) {
-    const { atMs } = await momentOf(work);
-    const found = await work.rows<{ token: number }>(
+  async run(db, [limit]) {
+    const { atMs } = await momentOf(db);
+    const found = await db.rows<{ token: number }>(
       sql`select token from hf.lease where deadline_ms <= ${atMs} order by deadline_ms, token ${atMost(limit)}`,
     );
     if (found.length === 0) return [];
     const tokens = found.map(({ token }) => token);
-    const rows = await work.rows<OverdueRow>(sql`
+    const rows = await db.rows<OverdueRow>(sql`
       select l.number, l.token, l.worker, l.lease_ms, ${atMs} - l.deadline_ms as late_ms from hf.lease l force index (primary)
       where l.token in (${tokens}) and l.deadline_ms <= ${atMs} order by l.token for update skip locked`);
     const places = new Map(tokens.map((token, place) => [token, place]));
@@ -99,9 +99,9 @@ export const overdueLeases: Step<'overdueLeases'> = {
 
 export const endedHeads: Step<'endedHeads'> = {
   scope: 'autocommit',
-  async run(work) {
-    const rows = await work.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
-      select q.id as queue_id, q.name, x.state, ${work.now} as at_ms,
+  async run(db) {
+    const rows = await db.rows<OldestEndedRow & { readonly ended_at_ms: number | null }>(sql`
+      select q.id as queue_id, q.name, x.state, ${db.now} as at_ms,
         (select e.ended_at_ms from hf.ended e force index (ended_order)
           where e.queue_id = q.id and e.state = x.state order by e.end_number limit 1) as ended_at_ms
       from hf.queue q cross join (select 'completed' as state union all select 'cancelled' union all select 'dead') x`);
@@ -109,9 +109,9 @@ export const endedHeads: Step<'endedHeads'> = {
   },
 };
 
-async function endedCount(work: StepContext, queueId: number, state: JobState): Promise<number> {
+async function endedCount(db: StepContext, queueId: number, state: JobState): Promise<number> {
   const column = new SqlText(state);
-  const [counted] = await work.rows<{ count: number }>(sql`
+  const [counted] = await db.rows<{ count: number }>(sql`
     select cast(coalesce(sum(${column}), 0) as signed) as count from (
       select ${column} from hf.queue_count where queue_id = ${queueId}
       union all select ${column} from hf.ledger where queue_id = ${queueId}) c`);
@@ -121,11 +121,11 @@ async function endedCount(work: StepContext, queueId: number, state: JobState): 
 /** Counts and selects in one snapshot. Otherwise a concurrent sweep could cause too many jobs to be deleted. */
 export const beyondCount: Step<'beyondCount'> = {
   scope: 'snapshot',
-  hasWork: async (work, [queueId, state, kept]) => (await endedCount(work, queueId, state)) > kept,
-  async run(work, [queueId, state, kept, limit]) {
-    const beyond = Math.min(limit, (await endedCount(work, queueId, state)) - kept);
+  hasWork: async (db, [queueId, state, kept]) => (await endedCount(db, queueId, state)) > kept,
+  async run(db, [queueId, state, kept, limit]) {
+    const beyond = Math.min(limit, (await endedCount(db, queueId, state)) - kept);
     if (beyond <= 0) return [];
-    return work.rows<{ number: number }>(sql`
+    return db.rows<{ number: number }>(sql`
       select number from hf.ended force index (ended_order) where queue_id = ${queueId} and state = ${state}
       order by end_number ${atMost(beyond)}`);
   },
@@ -134,9 +134,9 @@ export const beyondCount: Step<'beyondCount'> = {
 /** Every job that ended before an expired one is included. */
 export const beyondAge: Step<'beyondAge'> = {
   scope: 'autocommit',
-  async run(work, [queueId, state, ageMs, , limit]) {
-    const rows = await work.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
-      select number, ended_at_ms, ${work.now} as at_ms from hf.ended force index (ended_order)
+  async run(db, [queueId, state, ageMs, , limit]) {
+    const rows = await db.rows<{ number: number; ended_at_ms: number; at_ms: number }>(sql`
+      select number, ended_at_ms, ${db.now} as at_ms from hf.ended force index (ended_order)
       where queue_id = ${queueId} and state = ${state} order by end_number ${atMost(limit)}`);
     const last = rows.findLastIndex(({ ended_at_ms, at_ms }) => keptUntilMs(ended_at_ms, ageMs) <= at_ms);
     return rows.slice(0, last + 1).map(({ number }) => ({ number }));
@@ -146,8 +146,8 @@ export const beyondAge: Step<'beyondAge'> = {
 /** Counts the bytes of payloads and results. */
 export const beyondBytes: Step<'beyondBytes'> = {
   scope: 'autocommit',
-  run: (work, [queueId, state, bytes, limit]) =>
-    work.rows<{ number: number }>(sql`
+  run: (db, [queueId, state, bytes, limit]) =>
+    db.rows<{ number: number }>(sql`
       select number from (
         select e.number, e.end_number, sum(e.result_size + j.payload_size) over (order by e.end_number desc) as bytes
         from hf.ended e join hf.job j on j.number = e.number where e.queue_id = ${queueId} and e.state = ${state}) x
@@ -161,15 +161,15 @@ export const forgetEvents: Step<'forgetEvents'> = forgetWhere(
 
 export const forgetLeaseExpiries: Step<'forgetLeaseExpiries'> = {
   scope: 'transaction',
-  hasWork: async (work, [kept]) => (await newestOldExpiry(work, kept)).length > 0,
-  async run(work, [kept]) {
-    const [last] = await newestOldExpiry(work, kept);
-    return last === undefined ? [] : deleteBatch(work, 'lease_expiry', sql`id <= ${last.id}`);
+  hasWork: async (db, [kept]) => (await newestOldExpiry(db, kept)).length > 0,
+  async run(db, [kept]) {
+    const [last] = await newestOldExpiry(db, kept);
+    return last === undefined ? [] : deleteBatch(db, 'lease_expiry', sql`id <= ${last.id}`);
   },
 };
 
-function newestOldExpiry(work: StepContext, kept: number) {
-  return work.rows<{ id: number }>(
+function newestOldExpiry(db: StepContext, kept: number) {
+  return db.rows<{ id: number }>(
     sql`select id from hf.lease_expiry order by id desc limit 1 offset ${new SqlText(String(kept))}`,
   );
 }

@@ -79,8 +79,8 @@ export function drizzleTransaction<Query, Part>(
       const parts = texts.flatMap((part, index) => {
         return index === 0 ? [sql.raw(part)] : [sql.param(values[index - 1]), sql.raw(part)];
       });
-      const answer = await transaction.execute(sql.join(parts));
-      return Array.isArray(answer) ? answer[0] : answer;
+      const result = await transaction.execute(sql.join(parts));
+      return Array.isArray(result) ? result[0] : result;
     },
   };
 }
@@ -120,11 +120,11 @@ export class MysqlTransactions implements CallerTransactions<MysqlTransaction> {
   }
 
   /** All calls are serialized, because each consists of several statements that depend on one another. */
-  async inTurn<Answer>(
+  async inTurn<Result>(
     transaction: MysqlTransaction,
     _queries: CallerQueries,
-    call: () => Promise<Answer>,
-  ): Promise<Answer> {
+    call: () => Promise<Result>,
+  ): Promise<Result> {
     const [connection] = (await transaction.run(ABOUT_CONNECTION, [])) as { id: unknown; garbles: unknown }[];
     if (Number(connection?.garbles) === 1) {
       const allowed = 'on a connection with the charset utf8mb4, because others corrupt payloads';

@@ -44,19 +44,19 @@ export class CallerQueries implements Queries {
   readonly mark: Promise<number | undefined>;
   readonly #transaction: MysqlTransaction;
   readonly #schema: Schema;
-  readonly #work: StepContext;
+  readonly #context: StepContext;
 
   /** @param session the store's session connection, if it has one */
   constructor(
     transaction: MysqlTransaction,
     schema: Schema,
-    work: Omit<StepContext, 'rows'>,
-    kept: StepContext | undefined,
+    context: Omit<StepContext, 'rows'>,
+    session: StepContext | undefined,
   ) {
     this.#transaction = transaction;
     this.#schema = schema;
-    this.#work = { ...work, rows: (query) => this.#rows(query) };
-    this.mark = this.#setMark(kept);
+    this.#context = { ...context, rows: (query) => this.#rows(query) };
+    this.mark = this.#setMark(session);
     // Avoids an unhandled rejection. The first step reports the error.
     this.mark.catch(() => {});
   }
@@ -65,25 +65,25 @@ export class CallerQueries implements Queries {
     name: Name,
     values: Statements[Name]['values'],
   ): Promise<readonly Statements[Name]['row'][]> {
-    return STEPS[name].run({ ...this.#work, mark: await this.mark }, values);
+    return STEPS[name].run({ ...this.#context, mark: await this.mark }, values);
   }
 
-  async #setMark(kept: StepContext | undefined): Promise<number | undefined> {
+  async #setMark(session: StepContext | undefined): Promise<number | undefined> {
     const source = this.#transaction.source ?? this.#transaction;
     if (unnumbered.has(source)) return undefined;
-    const answer = (await this.#send(NEW_CHANGE)) as Inserted;
-    const mark = numberOf(answer);
+    const result = (await this.#send(NEW_CHANGE)) as Inserted;
+    const mark = numberOf(result);
     if (mark === undefined) unnumbered.add(source);
-    else if (await isCommitted(mark, answer?.serverStatus, kept)) {
+    else if (await isCommitted(mark, result?.serverStatus, session)) {
       throw new InvalidArgumentError('transaction', 'not open', 'a transaction that has begun and not yet ended');
     }
     return mark;
   }
 
   async #rows<Row>(query: SqlText): Promise<Row[]> {
-    const answer = await this.#send(query);
-    if (Array.isArray(answer)) return answer.map(plainRow) as Row[];
-    const inserted = numberOf(answer as Inserted);
+    const result = await this.#send(query);
+    if (Array.isArray(result)) return result.map(plainRow) as Row[];
+    const inserted = numberOf(result as Inserted);
     return (inserted === undefined ? [] : [{ inserted }]) as Row[];
   }
 
@@ -96,14 +96,18 @@ export class CallerQueries implements Queries {
   }
 }
 
-function numberOf(answer: Inserted): number | undefined {
-  return Number(answer?.insertId) || undefined;
+function numberOf(result: Inserted): number | undefined {
+  return Number(result?.insertId) || undefined;
 }
 
 /** If the library hides the server status, the session connection checks whether the mark is already visible. */
-async function isCommitted(mark: number, status: number | undefined, kept: StepContext | undefined): Promise<boolean> {
+async function isCommitted(
+  mark: number,
+  status: number | undefined,
+  session: StepContext | undefined,
+): Promise<boolean> {
   if (status !== undefined) return (status & IN_TRANSACTION) === 0;
-  return kept !== undefined && (await kept.rows(sql`select id from hf.job_change where id = ${mark}`)).length > 0;
+  return session !== undefined && (await session.rows(sql`select id from hf.job_change where id = ${mark}`)).length > 0;
 }
 
 /** A library may wrap the error of its driver. */

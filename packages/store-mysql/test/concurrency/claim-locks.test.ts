@@ -21,11 +21,11 @@ async function openClaim(
   names: readonly string[] | null,
 ) {
   const rows = async <Row>({ text, values }: SqlText) => {
-    const [answer] = await connection.query(
+    const [result] = await connection.query(
       Schema.dedicated(schema).qualify(text),
       boundValues({ text, values } as SqlText),
     );
-    return (Array.isArray(answer) ? answer : []) as Row[];
+    return (Array.isArray(result) ? result : []) as Row[];
   };
   const random = { fraction: () => 0, bytes: (count: number) => new Uint8Array(count) };
   await connection.query('set transaction isolation level read committed');
@@ -35,36 +35,38 @@ async function openClaim(
 
 it.concurrent('concurrent claims take consecutive jobs without blocking each other', MANY, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url, { sweepMs: 60_000 });
-  const connections = await Promise.all([0, 1, 2].map(() => mysql.createConnection({ uri: rig.url })));
+  const harness = new MysqlHarness(database.url, { sweepMs: 60_000 });
+  const connections = await Promise.all([0, 1, 2].map(() => mysql.createConnection({ uri: harness.url })));
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     // Collect statistics while the tables are almost empty.
     await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
-    await rig.query(`analyze table ${rig.schema}.ready, ${rig.schema}.job, ${rig.schema}.lease`);
+    await harness.query(`analyze table ${harness.schema}.ready, ${harness.schema}.job, ${harness.schema}.lease`);
     await store.enqueue(
       Array.from({ length: JOBS }, (_, index) => ({ queue: 'mail', name: 'send', payload: '{}', priority: index % 3 })),
     );
-    const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue where name = 'mail'`);
+    const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue where name = 'mail'`);
     const claimed: number[] = [];
     for (const connection of connections) {
       await connection.query('set session innodb_lock_wait_timeout = 1');
-      const jobs = await openClaim(connection, rig.schema, queue?.id ?? 0, ['send']);
+      const jobs = await openClaim(connection, harness.schema, queue?.id ?? 0, ['send']);
       expect(jobs).toHaveLength(LIMIT);
       claimed.push(...jobs.map(({ number }) => number));
     }
     // Every unclaimed job is unlocked.
-    const free = await rig.query<{ number: number }>(`select number from ${rig.schema}.ready for update skip locked`);
+    const free = await harness.query<{ number: number }>(
+      `select number from ${harness.schema}.ready for update skip locked`,
+    );
     expect(free).toHaveLength(JOBS + 1 - 3 * LIMIT);
     expect(new Set(claimed).size).toBe(3 * LIMIT);
-    const first = await rig.query<{ number: number }>(
-      `select number from ${rig.schema}.ready order by priority, rank_ms, number limit ${3 * LIMIT}`,
+    const first = await harness.query<{ number: number }>(
+      `select number from ${harness.schema}.ready order by priority, rank_ms, number limit ${3 * LIMIT}`,
     );
     expect(claimed.toSorted((one, other) => one - other)).toEqual(
       first.map(({ number }) => number).sort((one, other) => one - other),
     );
   } finally {
     for (const connection of connections) connection.destroy();
-    await rig.close();
+    await harness.close();
   }
 });

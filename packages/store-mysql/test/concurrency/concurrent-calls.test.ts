@@ -4,11 +4,11 @@ import { databaseTests } from '../harness/test-database.js';
 
 exerciseAtOnce<MysqlTransaction>({
   overRig: databaseTests(),
-  endConnections: async (rig) => {
-    const { schema } = rig;
-    const connections = await rig.query<{ id: number }>(
+  endConnections: async (harness) => {
+    const { schema } = harness;
+    const connections = await harness.query<{ id: number }>(
       `select id from information_schema.processlist where id <> connection_id() and info like '%${schema}\`.%' order by rand() limit 2`,
     );
-    for (const { id } of connections) await rig.query(`kill ${id}`).catch(() => {});
+    for (const { id } of connections) await harness.query(`kill ${id}`).catch(() => {});
   },
 });

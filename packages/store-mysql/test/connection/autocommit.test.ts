@@ -12,21 +12,21 @@ function poolOfOne(uri: string) {
   return pool;
 }
 
-it('rejects a pool without autocommit', async (rig) => {
-  await rig.open();
-  const pool = poolOfOne(rig.url);
+it('rejects a pool without autocommit', async (harness) => {
+  await harness.open();
+  const pool = poolOfOne(harness.url);
   await pool.query('set autocommit = 0');
-  await expect(rig.open({ pool })).rejects.toThrow(/provided pool has autocommit off/);
+  await expect(harness.open({ pool })).rejects.toThrow(/provided pool has autocommit off/);
 });
 
-it('does not enqueue into an uncommitted queue on a connection that was returned with autocommit off', async (rig) => {
-  const pool = poolOfOne(rig.url);
-  const store = await rig.open({ pool });
+it('does not enqueue into an uncommitted queue on a connection that was returned with autocommit off', async (harness) => {
+  const pool = poolOfOne(harness.url);
+  const store = await harness.open({ pool });
   await store.sweepNow();
   await pool.query('set autocommit = 0');
   await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
   await pool.query('rollback');
   await pool.query('set autocommit = 1');
   await store.enqueue([JOB]);
-  expect(await (await rig.open()).queues()).toMatchObject([{ name: 'mail', counts: { ready: 1 } }]);
+  expect(await (await harness.open()).queues()).toMatchObject([{ name: 'mail', counts: { ready: 1 } }]);
 });

@@ -33,33 +33,33 @@ describe('an unusable database', () => {
   });
 });
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
-exerciseConnection<MysqlTransaction, MysqlHarness>(overRig, {
+exerciseConnection<MysqlTransaction, MysqlHarness>(databaseTest, {
   port: 3306,
   tells: false,
-  async endSession(rig) {
-    const [holder] = await rig.query<{ id: number }>(
-      `select is_used_lock(concat('hf:${rig.schema}:of:', id)) as id from ${rig.schema}.process`,
+  async endSession(harness) {
+    const [holder] = await harness.query<{ id: number }>(
+      `select is_used_lock(concat('hf:${harness.schema}:of:', id)) as id from ${harness.schema}.process`,
     );
-    await rig.query(`kill ${holder?.id}`);
+    await harness.query(`kill ${holder?.id}`);
   },
-  async hold(rig) {
-    const holder = await mysql.createConnection({ uri: rig.url });
+  async hold(harness) {
+    const holder = await mysql.createConnection({ uri: harness.url });
     await holder.beginTransaction();
-    await holder.query(`select * from ${rig.schema}.name_lock for update`);
+    await holder.query(`select * from ${harness.schema}.name_lock for update`);
     const text = "select 1 from information_schema.innodb_trx where trx_state = 'LOCK WAIT' and trx_query like ?";
     const release = async () => {
       await holder.rollback();
       await holder.end();
     };
-    return { waiting: async () => (await rig.query(text, [`%${rig.schema}\`.name_lock%`])).length, release };
+    return { waiting: async () => (await harness.query(text, [`%${harness.schema}\`.name_lock%`])).length, release };
   },
 });
 
-overRig("works with a provided pool's settings, and leaves the pool open", async (rig) => {
+databaseTest("works with a provided pool's settings, and leaves the pool open", async (harness) => {
   const pool = mysql.createPool({
-    uri: rig.url,
+    uri: harness.url,
     connectionLimit: 3,
     supportBigNumbers: true,
     bigNumberStrings: true,
@@ -68,7 +68,7 @@ overRig("works with a provided pool's settings, and leaves the pool open", async
     typeCast: (field, next) => (field.type === 'TINY' ? field.string() === '1' : next()),
   });
   try {
-    const store = await rig.open({ pool });
+    const store = await harness.open({ pool });
     await store.enqueue([
       { ...JOB, dedupe: { key: 'k' } },
       { ...JOB, delayMs: 60_000 },
@@ -85,11 +85,11 @@ overRig("works with a provided pool's settings, and leaves the pool open", async
   }
 });
 
-overRig('rejects a provided pool of one connection unless session is false', async (rig) => {
-  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
+databaseTest('rejects a provided pool of one connection unless session is false', async (harness) => {
+  const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
   try {
-    await expect(rig.open({ pool })).rejects.toThrow(/pool\.connectionLimit is 1, .*session: false/);
-    const store = await rig.open({ pool, session: false });
+    await expect(harness.open({ pool })).rejects.toThrow(/pool\.connectionLimit is 1, .*session: false/);
+    const store = await harness.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
     await store.close();
   } finally {
@@ -97,10 +97,10 @@ overRig('rejects a provided pool of one connection unless session is false', asy
   }
 });
 
-overRig('replaces a connection that has become read-only', async (rig) => {
-  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
+databaseTest('replaces a connection that has become read-only', async (harness) => {
+  const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
   try {
-    const store = await rig.open({ pool, session: false });
+    const store = await harness.open({ pool, session: false });
     await store.sweepNow();
     await pool.query('set session transaction read only');
     await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
@@ -111,10 +111,10 @@ overRig('replaces a connection that has become read-only', async (rig) => {
   }
 });
 
-databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
-  await (await rig.open()).close();
-  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 1 });
-  const store = await rig.open({ pool, session: false, callTimeoutMs: 1000 });
+databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (harness) => {
+  await (await harness.open()).close();
+  const pool = mysql.createPool({ uri: harness.url, connectionLimit: 1 });
+  const store = await harness.open({ pool, session: false, callTimeoutMs: 1000 });
   const taken = await pool.getConnection();
   await expect(store.enqueue([JOB])).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
   taken.release();

@@ -6,13 +6,13 @@ import { databaseTests } from '../harness/test-database.js';
 const JOB = { queue: 'mail', name: 'send', payload: '"🙂"' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
 for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetNumber=8']) {
-  overRig(`is not affected by ${options} in a URL shared with the application`, async (rig) => {
-    const url = new URL(rig.url);
+  databaseTest(`is not affected by ${options} in a URL shared with the application`, async (harness) => {
+    const url = new URL(harness.url);
     url.search += `&${options}`;
-    const store = await rig.open({ connectionString: url.href });
+    const store = await harness.open({ connectionString: url.href });
     await store.enqueue([JOB]);
     expect(await store.claim(CLAIM)).toMatchObject([{ payload: JOB.payload, attempt: 1 }]);
     expect((await store.queues())[0]?.counts).toMatchObject({ ready: 0, leased: 1 });
@@ -20,17 +20,17 @@ for (const options of ['supportBigNumbers=true&bigNumberStrings=true', 'charsetN
 }
 
 for (const charset of ['utf8', 'latin1']) {
-  overRig(`rejects a pool and a transaction that use the charset ${charset}`, async (rig) => {
-    const pool = mysql.createPool({ uri: rig.url, charset });
+  databaseTest(`rejects a pool and a transaction that use the charset ${charset}`, async (harness) => {
+    const pool = mysql.createPool({ uri: harness.url, charset });
     try {
-      const store = await rig.open();
+      const store = await harness.open();
       const connection = await pool.getConnection();
       await connection.beginTransaction();
       const enqueued = store.enqueue([JOB], { transaction: mysqlTransaction(connection) });
       await expect(enqueued).rejects.toThrow(/utf8mb4/);
       await connection.commit();
       expect(await store.claim(CLAIM)).toEqual([]);
-      await expect(rig.open({ pool })).rejects.toThrow(/utf8mb4/);
+      await expect(harness.open({ pool })).rejects.toThrow(/utf8mb4/);
     } finally {
       await pool.end();
     }

@@ -58,8 +58,8 @@ it('an unresponsive session connection is reported lost, and all its queries are
   const lost = vi.fn();
   const connection = await new MysqlLink({ ...COMMON, pool: server }).connect(1, { lost, heard: () => {} });
   server.isSilent = true;
-  const asked = [connection.ping(), connection.leads(), connection.leave(), connection.queries.run('time', [])];
-  const failed = expect(Promise.allSettled(asked)).resolves.toMatchObject(asked.map(() => ({ status: 'rejected' })));
+  const sent = [connection.ping(), connection.leads(), connection.leave(), connection.queries.run('time', [])];
+  const failed = expect(Promise.allSettled(sent)).resolves.toMatchObject(sent.map(() => ({ status: 'rejected' })));
   await vi.advanceTimersByTimeAsync(CALL_TIMEOUT_MS);
   await failed;
   expect(lost).toHaveBeenCalled();

@@ -76,35 +76,35 @@ export class HarnessPool {
     return this.#free.pop() ?? new MysqlHarness(this.#url ?? '', this.#options, this.#layout);
   }
 
-  async giveBack(rig: MysqlHarness): Promise<void> {
-    await rig.empty();
-    this.#free.push(rig);
+  async giveBack(harness: MysqlHarness): Promise<void> {
+    await harness.empty();
+    this.#free.push(harness);
   }
 
-  async use(test: (rig: MysqlHarness) => Promise<void>): Promise<void> {
-    const rig = this.take();
+  async use(test: (harness: MysqlHarness) => Promise<void>): Promise<void> {
+    const harness = this.take();
     try {
-      await test(rig);
+      await test(harness);
     } finally {
-      await this.giveBack(rig);
+      await this.giveBack(harness);
     }
   }
 
   async close(): Promise<void> {
-    for (const rig of this.#free) await rig.close();
+    for (const harness of this.#free) await harness.close();
   }
 }
 
 /** Returns a function that registers sequential tests, each with an empty database. */
 export function databaseTests(options: Partial<MysqlStoreOptions> = {}) {
-  let rigs: HarnessPool | undefined;
-  afterAll(() => rigs?.close());
-  return (name: string, test: (rig: MysqlHarness) => Promise<void>, timeoutMs?: number): void =>
+  let harnesses: HarnessPool | undefined;
+  afterAll(() => harnesses?.close());
+  return (name: string, test: (harness: MysqlHarness) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      rigs ??= new HarnessPool(database, options);
-      await rigs.use(test);
+      harnesses ??= new HarnessPool(database, options);
+      await harnesses.use(test);
     });
 }
 
@@ -193,9 +193,9 @@ export class MysqlHarness implements TrialRig<MysqlTransaction> {
   }
 
   /** Runs `work` on a new connection. */
-  async connected<Answer>(
-    work: (runSql: <Row>(text: string, values?: readonly (string | number)[]) => Promise<Row[]>) => Promise<Answer>,
-  ): Promise<Answer> {
+  async connected<Result>(
+    work: (runSql: <Row>(text: string, values?: readonly (string | number)[]) => Promise<Row[]>) => Promise<Result>,
+  ): Promise<Result> {
     const connection = await mysql.createConnection({ uri: this.url });
     try {
       return await work(async <Row>(text: string, values: readonly (string | number)[] = []) => {

@@ -10,13 +10,13 @@ const seed = chooseSeed();
 for (const fault of ['none', 'kill', 'terminate'] satisfies Fault[]) {
   it.concurrent(`200 jobs and 3 processes, faults: ${fault} (seed ${seed})`, { timeout: 120_000 }, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new MysqlHarness(database.url, { retention: { completed: { count: 1000 } } });
+    const harness = new MysqlHarness(database.url, { retention: { completed: { count: 1000 } } });
     const plan = { jobs: 200, workers: 3, fault, seed };
     try {
-      const figures = await prove(proofRig(rig), plan);
+      const figures = await prove(proofRig(harness), plan);
       expect(faultsOf(plan, figures), JSON.stringify(figures)).toEqual([]);
     } finally {
-      await rig.close();
+      await harness.close();
     }
   });
 }

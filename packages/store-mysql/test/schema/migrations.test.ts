@@ -7,84 +7,84 @@ import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-dat
 const database = await findTestDatabase();
 
 /** Registers a test with its own database, which is dropped afterwards. */
-function overRig(name: string, test: (rig: MysqlHarness) => Promise<void>): void {
+function databaseTest(name: string, test: (harness: MysqlHarness) => Promise<void>): void {
   it.concurrent(name, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new MysqlHarness(database.url);
+    const harness = new MysqlHarness(database.url);
     try {
-      await test(rig);
+      await test(harness);
     } finally {
-      await rig.close();
+      await harness.close();
     }
   });
 }
 
-overRig('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (rig) => {
-  const where = { connectionString: rig.url, schema: rig.schema };
+databaseTest('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (harness) => {
+  const where = { connectionString: harness.url, schema: harness.schema };
   const planned = await migrateMysqlStore({ ...where, dryRun: true });
-  expect(planned).toContain(`create table if not exists \`${rig.schema}\`.job`);
+  expect(planned).toContain(`create table if not exists \`${harness.schema}\`.job`);
   expect(planned).not.toMatch(/hf\.|%/);
-  expect(await rig.query(`show databases like '${rig.schema}'`)).toEqual([]);
-  await expect(rig.open({ migrate: false })).rejects.toThrow(
+  expect(await harness.query(`show databases like '${harness.schema}'`)).toEqual([]);
+  await expect(harness.open({ migrate: false })).rejects.toThrow(
     /lacks migrations \(1, 2\).*migrateMysqlStore.*or check the schema/,
   );
   expect(await migrateMysqlStore(where)).toBe(planned);
   expect(await migrateMysqlStore(where)).toBe('');
   expect(await migrateMysqlStore({ ...where, dryRun: true })).toBe('');
-  const store = await rig.open({ migrate: false });
+  const store = await harness.open({ migrate: false });
   expect((await store.storage()).recovery.kind).toBe('new');
 });
 
-overRig('the SQL of a dry run works when it is run manually', async (rig) => {
-  const where = { connectionString: rig.url, schema: rig.schema };
+databaseTest('the SQL of a dry run works when it is run manually', async (harness) => {
+  const where = { connectionString: harness.url, schema: harness.schema };
   const planned = await migrateMysqlStore({ ...where, dryRun: true });
-  await rig.connected(async (ask) => {
-    for (const text of planned.split(';')) if (text.trim() !== '') await ask(text);
+  await harness.connected(async (runSql) => {
+    for (const text of planned.split(';')) if (text.trim() !== '') await runSql(text);
   });
   expect(await migrateMysqlStore(where)).toBe('');
 });
 
-overRig('repeats an interrupted migration', async (rig) => {
-  const where = { connectionString: rig.url, schema: rig.schema };
+databaseTest('repeats an interrupted migration', async (harness) => {
+  const where = { connectionString: harness.url, schema: harness.schema };
   const whole = await migrateMysqlStore(where);
-  const { storeId } = await (await rig.open()).storage();
-  await rig.query(`delete from ${rig.schema}.migration`);
-  for (const lost of ['act', 'process', 'name_lock']) await rig.query(`drop table ${rig.schema}.${lost}`);
+  const { storeId } = await (await harness.open()).storage();
+  await harness.query(`delete from ${harness.schema}.migration`);
+  for (const lost of ['act', 'process', 'name_lock']) await harness.query(`drop table ${harness.schema}.${lost}`);
   expect(await migrateMysqlStore(where)).toBe(whole);
-  const store = await rig.open({ migrate: false });
+  const store = await harness.open({ migrate: false });
   expect((await store.storage()).storeId).toBe(storeId);
-  expect(await rig.query(`select count(*) as slots from ${rig.schema}.name_lock`)).toEqual([{ slots: 4096 }]);
+  expect(await harness.query(`select count(*) as slots from ${harness.schema}.name_lock`)).toEqual([{ slots: 4096 }]);
 });
 
-overRig('creates the schema once when several stores open concurrently', async (rig) => {
-  const stores = await Promise.all([rig.open(), rig.open(), rig.open()]);
+databaseTest('creates the schema once when several stores open concurrently', async (harness) => {
+  const stores = await Promise.all([harness.open(), harness.open(), harness.open()]);
   expect(new Set(await Promise.all(stores.map(async (store) => (await store.storage()).storeId))).size).toBe(1);
-  expect(await rig.query(`select version from ${rig.schema}.migration`)).toHaveLength(MIGRATIONS.length);
+  expect(await harness.query(`select version from ${harness.schema}.migration`)).toHaveLength(MIGRATIONS.length);
 });
 
-overRig('rejects a schema from a newer version', async (rig) => {
-  await (await rig.open()).close();
-  await rig.query(`insert into ${rig.schema}.migration (version, what, ran_at_ms) values (99, 'to come', 0)`);
-  await expect(rig.open()).rejects.toThrow(StoreOpenError);
-  await expect(rig.open()).rejects.toThrow(/version 99/);
+databaseTest('rejects a schema from a newer version', async (harness) => {
+  await (await harness.open()).close();
+  await harness.query(`insert into ${harness.schema}.migration (version, what, ran_at_ms) values (99, 'to come', 0)`);
+  await expect(harness.open()).rejects.toThrow(StoreOpenError);
+  await expect(harness.open()).rejects.toThrow(/version 99/);
 });
 
-overRig("rejects foreign tables with the store's names, and leaves them unchanged", async (rig) => {
-  const { schema } = rig;
-  const where = { connectionString: rig.url, schema };
+databaseTest("rejects foreign tables with the store's names, and leaves them unchanged", async (harness) => {
+  const { schema } = harness;
+  const where = { connectionString: harness.url, schema };
   const tables = async () =>
-    (await rig.query<object>(`show full tables from ${schema}`)).map((row) => Object.values(row));
-  for (const [theirs, names] of [
+    (await harness.query<object>(`show full tables from ${schema}`)).map((row) => Object.values(row));
+  for (const [foreign, names] of [
     [['table %.job (id int)'], 'job'],
     [['view %.queue as select 1 as one'], 'queue'],
     [['table %.migration (version varchar(20))', 'table %.job (id int)'], 'job, migration'],
   ] as const) {
-    await rig.query(`create database ${schema}`);
-    for (const text of theirs) await rig.query(`create ${text.replaceAll('%', schema)}`);
+    await harness.query(`create database ${schema}`);
+    for (const text of foreign) await harness.query(`create ${text.replaceAll('%', schema)}`);
     const before = await tables();
     for (const open of [
-      () => rig.open(),
-      () => rig.open({ migrate: false }),
+      () => harness.open(),
+      () => harness.open({ migrate: false }),
       () => migrateMysqlStore({ ...where, dryRun: true }),
     ]) {
       await expect(open()).rejects.toThrow(StoreOpenError);
@@ -93,10 +93,10 @@ overRig("rejects foreign tables with the store's names, and leaves them unchange
       );
     }
     expect(await tables()).toEqual(before);
-    await rig.query(`drop database ${schema}`);
+    await harness.query(`drop database ${schema}`);
   }
   // Tables with other names are not a conflict.
-  await rig.query(`create database ${schema}`);
-  await rig.query(`create table ${schema}.orders (id int)`);
-  await rig.open();
+  await harness.query(`create database ${schema}`);
+  await harness.query(`create table ${schema}.orders (id int)`);
+  await harness.open();
 });

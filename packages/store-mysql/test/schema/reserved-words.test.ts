@@ -4,9 +4,9 @@ import { findTestDatabase, MysqlHarness, NO_DATABASE } from '../harness/test-dat
 const database = await findTestDatabase();
 
 /** Creates the database, or returns false if it exists: it may belong to someone else, and must not be dropped. */
-async function make(rig: MysqlHarness, schema: string): Promise<boolean> {
+async function make(harness: MysqlHarness, schema: string): Promise<boolean> {
   try {
-    await rig.query(`create database \`${schema}\``);
+    await harness.query(`create database \`${schema}\``);
     return true;
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ER_DB_CREATE_EXISTS') return false;
@@ -16,19 +16,19 @@ async function make(rig: MysqlHarness, schema: string): Promise<boolean> {
 
 it.for(['order', 'key'])('keeps jobs in a schema named %s', async (schema, context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url, { schema });
-  context.skip(!(await make(rig, schema)), `a schema named ${schema} already exists`);
+  const harness = new MysqlHarness(database.url, { schema });
+  context.skip(!(await make(harness, schema)), `a schema named ${schema} already exists`);
   context.onTestFinished(async () => {
-    await rig.close();
-    await rig.query(`drop database \`${schema}\``);
+    await harness.close();
+    await harness.query(`drop database \`${schema}\``);
   });
-  const store = await rig.open();
-  const { transaction, commit } = await rig.begin();
+  const store = await harness.open();
+  const { transaction, commit } = await harness.begin();
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }], { transaction });
   await commit();
   await store.ack(await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' }));
   await store.sweepNow();
-  const again = await rig.reopen('closed');
+  const again = await harness.reopen('closed');
   expect((await again.queues())[0]?.counts.completed).toBe(1);
   expect((await again.storage()).bytes).toBeGreaterThan(0);
 });

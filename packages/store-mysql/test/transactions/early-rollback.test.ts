@@ -10,20 +10,20 @@ const WRITES = /^\s*(insert|update|delete)(?! into \S+job_change)/;
 const it = databaseTests();
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
-for (const [behind, ending] of [
+for (const [where, ending] of [
   ['in autocommit mode', 'rollback'],
   ['in the next transaction', 'rollback and chain'],
 ] as const) {
-  it(`after a rollback at any point of a call, the remaining statements change nothing ${behind}`, async (rig) => {
-    const store = await rig.open();
+  it(`after a rollback at any point of a call, the remaining statements change nothing ${where}`, async (harness) => {
+    const store = await harness.open();
     await store.sweepNow();
     await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
     const jobs = await store.claim(CLAIM);
     await store.release(jobs.slice(1, 2));
     await store.ack(jobs.slice(2));
-    await rig.query(`update ${rig.schema}.key_window set until_ms = 0`);
-    const { run } = (await rig.begin()).transaction;
-    const contents = () => Promise.all(TABLES.map((table) => run(`select * from ${rig.schema}.${table}`, [])));
+    await harness.query(`update ${harness.schema}.key_window set until_ms = 0`);
+    const { run } = (await harness.begin()).transaction;
+    const contents = () => Promise.all(TABLES.map((table) => run(`select * from ${harness.schema}.${table}`, [])));
     const before = await contents();
     const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
     const calls = [
@@ -34,7 +34,7 @@ for (const [behind, ending] of [
       for (let cut = 0; ; cut++) {
         let writes = 0;
         await run('begin', []);
-        const answer = await call({
+        const result = await call({
           async run(text, values) {
             if (WRITES.test(text) && writes++ === cut) await run(ending, []);
             return run(text, values);
@@ -43,26 +43,26 @@ for (const [behind, ending] of [
         await run(writes > cut ? 'commit' : 'rollback', []);
         expect(await contents()).toEqual(before);
         if (writes <= cut) break;
-        expect(answer).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+        expect(result).toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
       }
     }
   });
 }
 
-it('the server reserves consecutive numbers for a guarded insert', async (rig) => {
-  const store = await rig.open();
-  const { transaction, commit } = await rig.begin();
+it('the server reserves consecutive numbers for a guarded insert', async (harness) => {
+  const store = await harness.open();
+  const { transaction, commit } = await harness.begin();
   // A server that did not know the count would reserve 1, 2 and 4 numbers, and leave two unused.
   await store.enqueue([JOB, JOB, JOB, JOB, JOB], { transaction });
   await commit();
   await store.enqueue([JOB]);
-  const span = `select (max(number) - min(number)) div @@auto_increment_increment as steps from ${rig.schema}.job`;
-  expect(await rig.query(span)).toEqual([{ steps: 5 }]);
+  const span = `select (max(number) - min(number)) div @@auto_increment_increment as steps from ${harness.schema}.job`;
+  expect(await harness.query(span)).toEqual([{ steps: 5 }]);
 });
 
-it('a commit in the middle of an enqueue does not block its dedupe key forever', async (rig) => {
-  const store = await rig.open();
-  const { run } = (await rig.begin()).transaction;
+it('a commit in the middle of an enqueue does not block its dedupe key forever', async (harness) => {
+  const store = await harness.open();
+  const { run } = (await harness.begin()).transaction;
   const transaction: MysqlTransaction = {
     async run(text, values) {
       if (/^insert into \S+key_holder/.test(text)) {

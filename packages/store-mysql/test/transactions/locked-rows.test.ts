@@ -3,27 +3,27 @@ import { expect, vi } from 'vitest';
 import { interceptedPool } from '../harness/intercepted-pool.js';
 import { databaseTests } from '../harness/test-database.js';
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
-exerciseHeldRows(overRig);
+exerciseHeldRows(databaseTest);
 
-overRig('retention skips a locked job', async (rig) => {
-  const store = await rig.open();
+databaseTest('retention skips a locked job', async (harness) => {
+  const store = await harness.open();
   await store.sweepNow();
   await store.enqueue(['held', 'free'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
   await store.ack(await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' }));
-  const { transaction } = await rig.begin();
-  await transaction.run(`select * from ${rig.schema}.ended order by end_number limit 1 for update`, []);
-  await (await rig.open({ retention: { completed: { count: 0 } } })).sweepNow();
-  expect(await rig.query(`select name from ${rig.schema}.job`)).toEqual([{ name: 'held' }]);
+  const { transaction } = await harness.begin();
+  await transaction.run(`select * from ${harness.schema}.ended order by end_number limit 1 for update`, []);
+  await (await harness.open({ retention: { completed: { count: 0 } } })).sweepNow();
+  expect(await harness.query(`select name from ${harness.schema}.job`)).toEqual([{ name: 'held' }]);
 });
 
 databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
   'a commit wakes a claim that waits for a job which the transaction locked',
-  async (rig) => {
+  async (harness) => {
     let checks = 0;
-    const pool = interceptedPool(rig.url, (text) => /^select 1 from \S+job/.test(text) && checks++);
-    const store = await rig.open({ pool });
+    const pool = interceptedPool(harness.url, (text) => /^select 1 from \S+job/.test(text) && checks++);
+    const store = await harness.open({ pool });
     const job = {
       queue: 'mail',
       name: 'send',
@@ -31,7 +31,7 @@ databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
       dedupe: { key: 'k', onConflict: 'runOnceMore' },
     } as const;
     await store.enqueue([job]);
-    const { transaction, commit } = await rig.begin();
+    const { transaction, commit } = await harness.begin();
     await store.enqueue([job], { transaction });
     const waiting = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 25_000 });
     await vi.waitUntil(() => checks > 1, 5000);
@@ -40,60 +40,65 @@ databaseTests({ pollMs: 60_000, pollMsMin: 60_000 })(
   },
 );
 
-overRig('an extension does not mistake a slow sweep for an ack', async (rig) => {
+databaseTest('an extension does not mistake a slow sweep for an ack', async (harness) => {
   const seen = { checks: 0, isOverdue: false, isEnding: false, hasReturned: false };
-  const pool = interceptedPool(rig.url, async (text) => {
+  const pool = interceptedPool(harness.url, async (text) => {
     if (seen.isEnding && text.includes('read uncommitted')) seen.checks++;
     if (!/insert into \S+ledger/.test(text) || !seen.isOverdue) return;
     seen.isEnding = true;
     await vi.waitUntil(() => seen.hasReturned || seen.checks > 1, 10_000);
   });
-  const store = await rig.open({ pool });
+  const store = await harness.open({ pool });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
   const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
   await store.sweepNow();
   seen.isOverdue = true;
-  await rig.query(`update ${rig.schema}.lease set deadline_ms = 0`);
+  await harness.query(`update ${harness.schema}.lease set deadline_ms = 0`);
   const sweep = store.sweepNow();
   await vi.waitUntil(() => seen.isEnding, 10_000);
-  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 })));
+  const results = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 100 })));
   seen.hasReturned = true;
   await sweep;
-  expect(answers).toEqual(['stale']);
+  expect(results).toEqual(['stale']);
 });
 
-overRig('an extension does not mistake a slow note for a rolled-back ack', async (rig) => {
+databaseTest('an extension does not mistake a slow note for a rolled-back ack', async (harness) => {
   const seen = { checks: 0, isWritingNote: false, hasReturned: false };
-  const pool = interceptedPool(rig.url, async (text) => {
+  const pool = interceptedPool(harness.url, async (text) => {
     if (seen.isWritingNote && text.includes('read uncommitted')) seen.checks++;
     if (!/insert into \S+note/.test(text)) return;
     seen.isWritingNote = true;
     await vi.waitUntil(() => seen.hasReturned || seen.checks > 1, 10_000);
   });
-  const store = await rig.open({ pool });
+  const store = await harness.open({ pool });
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
   const leases = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
   const noting = store.note(leases.map(({ id, token }) => ({ id, token, progress: '1' })));
   await vi.waitUntil(() => seen.isWritingNote, 10_000);
-  const answers = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 5000 })));
+  const results = await store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 5000 })));
   seen.hasReturned = true;
   await noting;
-  expect(answers).toEqual(['ok']);
-  expect(await rig.query(`select number from ${rig.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
+  expect(results).toEqual(['ok']);
+  expect(await harness.query(`select number from ${harness.schema}.lease where lease_ms = 5000`)).toHaveLength(1);
 });
 
-overRig('an ack rolled back to a savepoint blocks an extension for less than the lease duration', async (rig) => {
-  const store = await rig.open();
-  await store.sweepNow();
-  await store.enqueue(['undone', 'other'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
-  const leases = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
-  const { transaction } = await rig.begin();
-  // Write something first, because rolling back all of a transaction's work would release its locks.
-  await store.enqueue([{ queue: 'mail', name: 'before', payload: '{}' }], { transaction });
-  await transaction.run('savepoint nested', []);
-  await store.ack(leases.slice(0, 1), { transaction });
-  await transaction.run('rollback to savepoint nested', []);
-  const extended = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 9000 })));
-  await expect(extended).rejects.toThrow('locked for 3000 ms');
-  expect(await rig.query(`select name from ${rig.schema}.lease where lease_ms = 9000`)).toEqual([{ name: 'other' }]);
-});
+databaseTest(
+  'an ack rolled back to a savepoint blocks an extension for less than the lease duration',
+  async (harness) => {
+    const store = await harness.open();
+    await store.sweepNow();
+    await store.enqueue(['undone', 'other'].map((name) => ({ queue: 'mail', name, payload: '{}' })));
+    const leases = await store.claim({ queues: ['mail'], limit: 2, leaseMs: 60_000, worker: 'one' });
+    const { transaction } = await harness.begin();
+    // Write something first, because rolling back all of a transaction's work would release its locks.
+    await store.enqueue([{ queue: 'mail', name: 'before', payload: '{}' }], { transaction });
+    await transaction.run('savepoint nested', []);
+    await store.ack(leases.slice(0, 1), { transaction });
+    await transaction.run('rollback to savepoint nested', []);
+    const extended = store.extend(leases.map(({ id, token }) => ({ id, token, leaseMs: 9000 })));
+    await expect(extended).rejects.toThrow('locked for 3000 ms');
+    expect(await harness.query(`select name from ${harness.schema}.lease where lease_ms = 9000`)).toEqual([
+      { name: 'other' },
+    ]);
+  },
+);

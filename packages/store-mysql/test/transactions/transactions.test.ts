@@ -34,7 +34,7 @@ const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const database = await findTestDatabase();
 
 // Polling is so slow that only a commit can wake a claim.
-const overRig = databaseTests({ pollMs: 60_000, pollMsMin: 60_000 });
+const databaseTest = databaseTests({ pollMs: 60_000, pollMsMin: 60_000 });
 
 function plain(level: string): Library<MysqlTransaction> {
   return async (uri) => {
@@ -128,34 +128,37 @@ if (NO_PRISMA === undefined) {
   });
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
-exerciseTransactions(overRig, { libraries, adapter: 'mysqlTransaction', hears: 'producer' });
+exerciseTransactions(databaseTest, { libraries, adapter: 'mysqlTransaction', hears: 'producer' });
 
 for (const [name, library] of Object.entries(libraries)) {
-  overRig(`${name}: a job never gets the id of a row that the application inserts concurrently`, async (rig) => {
-    const store = await rig.open();
-    const { run, end } = await library(rig.url);
-    const orders = `${rig.schema}.orders`;
-    await rig.query(
-      `create table if not exists ${orders} (id int auto_increment primary key) auto_increment = 1000000`,
-    );
-    const enqueued = run(async (shared) => {
-      const transaction: MysqlTransaction = {
-        run: (text, values) =>
-          shared.run(text, values).finally(() => shared.run(`insert into ${orders} () values ()`, [])),
-      };
-      await store.enqueue([JOB], { transaction });
-    }).finally(end);
-    if (name === 'prisma') return expect(enqueued).rejects.toThrow('Another insert');
-    await enqueued;
-    expect(await store.reprioritise({ all: { state: 'ready', queue: 'mail' } }, 1, BY)).toMatchObject({ done: 1 });
-    expect(await store.claim(CLAIM)).toMatchObject([JOB]);
-  });
+  databaseTest(
+    `${name}: a job never gets the id of a row that the application inserts concurrently`,
+    async (harness) => {
+      const store = await harness.open();
+      const { run, end } = await library(harness.url);
+      const orders = `${harness.schema}.orders`;
+      await harness.query(
+        `create table if not exists ${orders} (id int auto_increment primary key) auto_increment = 1000000`,
+      );
+      const enqueued = run(async (shared) => {
+        const transaction: MysqlTransaction = {
+          run: (text, values) =>
+            shared.run(text, values).finally(() => shared.run(`insert into ${orders} () values ()`, [])),
+        };
+        await store.enqueue([JOB], { transaction });
+      }).finally(end);
+      if (name === 'prisma') return expect(enqueued).rejects.toThrow('Another insert');
+      await enqueued;
+      expect(await store.reprioritise({ all: { state: 'ready', queue: 'mail' } }, 1, BY)).toMatchObject({ done: 1 });
+      expect(await store.claim(CLAIM)).toMatchObject([JOB]);
+    },
+  );
 }
 
 for (const [name, library] of Object.entries(libraries)) {
-  overRig(`${name}: a rollback during pending enqueues leaves no job`, async (rig) => {
-    const store = await rig.open();
-    const { run, end } = await library(rig.url);
+  databaseTest(`${name}: a rollback during pending enqueues leaves no job`, async (harness) => {
+    const store = await harness.open();
+    const { run, end } = await library(harness.url);
     const calls: Promise<unknown>[] = [];
     for (const answered of [0, 1, 2, 4]) {
       const undone = run(async (transaction) => {
@@ -171,17 +174,17 @@ for (const [name, library] of Object.entries(libraries)) {
       await Promise.allSettled(calls.splice(0));
     }
     await end();
-    const left = ['job', 'ready', 'ledger'].map((table) => `select '${table}' from ${rig.schema}.${table}`);
-    expect(await rig.query(left.join(' union '))).toEqual([]);
+    const left = ['job', 'ready', 'ledger'].map((table) => `select '${table}' from ${harness.schema}.${table}`);
+    expect(await harness.query(left.join(' union '))).toEqual([]);
   });
 }
 
-overRig('a REPEATABLE READ transaction sees the latest dedupe keys and requests', async (rig) => {
-  const connection = await mysql.createConnection({ uri: rig.url });
+databaseTest('a REPEATABLE READ transaction sees the latest dedupe keys and requests', async (harness) => {
+  const connection = await mysql.createConnection({ uri: harness.url });
   const transaction = mysqlTransaction(connection);
   const keyed = (key: string, more = {}) => ({ ...JOB, dedupe: { key, ...more } });
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await store.enqueue([keyed('done'), keyed('windowed', { forMs: 60_000 }), keyed('waiting'), keyed('acked')]);
     await connection.query('set session transaction isolation level repeatable read');
     await connection.query('start transaction with consistent snapshot');
@@ -218,12 +221,12 @@ overRig('a REPEATABLE READ transaction sees the latest dedupe keys and requests'
 });
 
 /** The tables are small enough that the server would prefer a full scan. */
-overRig('an open transaction does not block calls on other jobs', async (rig) => {
-  const store = await rig.open();
+databaseTest('an open transaction does not block calls on other jobs', async (harness) => {
+  const store = await harness.open();
   const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000 } });
   await store.enqueue([keyed('own'), keyed('other'), JOB, JOB]);
   const refs = (await store.claim(CLAIM)).map(({ id, token }) => ({ id, token }));
-  const { transaction, commit } = await rig.begin();
+  const { transaction, commit } = await harness.begin();
   await store.enqueue([JOB, keyed('new')], { transaction });
   expect(await store.ack(refs.slice(0, 1), { transaction })).toEqual(['ok']);
 
@@ -240,11 +243,11 @@ overRig('an open transaction does not block calls on other jobs', async (rig) =>
   ]);
 });
 
-overRig('transactions block each other only on the same dedupe key', async (rig) => {
-  const [one, other] = await Promise.all([0, 1].map(() => mysql.createConnection({ uri: rig.url })));
+databaseTest('transactions block each other only on the same dedupe key', async (harness) => {
+  const [one, other] = await Promise.all([0, 1].map(() => mysql.createConnection({ uri: harness.url })));
   if (one === undefined || other === undefined) throw new Error('Expected two connections.');
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await store.enqueue([JOB]);
     await Promise.all([one.beginTransaction(), other.beginTransaction()]);
     const [first] = await store.enqueue([KEYED], { transaction: mysqlTransaction(one) });
@@ -261,22 +264,22 @@ overRig('transactions block each other only on the same dedupe key', async (rig)
 
 it('does not deadlock when transactions exhaust the pool', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url);
-  const pool = mysql.createPool({ uri: rig.url, connectionLimit: 2 });
+  const harness = new MysqlHarness(database.url);
+  const pool = mysql.createPool({ uri: harness.url, connectionLimit: 2 });
   try {
-    const store = await rig.open({ pool });
+    const store = await harness.open({ pool });
     // The store's session holds the pool's other connection.
     const connection = await pool.getConnection();
     await connection.beginTransaction();
     const transaction = mysqlTransaction(connection);
     const jobs = [KEYED, { ...KEYED, queue: 'new' }];
-    const answers = await store.enqueue(jobs, { transaction, requestId: 'used up' });
-    expect(answers.map(({ outcome }) => outcome)).toEqual(['created', 'created']);
+    const results = await store.enqueue(jobs, { transaction, requestId: 'used up' });
+    expect(results.map(({ outcome }) => outcome)).toEqual(['created', 'created']);
     await connection.commit();
     connection.release();
     expect((await store.queues()).map(({ name }) => name)).toEqual(['mail', 'new']);
   } finally {
-    await rig.close();
+    await harness.close();
     await pool.end();
   }
 });
@@ -291,10 +294,10 @@ it('rejects a pool in place of a connection', async () => {
 
 it('without a session, creates a new queue inside the transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url, { session: false });
-  const connection = await mysql.createConnection({ uri: rig.url });
+  const harness = new MysqlHarness(database.url, { session: false });
+  const connection = await mysql.createConnection({ uri: harness.url });
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     const transaction = mysqlTransaction(connection);
     await connection.beginTransaction();
     // The second call finds the queue that the first one created.
@@ -305,20 +308,20 @@ it('without a session, creates a new queue inside the transaction', async (conte
     await store.enqueue([KEYED], { transaction });
     await connection.commit();
     expect((await store.queues()).map(({ name, counts }) => [name, counts.ready])).toEqual([['mail', 1]]);
-    const another = await rig.open();
+    const another = await harness.open();
     expect(await another.claim(CLAIM)).toHaveLength(1);
   } finally {
     connection.destroy();
-    await rig.close();
+    await harness.close();
   }
 });
 
 it("without a session, rejects a queue that is newer than the transaction's snapshot", async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new MysqlHarness(database.url, { session: false });
-  const connection = await mysql.createConnection({ uri: rig.url });
+  const harness = new MysqlHarness(database.url, { session: false });
+  const connection = await mysql.createConnection({ uri: harness.url });
   try {
-    const [store, another] = [await rig.open(), await rig.open()];
+    const [store, another] = [await harness.open(), await harness.open()];
     await connection.query('set session transaction isolation level repeatable read');
     await connection.query('start transaction with consistent snapshot');
     await another.enqueue([JOB]);
@@ -331,29 +334,29 @@ it("without a session, rejects a queue that is newer than the transaction's snap
     expect((await store.queues()).map(({ name, counts }) => [name, counts.ready])).toEqual([['mail', 2]]);
   } finally {
     connection.destroy();
-    await rig.close();
+    await harness.close();
   }
 });
 
-databaseTests()('rejects a connection without an open transaction', async (rig) => {
-  const store = await rig.open();
+databaseTests()('rejects a connection without an open transaction', async (harness) => {
+  const store = await harness.open();
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const [other] = await store.claim({ ...CLAIM, queues: ['other'] });
   const lease = { id: other?.id ?? '', token: other?.token ?? '' };
-  const connection = await mysql.createConnection({ uri: rig.url });
+  const connection = await mysql.createConnection({ uri: harness.url });
   const transaction = mysqlTransaction(connection);
-  const refusal = /^transaction is "not open", but must be/;
+  const rejection = /^transaction is "not open", but must be/;
   const ready = async () => (await store.queues(['mail'])).map(({ counts }) => counts.ready);
   try {
     for (const jobs of [[JOB], [KEYED], [JOB, KEYED]]) {
-      await expect(store.enqueue(jobs, { transaction })).rejects.toThrow(refusal);
+      await expect(store.enqueue(jobs, { transaction })).rejects.toThrow(rejection);
     }
-    await expect(store.enqueue([JOB], { transaction, requestId: 'one' })).rejects.toThrow(refusal);
-    await expect(store.ack([lease], { transaction })).rejects.toThrow(refusal);
+    await expect(store.enqueue([JOB], { transaction, requestId: 'one' })).rejects.toThrow(rejection);
+    await expect(store.ack([lease], { transaction })).rejects.toThrow(rejection);
     await connection.beginTransaction();
     await store.enqueue([JOB], { transaction });
     await connection.commit();
-    await expect(store.enqueue([JOB], { transaction })).rejects.toThrow(refusal);
+    await expect(store.enqueue([JOB], { transaction })).rejects.toThrow(rejection);
     expect(await ready()).toEqual([1]);
     await connection.query('set autocommit = 0');
     await store.enqueue([JOB], { transaction });
@@ -365,22 +368,22 @@ databaseTests()('rejects a connection without an open transaction', async (rig) 
   }
 });
 
-overRig('a rollback in the middle of an enqueue leaves no permanent lease', async (rig) => {
-  const store = await rig.open();
+databaseTest('a rollback in the middle of an enqueue leaves no permanent lease', async (harness) => {
+  const store = await harness.open();
   await store.sweepNow();
-  const { transaction } = await rig.begin();
+  const { transaction } = await harness.begin();
   const undone: MysqlTransaction = {
     async run(text, values) {
       if (/insert into \S+ready /.test(text)) await transaction.run('rollback', []);
       // Without an insertId the store cannot detect that the transaction has ended.
-      const answer = await transaction.run(text, values);
-      return Array.isArray(answer) ? answer : [];
+      const result = await transaction.run(text, values);
+      return Array.isArray(result) ? result : [];
     },
   };
   await store.enqueue([JOB], { transaction: undone });
   expect(await store.claim(CLAIM)).toEqual([]);
-  await rig.query(`update ${rig.schema}.lease set deadline_ms = 0`);
+  await harness.query(`update ${harness.schema}.lease set deadline_ms = 0`);
   await store.sweepNow();
-  expect(await rig.query(`select number from ${rig.schema}.lease`)).toEqual([]);
+  expect(await harness.query(`select number from ${harness.schema}.lease`)).toEqual([]);
   expect(await store.queues()).toMatchObject([{ counts: { ready: 0, leased: 0 } }]);
 });

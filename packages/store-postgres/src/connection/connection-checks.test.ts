@@ -4,10 +4,10 @@ import { openPostgresStore } from '../open-postgres-store.js';
 import type { PostgresPoolClient } from './pool.js';
 
 it.each([true, false])('rejects a pg.native pool without querying it (session: %s)', async (session) => {
-  const asked: string[] = [];
+  const sent: string[] = [];
   const client: PostgresPoolClient = {
     query: async ({ text }) => {
-      asked.push(text);
+      sent.push(text);
       return { rows: [] };
     },
     release: () => {},
@@ -18,5 +18,5 @@ it.each([true, false])('rejects a pg.native pool without querying it (session: %
   const opened = openPostgresStore({ pool, session });
   await expect(opened).rejects.toBeInstanceOf(InvalidArgumentError);
   await expect(opened).rejects.toThrow(/a pg\.native pool/);
-  expect(asked).toEqual([]);
+  expect(sent).toEqual([]);
 });

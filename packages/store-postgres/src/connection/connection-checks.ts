@@ -54,7 +54,7 @@ async function areShared(kept: PostgresPoolClient, other: PostgresPoolClient, ti
     return (rows as { readonly pid: number }[])[0]?.pid;
   };
   const pid = await pidOf(kept);
-  for (let look = 0; look < PROBES; look++) {
+  for (let probe = 0; probe < PROBES; probe++) {
     if ((await pidOf(other)) === pid || (await pidOf(kept)) !== pid) return true;
   }
   return false;

@@ -12,11 +12,11 @@ const SILENT = 'select from a table that is locked';
 
 /** A connection on which the given statement times out. */
 function silentAfter(text: string) {
-  const asked: string[] = [];
+  const sent: string[] = [];
   const released: unknown[] = [];
   const client: PostgresPoolClient = {
     async query(query) {
-      asked.push(query.text);
+      sent.push(query.text);
       if (query.text === text && query.query_timeout === undefined) throw new Error('The query has no timeout');
       if (query.text === text) throw new Error('Query read timeout');
       return { rows: [] };
@@ -27,15 +27,15 @@ function silentAfter(text: string) {
   };
   const pool = { connect: async () => client, on: () => {} };
   const database = new Database({ pool, location: 'db', prepare: false, callTimeoutMs: 30_000, reached: () => {} });
-  return { asked, released, database };
+  return { asked: sent, released, database };
 }
 
 it('sends no rollback on a connection that timed out', async () => {
-  const { asked, released, database } = silentAfter(SILENT);
+  const { asked: sent, released, database } = silentAfter(SILENT);
   const call = database.transaction((queries) => queries.run({ text: SILENT }));
   await expect(call).rejects.toMatchObject({ name: 'StoreFailedError', outcome: 'rejected' });
   await expect(call).rejects.toBeInstanceOf(StoreFailedError);
-  expect(asked).toEqual([BEGIN, SILENT]);
+  expect(sent).toEqual([BEGIN, SILENT]);
   expect(released).toEqual([true]);
 });
 
@@ -53,12 +53,12 @@ it.each([
 });
 
 it('rolls back and keeps the connection if the callback throws', async () => {
-  const { asked, released, database } = silentAfter(SILENT);
-  const refused = database.transaction(async () => {
+  const { asked: sent, released, database } = silentAfter(SILENT);
+  const rejected = database.transaction(async () => {
     throw new RequestMismatchError('one');
   });
-  await expect(refused).rejects.toBeInstanceOf(RequestMismatchError);
-  expect(asked).toEqual([BEGIN, 'rollback']);
+  await expect(rejected).rejects.toBeInstanceOf(RequestMismatchError);
+  expect(sent).toEqual([BEGIN, 'rollback']);
   expect(released).toEqual([false]);
 });
 
@@ -66,9 +66,9 @@ it('replaces a connection that died while idle', async () => {
   vi.useFakeTimers();
   const released: unknown[] = [];
   const clients = [1, 2].map((name): PostgresPoolClient => {
-    let asked = 0;
+    let sent = 0;
     return {
-      query: async () => (name === 1 && asked++ > 0 ? new Promise<never>(() => {}) : { rows: [{ name }] }),
+      query: async () => (name === 1 && sent++ > 0 ? new Promise<never>(() => {}) : { rows: [{ name }] }),
       release: (error) => released.push([name, error]),
       on: () => {},
       off: () => {},

@@ -50,20 +50,20 @@ export class Database implements Queries {
   }
 
   /** Runs `work` in a transaction, which is rolled back if it throws. */
-  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return this.#withRetries(() =>
       this.#connected('open', async (client, enter) => {
         // A provided pool may have no query timeout.
-        const say = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
-        await say(this.#begin);
+        const send = (text: string) => client.query({ text, query_timeout: this.#options.callTimeoutMs });
+        await send(this.#begin);
         try {
-          const answer = await work({ run: (statement, values = []) => this.#send(client, statement, values) });
+          const result = await work({ run: (statement, values = []) => this.#send(client, statement, values) });
           enter('committing');
-          await say('commit');
-          return answer;
+          await send('commit');
+          return result;
         } catch (error) {
           // A lost connection is closed instead, which makes the server roll back.
-          if (!isLost(error)) await say('rollback');
+          if (!isLost(error)) await send('rollback');
           throw error;
         }
       }),
@@ -82,10 +82,10 @@ export class Database implements Queries {
     return rows as Row[];
   }
 
-  async #connected<Answer>(
+  async #connected<Result>(
     phase: Phase,
-    work: (client: PostgresPoolClient, enter: (phase: Phase) => void) => Promise<Answer>,
-  ): Promise<Answer> {
+    work: (client: PostgresPoolClient, enter: (phase: Phase) => void) => Promise<Result>,
+  ): Promise<Result> {
     const { location, reached } = this.#options;
     let client: PostgresPoolClient;
     try {
@@ -96,14 +96,14 @@ export class Database implements Queries {
     }
     let now = phase;
     try {
-      const answer = await work(client, (next) => {
+      const result = await work(client, (next) => {
         now = next;
       });
       this.#connections.used(client);
       client.off('error', ignore);
       client.release();
       reached(undefined);
-      return answer;
+      return result;
     } catch (error) {
       const failure = postgresErrors.isRepeatable(error) ? error : callFailure(error, now, location, postgresErrors);
       const lost = isLost(error);
@@ -114,7 +114,7 @@ export class Database implements Queries {
     }
   }
 
-  #withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+  #withRetries<Result>(call: () => Promise<Result>): Promise<Result> {
     return withRetries(call, this.location, postgresErrors);
   }
 }

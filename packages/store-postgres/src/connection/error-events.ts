@@ -1,6 +1,6 @@
 import type { PostgresPool } from './pool.js';
 
-const heard = new WeakSet<PostgresPool>();
+const listening = new WeakSet<PostgresPool>();
 const ignore = () => {};
 
 /**
@@ -9,8 +9,8 @@ const ignore = () => {};
  * last message can be read before the awaiting code resumes.
  */
 export function ignoreErrorEvents(pool: PostgresPool): void {
-  if (heard.has(pool)) return;
-  heard.add(pool);
+  if (listening.has(pool)) return;
+  listening.add(pool);
   pool.on('error', ignore);
   pool.on('acquire', (client) => {
     client.off('error', ignore);

@@ -30,23 +30,23 @@ select quote_ident(current_user) as role, quote_ident(current_database()) as dat
 export async function privilegeAdvice(database: Database, schema: string, cause: unknown): Promise<string | undefined> {
   if (!isDenied(cause)) return undefined;
   try {
-    const [rights] = await database.run<Privileges>({ text: PRIVILEGES }, [schema, OBJECT_NAMES]);
-    return rights && adviceOn(rights, quoted(schema));
+    const [privileges] = await database.run<Privileges>({ text: PRIVILEGES }, [schema, OBJECT_NAMES]);
+    return privileges && adviceOn(privileges, quoted(schema));
   } catch {
     // The caller still reports the original error.
     return undefined;
   }
 }
 
-function adviceOn(rights: Privileges, schema: string): string {
-  const { role, has_schema, has_tables } = rights;
-  const makers = 'run migratePostgresStore first as a role that can alter the tables';
-  const needed = has_tables ? accessPrivileges(rights, schema) : [createPrivilege(rights, schema)];
+function adviceOn(privileges: Privileges, schema: string): string {
+  const { role, has_schema, has_tables } = privileges;
+  const alternative = 'run migratePostgresStore first as a role that can alter the tables';
+  const needed = has_tables ? accessPrivileges(privileges, schema) : [createPrivilege(privileges, schema)];
   if (needed.length === 0)
-    return `Role ${role} can use the tables but cannot alter them. To upgrade the schema, ${makers}.`;
-  const grants = needed.map((right) => `GRANT ${right} TO ${role}`).join('; ');
+    return `Role ${role} can use the tables but cannot alter them. To upgrade the schema, ${alternative}.`;
+  const grants = needed.map((privilege) => `GRANT ${privilege} TO ${role}`).join('; ');
   const advice = `Role ${role} is missing privileges. As the owner of the ${has_schema ? 'schema' : 'database'}, run: ${grants}.`;
-  return has_tables ? advice : `${advice} Alternatively, ${makers}; this role then only needs access to them.`;
+  return has_tables ? advice : `${advice} Alternatively, ${alternative}; this role then only needs access to them.`;
 }
 
 function createPrivilege({ has_schema, database }: Privileges, schema: string): string {

@@ -34,12 +34,12 @@ it('sends one query at a time on the session connection, even after a failure', 
   });
   const connection = await link.connect(1, { lost: () => {}, heard: () => {} });
   const begun = counted.asked;
-  const answers = await Promise.allSettled([
+  const results = await Promise.allSettled([
     connection.ping(),
     connection.tell?.('ready 1'),
     connection.leads(),
     connection.queries.run('time', []),
   ]);
-  expect(answers.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled', 'fulfilled']);
+  expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled', 'fulfilled']);
   expect(counted).toEqual({ most: 1, asked: begun + 4 });
 });

@@ -52,23 +52,23 @@ export class PostgresLink implements SessionLink {
     const { endWhenSilent, holdProcess, opened, lead, closed } = calls.statements;
     const channel = `holdfast_${this.#options.schema}`;
     // `pg` warns about concurrent queries on one client, and rejects them from version 9.
-    const turns = new SerialQueue();
-    const ask = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
-      turns.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);
-    await ask(endWhenSilent, [this.silenceMs]);
-    await ask(holdProcess, [processId]);
-    const [row] = await ask<{ lost: string }>(opened, [processId, hostname(), process.pid]);
-    await ask({ text: `listen ${channel}` });
+    const queue = new SerialQueue();
+    const runSql = <Row>({ text }: { readonly text: string }, values: unknown[] = []) =>
+      queue.take(async () => (await client.query({ text, values, query_timeout: callTimeoutMs })).rows as Row[]);
+    await runSql(endWhenSilent, [this.silenceMs]);
+    await runSql(holdProcess, [processId]);
+    const [row] = await runSql<{ lost: string }>(opened, [processId, hostname(), process.pid]);
+    await runSql({ text: `listen ${channel}` });
     return {
       lostProcesses: Number(row?.lost ?? 0),
-      queries: { run: (name, values) => turns.take(() => this.#run(client, this.#options.calls.of(name, values))) },
-      leads: async () => (await ask<{ leads: boolean }>(lead))[0]?.leads === true,
+      queries: { run: (name, values) => queue.take(() => this.#run(client, this.#options.calls.of(name, values))) },
+      leads: async () => (await runSql<{ leads: boolean }>(lead))[0]?.leads === true,
       ping: async () => {
-        const [server] = await ask<{ is_read_only: boolean }>(PING);
+        const [server] = await runSql<{ is_read_only: boolean }>(PING);
         if (server?.is_read_only === true) throw new Error('the server has become read-only');
       },
-      tell: (message) => ask({ text: 'select pg_notify($1, $2)' }, [channel, message]),
-      leave: () => ask(closed, [processId]),
+      tell: (message) => runSql({ text: 'select pg_notify($1, $2)' }, [channel, message]),
+      leave: () => runSql(closed, [processId]),
       end: () => client.release(true),
     };
   }

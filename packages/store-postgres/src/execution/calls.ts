@@ -52,11 +52,11 @@ const PARAMETERS: { readonly [Name in StatementName]?: (values: Values<Name>, sc
 
 /** The statements whose SQL is built from their arguments. */
 const DYNAMIC = {
-  page: ([place, below, limit, withPayload, withBytes]: Values<'page'>) =>
-    pageText(place, { below, limit, withPayload, withBytes }),
-  count: ([place, limit]: Values<'count'>) => countText(place, limit),
-  countByQueue: ([place]: Values<'countByQueue'>) => countByQueueText(place),
-  numbers: ([place]: Values<'numbers'>) => numbersText(place),
+  page: ([scope, below, limit, withPayload, withBytes]: Values<'page'>) =>
+    pageText(scope, { below, limit, withPayload, withBytes }),
+  count: ([scope, limit]: Values<'count'>) => countText(scope, limit),
+  countByQueue: ([scope]: Values<'countByQueue'>) => countByQueueText(scope),
+  numbers: ([scope]: Values<'numbers'>) => numbersText(scope),
 } as const satisfies { readonly [Name in StatementName]?: (values: Values<Name>) => unknown };
 
 type DynamicName = keyof typeof DYNAMIC;
@@ -127,10 +127,10 @@ function beyondOf(rows: readonly { readonly numbers: string }[]): object[] {
 }
 
 /** The result lists the 1-based indexes of the live leases, or null if all were live. No row means none. */
-function liveOf<Lease>(leases: readonly Lease[], [answer]: readonly { readonly places: string | null }[]): Lease[] {
-  if (answer === undefined) return [];
-  if (answer.places === null) return [...leases];
-  return numbersOf(answer.places).map((place) => leases[place - 1]!);
+function liveOf<Lease>(leases: readonly Lease[], [result]: readonly { readonly places: string | null }[]): Lease[] {
+  if (result === undefined) return [];
+  if (result.places === null) return [...leases];
+  return numbersOf(result.places).map((scope) => leases[scope - 1]!);
 }
 
 /** The points arrive as text, because the JSON type parser would visit every value to unescape strings. */

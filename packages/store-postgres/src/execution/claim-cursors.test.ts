@@ -6,9 +6,9 @@ function bloatedQueue(gone: number) {
   let nowMs = 0;
   const looks: string[] = [];
   const waiting: ClaimPosition[] = [];
-  const starts = new ClaimCursors({ countDeadTuples: async () => gone, nowMs: () => nowMs });
+  const cursors = new ClaimCursors({ countDeadTuples: async () => gone, nowMs: () => nowMs });
   const take = (limit: number) =>
-    starts.take('a', limit, async (from) => {
+    cursors.take('a', limit, async (from) => {
       const isStart = from.priority < 0;
       nowMs += isStart ? 10 : 1;
       looks.push(isStart ? 'start' : 'on');

@@ -9,26 +9,26 @@ export class StoreDatabase implements SqlDatabase {
   readonly #database: Database;
   readonly #calls: Calls;
   readonly #diagnostics: Diagnostics;
-  readonly #starts: ClaimCursors;
+  readonly #cursors: ClaimCursors;
 
   constructor(database: Database, calls: Calls) {
     this.#database = database;
     this.#calls = calls;
     this.#diagnostics = new Diagnostics(database);
-    this.#starts = new ClaimCursors({ countDeadTuples: () => this.#goneReady(), nowMs: () => performance.now() });
+    this.#cursors = new ClaimCursors({ countDeadTuples: () => this.#goneReady(), nowMs: () => performance.now() });
   }
 
   run<Name extends StatementName>(name: Name, values: Statements[Name]['values']): Promise<Statements[Name]['row'][]> {
     if (name === 'claim') return this.#claim(values as Statements['claim']['values']);
     if (name === 'storage') return this.#storage();
-    return answered(this.#database, this.#calls.onOwnPool(name, values));
+    return runCall(this.#database, this.#calls.onOwnPool(name, values));
   }
 
-  transaction<Answer>(work: (queries: Queries) => Promise<Answer>): Promise<Answer> {
+  transaction<Result>(work: (queries: Queries) => Promise<Result>): Promise<Result> {
     return this.#database.transaction((queries) =>
       work({
         run: <Name extends StatementName>(name: Name, values: Statements[Name]['values']) =>
-          answered<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
+          runCall<Statements[Name]['row']>(queries, this.#calls.onOwnPool(name, values)),
       }),
     );
   }
@@ -36,7 +36,7 @@ export class StoreDatabase implements SqlDatabase {
   #claim(values: Statements['claim']['values']): Promise<(Statements['claim']['row'] & ClaimPosition)[]> {
     const [queueIds, names, limit] = values;
     const { claim } = this.#calls.statements;
-    return this.#starts.take(JSON.stringify([queueIds, names]), limit, ({ priority, rank_ms, number }) =>
+    return this.#cursors.take(JSON.stringify([queueIds, names]), limit, ({ priority, rank_ms, number }) =>
       this.#database.run(claim, [...values, priority, rank_ms, number]),
     );
   }
@@ -52,7 +52,7 @@ export class StoreDatabase implements SqlDatabase {
   }
 }
 
-async function answered<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
+async function runCall<Row>(connection: Connection, { statement, values, read }: Call): Promise<Row[]> {
   const rows = await connection.run<object>(statement, values);
   return (read === undefined ? rows : read(rows)) as Row[];
 }

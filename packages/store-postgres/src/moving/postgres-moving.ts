@@ -25,7 +25,7 @@ export class PostgresMoving implements MovingDatabase {
   readonly #connection: CheckedConnection;
   readonly #failures: MoveFailures;
   readonly #database: Database;
-  readonly #ask: RunSql;
+  readonly #runSql: RunSql;
 
   constructor(options: PostgresConnection, connection: CheckedConnection, location: string, failures: MoveFailures) {
     this.#options = options;
@@ -35,12 +35,12 @@ export class PostgresMoving implements MovingDatabase {
     this.location = location;
     this.end = end;
     this.#database = new Database({ ...connection, pool, prepare: false, reached: () => {} });
-    this.#ask = sqlRunner(this.#database, connection.schema, failures);
-    this.looks = moveChecks(this.#ask, location);
+    this.#runSql = sqlRunner(this.#database, connection.schema, failures);
+    this.looks = moveChecks(this.#runSql, location);
   }
 
   async place(): Promise<string> {
-    const [found] = await this.#ask<{ database: string }>(text.DATABASE);
+    const [found] = await this.#runSql<{ database: string }>(text.DATABASE);
     return `postgres ${found?.database} ${this.#connection.schema}`;
   }
 
@@ -65,39 +65,39 @@ export class PostgresMoving implements MovingDatabase {
   }
 
   /** The snapshot is taken after the locks are granted. */
-  reading<Answer>(work: (store: LockedStore) => Promise<Answer>): Promise<Answer> {
-    return this.#transaction('repeatable read', [text.BLOCK_OPENING, text.BLOCK_WRITES], (ask) =>
-      work(this.#held(ask)),
+  reading<Result>(work: (store: LockedStore) => Promise<Result>): Promise<Result> {
+    return this.#transaction('repeatable read', [text.BLOCK_OPENING, text.BLOCK_WRITES], (runSql) =>
+      work(this.#held(runSql)),
     );
   }
 
-  writing<Answer>(work: (store: LockedTarget) => Promise<Answer>): Promise<Answer> {
-    return this.#transaction('read committed', [text.BLOCK_ALL], (ask) =>
-      work({ ...this.#held(ask), tables: (atMs) => tableWriter(ask, atMs) }),
+  writing<Result>(work: (store: LockedTarget) => Promise<Result>): Promise<Result> {
+    return this.#transaction('read committed', [text.BLOCK_ALL], (runSql) =>
+      work({ ...this.#held(runSql), tables: (atMs) => tableWriter(runSql, atMs) }),
     );
   }
 
-  #held(ask: RunSql): LockedStore {
-    return { looks: moveChecks(ask, this.location), rows: tableReader(ask) };
+  #held(runSql: RunSql): LockedStore {
+    return { looks: moveChecks(runSql, this.location), rows: tableReader(runSql) };
   }
 
-  #transaction<Answer>(
+  #transaction<Result>(
     isolation: string,
     locks: readonly string[],
-    work: (ask: RunSql) => Promise<Answer>,
-  ): Promise<Answer> {
+    work: (runSql: RunSql) => Promise<Result>,
+  ): Promise<Result> {
     return this.#database.transaction(async (queries) => {
-      const ask = sqlRunner(queries, this.#connection.schema, this.#failures);
-      await ask(`set transaction isolation level ${isolation}`);
-      for (const setting of SETTINGS) await ask(`set local ${setting}`);
-      for (const lock of locks) await this.#lock(ask, lock);
-      return work(ask);
+      const runSql = sqlRunner(queries, this.#connection.schema, this.#failures);
+      await runSql(`set transaction isolation level ${isolation}`);
+      for (const setting of SETTINGS) await runSql(`set local ${setting}`);
+      for (const lock of locks) await this.#lock(runSql, lock);
+      return work(runSql);
     });
   }
 
-  async #lock(ask: RunSql, statement: string): Promise<void> {
+  async #lock(runSql: RunSql, statement: string): Promise<void> {
     try {
-      await ask(statement);
+      await runSql(statement);
     } catch (error) {
       throw isHeld(error) ? storeInUseError(this.location) : error;
     }

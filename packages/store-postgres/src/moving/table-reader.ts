@@ -22,33 +22,33 @@ export function sqlRunner(queries: Queries, schema: string, failures: MoveFailur
     failures.told(() => queries.run<Row>({ text: inSchema(sql, schema) }, values));
 }
 
-export function moveChecks(ask: RunSql, location: string): MoveChecks {
+export function moveChecks(runSql: RunSql, location: string): MoveChecks {
   return {
     async reach() {
-      const [reach] = await ask<StoreCounters>(text.STORE_COUNTERS);
+      const [reach] = await runSql<StoreCounters>(text.STORE_COUNTERS);
       if (reach === undefined) throw new StoreOpenError(location, MISSING_STORE_ID);
       return reach;
     },
-    heldId: async () => (await ask<{ store_id: string }>(text.NONEMPTY_STORE_ID))[0]?.store_id,
-    wasOpened: async () => (await ask(text.WAS_OPENED)).length > 0,
-    openProcess: async () => (await ask<{ host: string; pid: number }>(text.OPEN_PROCESS))[0],
-    liveLease: async () => (await ask<{ worker: string; leases: number }>(text.LIVE_LEASE))[0],
-    tellers: (withinMs) => ask<HeartbeatRow>(text.RECENT_HEARTBEATS, [withinMs]),
-    pauseAMoment: () => ask(text.SLEEP),
+    heldId: async () => (await runSql<{ store_id: string }>(text.NONEMPTY_STORE_ID))[0]?.store_id,
+    wasOpened: async () => (await runSql(text.WAS_OPENED)).length > 0,
+    openProcess: async () => (await runSql<{ host: string; pid: number }>(text.OPEN_PROCESS))[0],
+    liveLease: async () => (await runSql<{ worker: string; leases: number }>(text.LIVE_LEASE))[0],
+    tellers: (withinMs) => runSql<HeartbeatRow>(text.RECENT_HEARTBEATS, [withinMs]),
+    pauseAMoment: () => runSql(text.SLEEP),
   };
 }
 
-export function tableReader(ask: RunSql): TableReader {
+export function tableReader(runSql: RunSql): TableReader {
   return {
-    counts: () => ask(text.COUNT_JOBS),
-    queues: () => ask(text.ALL_QUEUES),
-    sizes: (after, limit) => ask(text.SIZES, [after, limit]),
-    jobs: (first, last) => ask<ExportRow>(text.EXPORT_JOBS, [first, last]),
-    attempts: (first, last) => ask(text.ATTEMPTS, [first, last]),
-    notes: (first, last) => ask(text.NOTES, [first, last]),
-    acts: (first, last) => ask(text.ACTIONS, [first, last]),
-    windows: ({ queue_id, key }, limit) => ask<WindowRow>(text.WINDOWS, [queue_id, key, limit]),
-    requests: (sinceMs) => ask(text.REQUESTS, [sinceMs]),
-    requestsOf: (ids) => ask<RequestRow>(text.REQUESTS_OF, [ids]),
+    counts: () => runSql(text.COUNT_JOBS),
+    queues: () => runSql(text.ALL_QUEUES),
+    sizes: (after, limit) => runSql(text.SIZES, [after, limit]),
+    jobs: (first, last) => runSql<ExportRow>(text.EXPORT_JOBS, [first, last]),
+    attempts: (first, last) => runSql(text.ATTEMPTS, [first, last]),
+    notes: (first, last) => runSql(text.NOTES, [first, last]),
+    acts: (first, last) => runSql(text.ACTIONS, [first, last]),
+    windows: ({ queue_id, key }, limit) => runSql<WindowRow>(text.WINDOWS, [queue_id, key, limit]),
+    requests: (sinceMs) => runSql(text.REQUESTS, [sinceMs]),
+    requestsOf: (ids) => runSql<RequestRow>(text.REQUESTS_OF, [ids]),
   };
 }

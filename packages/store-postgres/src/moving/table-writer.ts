@@ -18,11 +18,11 @@ select setval('hf.job_number', $1::int8, false), setval('hf.token', $2::int8, fa
 /** The maximum JSON per statement, unless a single row is larger. */
 const BATCH_CHARACTERS = 16 * 1024 * 1024;
 
-export function tableWriter(ask: RunSql, atMs: number): TableWriter {
+export function tableWriter(runSql: RunSql, atMs: number): TableWriter {
   return {
     atMs,
     async addQueues(names) {
-      const rows = await ask<{ id: number; name: string }>(ADD_QUEUES, [names]);
+      const rows = await runSql<{ id: number; name: string }>(ADD_QUEUES, [names]);
       return new Map(rows.map(({ id, name }) => [name, id]));
     },
     async insert(table, rows) {
@@ -30,10 +30,10 @@ export function tableWriter(ask: RunSql, atMs: number): TableWriter {
       if (first === undefined) return;
       const columns = Object.keys(first).join(', ');
       const text = `insert into hf.${table} (${columns}) select ${columns} from json_populate_recordset(null::hf.${table}, $1::json)`;
-      for (const batch of batches(rows.map(jsonOf))) await ask(text, [batch]);
+      for (const batch of batches(rows.map(jsonOf))) await runSql(text, [batch]);
     },
     async pause(queueId, pause) {
-      await ask(PAUSE_QUEUE, [
+      await runSql(PAUSE_QUEUE, [
         queueId,
         pause.paused_since_ms,
         pause.paused_until_ms,
@@ -42,8 +42,8 @@ export function tableWriter(ask: RunSql, atMs: number): TableWriter {
       ]);
     },
     async become({ storeId, nextNumber, nextToken, nextEnd }: StoreIdentity) {
-      await ask(SET_STORE_ID, [storeId]);
-      await ask(SET_SEQUENCES, [nextNumber, nextToken, nextEnd]);
+      await runSql(SET_STORE_ID, [storeId]);
+      await runSql(SET_SEQUENCES, [nextNumber, nextToken, nextEnd]);
     },
   };
 }

@@ -89,10 +89,10 @@ const FEW = 2000;
  * A page of jobs, newest first. The numbers come from the state's own table, and the other tables are read only for the
  * jobs on the page. The cursor and the limit are inlined, because a generic plan would sort all matches.
  */
-export function pageText(place: JobScope, bounds: PageBounds): BoundSql {
-  const { where, values } = wanted(place);
-  const isDivided = place.queueId !== undefined && stateOf(place) !== undefined;
-  const numbers = isDivided ? numbersInQueueState(place, where, bounds) : numbersBelow(place, where, bounds);
+export function pageText(scope: JobScope, bounds: PageBounds): BoundSql {
+  const { where, values } = wanted(scope);
+  const isDivided = scope.queueId !== undefined && stateOf(scope) !== undefined;
+  const numbers = isDivided ? numbersInQueueState(scope, where, bounds) : numbersBelow(scope, where, bounds);
   const payload = `${bounds.withPayload ? ', j.payload_text' : ''}${bounds.withBytes ? ', j.payload_bytes' : ''}`;
   const text = `
 with ${MOMENT},
@@ -101,8 +101,8 @@ select ${ROW}${payload} from p ${EACH_OF} ${LAST_ERROR} cross join moment m orde
   return { text, values };
 }
 
-function numbersBelow(place: JobScope, where: string, { below, limit }: PageBounds): string {
-  const { alias, from } = source(place);
+function numbersBelow(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+  const { alias, from } = source(scope);
   const isBelow = below === null ? '' : ` and ${alias}.number < ${below}`;
   return `
 p as materialized (
@@ -114,8 +114,8 @@ p as materialized (
  * and sorted; if there are many, the number index soon finds enough. The statement counts them itself because the
  * statistics may be stale, and `queue_id + 0` keeps the second branch off the queue index.
  */
-function numbersInQueueState(place: JobScope, where: string, { below, limit }: PageBounds): string {
-  const { alias, from } = source(place);
+function numbersInQueueState(scope: JobScope, where: string, { below, limit }: PageBounds): string {
+  const { alias, from } = source(scope);
   const ordered = `order by number desc limit ${limit}`;
   const isBelow = below === null ? 'true' : `number < ${below}`;
   const columns = `${alias}.number, ${alias}.queue_id`;
@@ -131,38 +131,38 @@ p as materialized (
 }
 
 /** Counts the matches, up to `limit`. */
-export function countText(place: JobScope, limit: number): BoundSql {
-  const { where, values } = wanted(place);
+export function countText(scope: JobScope, limit: number): BoundSql {
+  const { where, values } = wanted(scope);
   return {
-    text: `select count(*) as count from (select 1 ${source(place).from} where ${where} limit ${limit}) x`,
+    text: `select count(*) as count from (select 1 ${source(scope).from} where ${where} limit ${limit}) x`,
     values,
   };
 }
 
-export function countByQueueText(place: JobInState): BoundSql {
-  const { where, values } = wanted(place);
-  const { alias, from } = source(place);
+export function countByQueueText(scope: JobInState): BoundSql {
+  const { where, values } = wanted(scope);
+  const { alias, from } = source(scope);
   const text = `select q.name as queue, count(*) as count ${from} join hf.queue q on q.id = ${alias}.queue_id where ${where} group by q.name`;
   return { text, values };
 }
 
 /** All matching job numbers, in enqueue order. */
-export function numbersText(place: JobInState): BoundSql {
-  const { where, values } = wanted(place);
-  const { alias, from } = source(place);
+export function numbersText(scope: JobInState): BoundSql {
+  const { where, values } = wanted(scope);
+  const { alias, from } = source(scope);
   return { text: `select ${alias}.number ${from} where ${where} order by ${alias}.number`, values };
 }
 
 type JobInState = JobScope & { readonly state: JobState };
 
 /** The narrowest `from` clause that contains the jobs in scope. */
-function source(place: JobScope): { readonly alias: string; readonly from: string } {
-  const state = stateOf(place);
+function source(scope: JobScope): { readonly alias: string; readonly from: string } {
+  const state = stateOf(scope);
   if (state !== undefined) {
     const { table, alias } = STATE_TABLES[state];
     return { alias, from: `from hf.${table} ${alias}` };
   }
-  return place.queueId === undefined
+  return scope.queueId === undefined
     ? { alias: 'p', from: `from ${ALL_JOBS} p` }
     : { alias: 'j', from: `from hf.job j ${JOINS}` };
 }
@@ -172,13 +172,13 @@ function stateOf({ state, errorFingerprint }: JobScope): JobState | undefined {
   return errorFingerprint === undefined ? state : (state ?? 'dead');
 }
 
-function wanted(place: JobScope) {
-  const { queueId, name, errorFingerprint, since, numbers } = place;
-  const state = stateOf(place);
+function wanted(scope: JobScope) {
+  const { queueId, name, errorFingerprint, since, numbers } = scope;
+  const state = stateOf(scope);
   const conditions: string[] = [];
   const values: unknown[] = [];
   const add = (value: unknown) => `$${values.push(value)}`;
-  const { alias: at } = source(place);
+  const { alias: at } = source(scope);
   // Inlined, because a generic plan could not use a partial index.
   if (at === 'e') conditions.push(`e.state = '${state}'`);
   if (errorFingerprint !== undefined)

@@ -145,11 +145,11 @@ export class PostgresTransactions implements CallerTransactions<PostgresTransact
     this.#calls = calls;
   }
 
-  async inTurn<Answer>(
+  async inTurn<Result>(
     transaction: PostgresTransaction,
     queries: CallerQueries,
-    call: () => Promise<Answer>,
-  ): Promise<Answer> {
+    call: () => Promise<Result>,
+  ): Promise<Result> {
     return serializeInTransaction(transaction, (await queries.begun).id, call);
   }
 

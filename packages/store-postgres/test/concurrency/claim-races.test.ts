@@ -6,16 +6,16 @@ const GATE = 7_340_011;
 const it = databaseTests({ sweepMs: 60_000 });
 
 // A claim takes its snapshot, reads the clock and then locks rows. A lock in `now_ms()` pauses it in between.
-it("a job updated or deleted between a claim's snapshot and its lock ends up in at most one state table", async (rig) => {
-  const store = await rig.open();
+it("a job updated or deleted between a claim's snapshot and its lock ends up in at most one state table", async (harness) => {
+  const store = await harness.open();
   const job = { queue: 'mail', name: 'send', payload: '{}', priority: 10 };
   await store.enqueue([job, job, job, job]);
-  const gate = new pg.Client({ connectionString: rig.url });
+  const gate = new pg.Client({ connectionString: harness.url });
   await gate.connect();
   try {
     await gate.query('select pg_advisory_lock($1)', [GATE]);
     await gate.query(`
-      create or replace function ${rig.schema}.now_ms() returns int8 language plpgsql volatile as $$
+      create or replace function ${harness.schema}.now_ms() returns int8 language plpgsql volatile as $$
       begin
         perform pg_advisory_xact_lock_shared(${GATE});
         return floor(extract(epoch from clock_timestamp()) * 1000)::int8;
@@ -25,15 +25,15 @@ it("a job updated or deleted between a claim's snapshot and its lock ends up in 
     const waits = `select 1 from pg_locks join pg_stat_activity using (pid)
       where locktype = 'advisory' and objid = ${GATE} and not granted and query like '%picked as materialized%'`;
     await expect.poll(async () => (await gate.query(waits)).rows.length).toBe(1);
-    const { rows } = await gate.query<{ number: string }>(`select number from ${rig.schema}.ready order by number`);
+    const { rows } = await gate.query<{ number: string }>(`select number from ${harness.schema}.ready order by number`);
     const [later, gone] = rows;
-    await gate.query(`update ${rig.schema}.ready set priority = 20 where number = $1`, [later?.number]);
-    await gate.query(`delete from ${rig.schema}.ready where number = $1`, [gone?.number]);
+    await gate.query(`update ${harness.schema}.ready set priority = 20 where number = $1`, [later?.number]);
+    await gate.query(`delete from ${harness.schema}.ready where number = $1`, [gone?.number]);
     await gate.query('select pg_advisory_unlock($1)', [GATE]);
     const claimed = await claiming;
-    const places = await rig.query<{ number: string; place: string }>(`
-      select number, 'ready' as place from ${rig.schema}.ready
-      union all select number, 'lease' from ${rig.schema}.lease order by number`);
+    const places = await harness.query<{ number: string; place: string }>(`
+      select number, 'ready' as place from ${harness.schema}.ready
+      union all select number, 'lease' from ${harness.schema}.lease order by number`);
     expect(new Set(places.map(({ number }) => number)).size).toBe(places.length);
     expect(places.map(({ number }) => number)).not.toContain(gone?.number);
     expect(places).toHaveLength(3);

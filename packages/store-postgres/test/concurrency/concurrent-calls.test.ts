@@ -4,9 +4,9 @@ import { databaseTests } from '../harness/test-database.js';
 
 exerciseAtOnce<PostgresTransaction>({
   overRig: databaseTests(),
-  endConnections: async (rig) => {
-    const { schema } = rig;
-    await rig.query(`select pg_terminate_backend(pid) from pg_stat_activity
+  endConnections: async (harness) => {
+    const { schema } = harness;
+    await harness.query(`select pg_terminate_backend(pid) from pg_stat_activity
       where pid <> pg_backend_pid() and query like '%${schema}".%' order by random() limit 2`);
   },
 });

@@ -30,14 +30,14 @@ class NaiveStore {
 
 it('concurrent workers start a job twice with a naive table, but never with the store', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url);
-  const clients = [0, 1].map(() => new pg.Client({ connectionString: rig.url }));
+  const harness = new PostgresHarness(database.url);
+  const clients = [0, 1].map(() => new pg.Client({ connectionString: harness.url }));
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await Promise.all(clients.map((client) => client.connect()));
-    await rig.query(`create table ${rig.schema}.naive_job (id int8 primary key, state text not null)`);
-    await rig.query(`insert into ${rig.schema}.naive_job values (1, 'waiting'), (2, 'waiting')`);
-    const naive = clients.map((client) => new NaiveStore(client, rig.schema));
+    await harness.query(`create table ${harness.schema}.naive_job (id int8 primary key, state text not null)`);
+    await harness.query(`insert into ${harness.schema}.naive_job values (1, 'waiting'), (2, 'waiting')`);
+    const naive = clients.map((client) => new NaiveStore(client, harness.schema));
     for (const worker of naive) await worker.find();
     const started = await Promise.all(naive.map((worker) => worker.take()));
     expect(started).toEqual(['1', '1']);
@@ -49,6 +49,6 @@ it('concurrent workers start a job twice with a naive table, but never with the 
     expect(jobs.length + (await store.claim({ ...claim, limit: 2 })).length).toBe(2);
   } finally {
     await Promise.all(clients.map((client) => client.end()));
-    await rig.close();
+    await harness.close();
   }
 });

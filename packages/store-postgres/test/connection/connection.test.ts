@@ -51,27 +51,27 @@ describe('an unusable database', () => {
 exerciseConnection<PostgresTransaction, PostgresHarness>(databaseTests(), {
   port: 5432,
   tells: true,
-  endSession: (rig) =>
-    rig.query(
-      `select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and classid = '${rig.schema}.process'::regclass::oid`,
+  endSession: (harness) =>
+    harness.query(
+      `select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and classid = '${harness.schema}.process'::regclass::oid`,
     ),
-  async hold(rig) {
-    const holder = new pg.Client({ connectionString: rig.url });
+  async hold(harness) {
+    const holder = new pg.Client({ connectionString: harness.url });
     await holder.connect();
-    await holder.query(`begin; lock table ${rig.schema}.job`);
-    const text = `select 1 from pg_locks where relation = '${rig.schema}.job'::regclass and not granted`;
+    await holder.query(`begin; lock table ${harness.schema}.job`);
+    const text = `select 1 from pg_locks where relation = '${harness.schema}.job'::regclass and not granted`;
     const release = async () => {
       await holder.query('rollback');
       await holder.end();
     };
-    return { waiting: async () => (await rig.query(text)).length, release };
+    return { waiting: async () => (await harness.query(text)).length, release };
   },
 });
 
-databaseTests()('replaces a connection that has become read-only', async (rig) => {
-  const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
+databaseTests()('replaces a connection that has become read-only', async (harness) => {
+  const pool = new pg.Pool({ connectionString: harness.url, max: 1 });
   try {
-    const store = await rig.open({ pool, connectionString: undefined, session: false });
+    const store = await harness.open({ pool, connectionString: undefined, session: false });
     await store.sweepNow();
     await pool.query('set default_transaction_read_only = on');
     await expect(store.enqueue([JOB])).rejects.toMatchObject({ outcome: 'rejected' });
@@ -82,10 +82,10 @@ databaseTests()('replaces a connection that has become read-only', async (rig) =
   }
 });
 
-databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (rig) => {
-  await (await rig.open()).close();
-  const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
-  const store = await openPostgresStore({ pool, schema: rig.schema, session: false, callTimeoutMs: 1000 });
+databaseTests()('times out on an exhausted pool, and releases a connection that arrives late', async (harness) => {
+  await (await harness.open()).close();
+  const pool = new pg.Pool({ connectionString: harness.url, max: 1 });
+  const store = await openPostgresStore({ pool, schema: harness.schema, session: false, callTimeoutMs: 1000 });
   const taken = await pool.connect();
   await expect(store.enqueue([JOB])).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
   taken.release();

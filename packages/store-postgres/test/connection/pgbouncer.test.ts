@@ -54,7 +54,7 @@ default_pool_size = ${mode === 'session' ? 20 : SERVER_CONNECTIONS}
     process.off('exit', kill);
     await rm(directory, { recursive: true, force: true });
   };
-  if (await answers(child, port)) {
+  if (await results(child, port)) {
     const through = new URL(url);
     through.host = `127.0.0.1:${port}`;
     return { url: through.href, end };
@@ -64,7 +64,7 @@ default_pool_size = ${mode === 'session' ? 20 : SERVER_CONNECTIONS}
 }
 
 /** Resolves to true when the process listens, or to false if it exits first. */
-async function answers(child: ChildProcess, port: number): Promise<boolean> {
+async function results(child: ChildProcess, port: number): Promise<boolean> {
   let isOver = false;
   child.once('close', () => {
     isOver = true;
@@ -87,7 +87,7 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresHarness(database.url, {
+  const harness = new PostgresHarness(database.url, {
     connectionString: bouncer.url,
     session: false,
     pollMs: 50,
@@ -95,7 +95,7 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
   });
   const client = new pg.Client({ connectionString: bouncer.url });
   try {
-    const [producer, consumer] = [await rig.open(), await rig.open()];
+    const [producer, consumer] = [await harness.open(), await harness.open()];
     const starts: string[] = [];
     const worker = startWorker<{ send: unknown }>({
       store: consumer,
@@ -134,7 +134,7 @@ it('works through PgBouncer in transaction mode', { timeout: 60_000 }, async (co
     expect(await producer.leaseExpiries()).toHaveLength(1);
   } finally {
     await client.end().catch(() => {});
-    await rig.close();
+    await harness.close();
     await bouncer.end();
   }
 });
@@ -143,22 +143,22 @@ it('rejects a transaction-mode pooler with session: true, before changing anythi
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url));
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresHarness(database.url);
+  const harness = new PostgresHarness(database.url);
   const pool = new pg.Pool({ connectionString: bouncer.url });
   try {
     // Detection must work despite other traffic on the pooler.
     const busy = setInterval(() => void pool.query('select pg_sleep(0.002)').catch(() => {}), 1);
     for (const where of [{ connectionString: bouncer.url }, { connectionString: undefined, pool }]) {
-      await expect(rig.open(where)).rejects.toThrow(/shared .* transaction.*session: false/);
+      await expect(harness.open(where)).rejects.toThrow(/shared .* transaction.*session: false/);
     }
     clearInterval(busy);
-    await expect(rig.open({ connectionString: bouncer.url })).rejects.toThrow(/session: false/);
-    expect(await rig.query('select 1 from pg_namespace where nspname = $1', [rig.schema])).toEqual([]);
+    await expect(harness.open({ connectionString: bouncer.url })).rejects.toThrow(/session: false/);
+    expect(await harness.query('select 1 from pg_namespace where nspname = $1', [harness.schema])).toEqual([]);
     const { rows } = await pool.query("select current_setting('enable_seqscan') as seqscan");
     expect(rows).toEqual([{ seqscan: 'on' }]);
   } finally {
     await pool.end();
-    await rig.close();
+    await harness.close();
     await bouncer.end();
   }
 });
@@ -167,29 +167,29 @@ it('keeps a session through a session-mode pooler', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
   const bouncer = await startBouncer(new URL(database.url), 'session');
   if (bouncer === undefined) return context.skip(NO_BOUNCER);
-  const rig = new PostgresHarness(database.url, { connectionString: bouncer.url, pollMs: 60_000 });
+  const harness = new PostgresHarness(database.url, { connectionString: bouncer.url, pollMs: 60_000 });
   try {
-    const [one, other] = [await rig.open(), await rig.open()];
+    const [one, other] = [await harness.open(), await harness.open()];
     await one.enqueue([{ ...JOB, queue: 'known' }]);
     const waiting = one.claim({ queues: [JOB.queue], limit: 1, leaseMs: 60_000, worker: 'one', waitMs: 30_000 });
     await other.enqueue([JOB]);
     expect(await waiting).toHaveLength(1);
   } finally {
-    await rig.close();
+    await harness.close();
     await bouncer.end();
   }
 });
 
 it('rejects a provided pool of one connection unless session is false', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url, { connectionString: undefined });
+  const harness = new PostgresHarness(database.url, { connectionString: undefined });
   const pool = new pg.Pool({ connectionString: database.url, max: 1 });
   try {
-    await expect(rig.open({ pool })).rejects.toThrow(/pool\.max is 1, .*session: false/);
-    const store = await rig.open({ pool, session: false });
+    await expect(harness.open({ pool })).rejects.toThrow(/pool\.max is 1, .*session: false/);
+    const store = await harness.open({ pool, session: false });
     expect(await store.enqueue([JOB])).toHaveLength(1);
   } finally {
-    await rig.close();
+    await harness.close();
     await pool.end();
   }
 });

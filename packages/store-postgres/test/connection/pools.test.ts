@@ -2,21 +2,21 @@ import { exercisePools } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { databaseTests } from '../harness/test-database.js';
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 
-exercisePools(overRig, 5432);
+exercisePools(databaseTest, 5432);
 
-overRig('a claim that timed out does not keep running on the server and lease jobs', async (rig) => {
-  await (await rig.open()).close();
-  const store = await rig.open({ callTimeoutMs: 1000 });
+databaseTest('a claim that timed out does not keep running on the server and lease jobs', async (harness) => {
+  await (await harness.open()).close();
+  const store = await harness.open({ callTimeoutMs: 1000 });
   await store.sweepNow();
   await store.enqueue([{ queue: 'mail', name: 'send', payload: '{}' }]);
-  const { transaction, commit } = await rig.begin();
-  await transaction.run(`lock table ${rig.schema}.lease`, []);
+  const { transaction, commit } = await harness.begin();
+  await transaction.run(`lock table ${harness.schema}.lease`, []);
   const claim = store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
   await expect(claim).rejects.toMatchObject({ code: 'STORE_FAILED' });
-  const waiting = `select pid from pg_locks where relation = '${rig.schema}.lease'::regclass and not granted`;
-  await vi.waitFor(async () => expect(await rig.query(waiting)).toEqual([]), 5000);
+  const waiting = `select pid from pg_locks where relation = '${harness.schema}.lease'::regclass and not granted`;
+  await vi.waitFor(async () => expect(await harness.query(waiting)).toEqual([]), 5000);
   await commit();
   expect(await store.leases(1)).toEqual([]);
 });

@@ -43,56 +43,58 @@ function restrictedRoleTests(serverUrl: string): void {
 
   const test = it.extend<{ rig: PostgresHarness }>({
     rig: async ({ task: _ }, use) => {
-      const rig = new PostgresHarness(roleUrl.href);
-      await use(rig);
-      await rig.close();
+      const harness = new PostgresHarness(roleUrl.href);
+      await use(harness);
+      await harness.close();
     },
   });
 
-  test('creates the store, runs a job, and reports what it cannot measure as unknown', async ({ rig }) => {
-    const store = await rig.open();
+  test('creates the store, runs a job, and reports what it cannot measure as unknown', async ({ rig: harness }) => {
+    const store = await harness.open();
     await store.enqueue([JOB]);
     const claimed = await store.claim({ queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' });
     expect(await store.ack(claimed.map(({ id, token }) => ({ id, token })))).toEqual(['ok']);
     expect((await store.storage()).unknown).toEqual(['bytes', 'durableSeq']);
     expect(store.health().status).toBe('open');
 
-    const measured = await (await rig.open(asOwner)).storage();
+    const measured = await (await harness.open(asOwner)).storage();
     expect(measured.unknown).toBeUndefined();
     expect(measured.bytes).toBeGreaterThan(0);
   });
 
-  test('can run the SQL of a dry run', async ({ rig }) => {
-    await rig.query(await migratePostgresStore({ connectionString: rig.url, schema: rig.schema, dryRun: true }));
-    expect((await (await rig.open({ migrate: false })).storage()).recovery.kind).toBe('new');
+  test('can run the SQL of a dry run', async ({ rig: harness }) => {
+    await harness.query(
+      await migratePostgresStore({ connectionString: harness.url, schema: harness.schema, dryRun: true }),
+    );
+    expect((await (await harness.open({ migrate: false })).storage()).recovery.kind).toBe('new');
   });
 
-  test('shares plans with a privileged role, even after a vacuum', async ({ rig }) => {
-    const restricted = await rig.open();
+  test('shares plans with a privileged role, even after a vacuum', async ({ rig: harness }) => {
+    const restricted = await harness.open();
     await restricted.enqueue([JOB, JOB]);
     const { asOf } = await restricted.plan({ all: READY });
-    await rig.query(`vacuum (full, freeze) ${rig.schema}.migration`);
-    for (const store of [await rig.open(asOwner), await rig.open()]) {
+    await harness.query(`vacuum (full, freeze) ${harness.schema}.migration`);
+    for (const store of [await harness.open(asOwner), await harness.open()]) {
       expect(await store.cancel({ all: READY, asOf, limit: 1 }, BY)).toMatchObject({ done: 1 });
     }
   });
 
-  test('notices that the store was restored from a dump', async ({ rig }) => {
-    const original = await rig.open();
+  test('notices that the store was restored from a dump', async ({ rig: harness }) => {
+    const original = await harness.open();
     await original.enqueue([JOB, JOB]);
     const { asOf } = await original.plan({ all: READY });
     await original.close();
     // A restore inserts every row again, and keeps the transaction numbers of a server that has had many more.
-    await rig.query(`update ${rig.schema}.migration set what = what`);
-    await rig.query(`update ${rig.schema}.ready set changed_in = '9000000000000'`);
-    const restored = await rig.open();
+    await harness.query(`update ${harness.schema}.migration set what = what`);
+    await harness.query(`update ${harness.schema}.ready set changed_in = '9000000000000'`);
+    const restored = await harness.open();
     expect((await restored.plan({ all: READY })).matched.value).toBe(2);
     await expect(restored.cancel({ all: READY, asOf, limit: 1 }, BY)).rejects.toThrow(InvalidArgumentError);
   });
 
-  test('identifies the store for a move as other roles do', async ({ rig }) => {
-    const sides = [rig.url, ownerUrl.href].map((url) =>
-      movablePostgresStore({ connectionString: url, schema: rig.schema }),
+  test('identifies the store for a move as other roles do', async ({ rig: harness }) => {
+    const sides = [harness.url, ownerUrl.href].map((url) =>
+      movablePostgresStore({ connectionString: url, schema: harness.schema }),
     );
     const [restricted, unrestricted] = await Promise.all(sides.map((side) => side.place()));
     await Promise.all(sides.map((side) => side.close()));

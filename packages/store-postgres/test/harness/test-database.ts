@@ -43,15 +43,15 @@ export async function findTestDatabase(): Promise<TestDatabase | undefined> {
 
 /** Returns a function that registers tests, each with its own schema. */
 export function databaseTests(options: Partial<PostgresStoreOptions> = {}) {
-  return (name: string, test: (rig: PostgresHarness) => Promise<void>, timeoutMs?: number): void =>
+  return (name: string, test: (harness: PostgresHarness) => Promise<void>, timeoutMs?: number): void =>
     it(name, { ...(timeoutMs === undefined ? {} : { timeout: timeoutMs }) }, async (context) => {
       const database = await findTestDatabase();
       if (database === undefined) return context.skip(NO_DATABASE);
-      const rig = new PostgresHarness(database.url, options);
+      const harness = new PostgresHarness(database.url, options);
       try {
-        await test(rig);
+        await test(harness);
       } finally {
-        await rig.close();
+        await harness.close();
       }
     });
 }

@@ -37,15 +37,15 @@ export async function main(programArguments: readonly string[]): Promise<number>
   );
   let problems = 0;
   for (const fault of FAULTS) {
-    const rig = new PostgresHarness(database.url, { retention: { completed: { count: jobs } } });
+    const harness = new PostgresHarness(database.url, { retention: { completed: { count: jobs } } });
     try {
       const plan = { jobs, workers, fault, seed };
-      const figures = await prove(proofRig(rig), plan);
+      const figures = await prove(proofRig(harness), plan);
       const wrong = faultsOf(plan, figures);
       problems += wrong.length;
       console.log(`${fault}: ${wrong.length === 0 ? 'holds' : wrong.join('; ')} ${JSON.stringify(figures)}`);
     } finally {
-      await rig.close();
+      await harness.close();
     }
   }
   return problems + (await proveOutages(database.url)) === 0 ? 0 : 1;

@@ -34,7 +34,11 @@ const FROZEN = { ...JOB, queue: 'frozen' };
  * @param app the store that both use, which the outage affects
  * @param outage resolves when the outage is over
  */
-export async function endure(app: JobStore, rig: PostgresHarness, outage: () => Promise<void>): Promise<OutageFigures> {
+export async function endure(
+  app: JobStore,
+  harness: PostgresHarness,
+  outage: () => Promise<void>,
+): Promise<OutageFigures> {
   const watch = new HealthWatch(app);
   const producer = new Producer(app);
   const starts: { readonly token: string; readonly atMs: number }[] = [];
@@ -54,13 +58,13 @@ export async function endure(app: JobStore, rig: PostgresHarness, outage: () => 
   await producing;
   await until(() => app.health().status === 'open');
   await producer.produce(JOBS_AFTER);
-  const completed = async () => (await account(rig)).completed;
+  const completed = async () => (await account(harness)).completed;
   while ((await completed()) < producer.answered) await pause(POLL_MS);
   await worker.close();
   const lateAck = await thaw(app, frozen);
   const resumed = starts.find(({ atMs }) => atMs > overAtMs);
   return {
-    ...(await account(rig)),
+    ...(await account(harness)),
     enqueued: producer.answered,
     sharedLeases: starts.length - new Set(starts.map(({ token }) => token)).size,
     health: watch.end(),
@@ -83,8 +87,8 @@ export function faultsOfOutage(figures: OutageFigures): string[] {
   return claims.filter(([holds]) => !holds).map(([, problem]) => problem);
 }
 
-function account(rig: PostgresHarness): Promise<StoreAccount> {
-  return storeAccount(proofRig(rig), JOB.queue);
+function account(harness: PostgresHarness): Promise<StoreAccount> {
+  return storeAccount(proofRig(harness), JOB.queue);
 }
 
 /** Enqueues each batch exactly once, despite failures. */
@@ -129,16 +133,16 @@ class HealthWatch {
 
   constructor(store: JobStore) {
     this.#store = store;
-    this.#timer = setInterval(() => this.#look(), 1);
+    this.#timer = setInterval(() => this.#check(), 1);
   }
 
   end(): readonly StoreHealth['status'][] {
     clearInterval(this.#timer);
-    this.#look();
+    this.#check();
     return this.#seen;
   }
 
-  #look(): void {
+  #check(): void {
     const { status } = this.#store.health();
     if (this.#seen.at(-1) !== status) this.#seen.push(status);
   }
@@ -161,7 +165,7 @@ async function thaw(store: JobStore, frozen: LeaseRef): Promise<string> {
   return ok === 'ok' ? String(late) : `${late}, and the ack of the live lease returned ${ok}`;
 }
 
-async function untilSucceeded<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+async function untilSucceeded<Result>(call: () => Promise<Result>): Promise<Result> {
   for (;;) {
     try {
       return await call();

@@ -10,14 +10,14 @@ const KILL_MS = 100;
 
 /** Terminates all connections of the application, several times. */
 export async function allConnectionsKilled(url: string): Promise<OutageFigures> {
-  return withHarness(url, async (rig) => {
+  return withHarness(url, async (harness) => {
     const named = new URL(url);
-    named.searchParams.set('application_name', rig.schema);
-    const app = await rig.open({ connectionString: named.href });
+    named.searchParams.set('application_name', harness.schema);
+    const app = await harness.open({ connectionString: named.href });
     const kill = 'select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1';
-    return endure(app, rig, async () => {
+    return endure(app, harness, async () => {
       for (let kills = 0; kills < KILLS; kills++) {
-        await rig.query(kill, [rig.schema]);
+        await harness.query(kill, [harness.schema]);
         await pause(KILL_MS);
       }
     });
@@ -28,9 +28,9 @@ export async function allConnectionsKilled(url: string): Promise<OutageFigures> 
 export async function cutOff(url: string, forMs: number): Promise<OutageFigures> {
   const { proxy, url: through } = await TcpProxy.before(url, 5432);
   try {
-    return await withHarness(url, async (rig) => {
-      const app = await rig.open({ connectionString: through });
-      return endure(app, rig, async () => {
+    return await withHarness(url, async (harness) => {
+      const app = await harness.open({ connectionString: through });
+      return endure(app, harness, async () => {
         proxy.down();
         await pause(forMs);
         proxy.up();
@@ -46,9 +46,9 @@ export async function serverCrashed(downMs: number): Promise<OutageFigures | und
   const cluster = await PrivateCluster.start();
   if (cluster === undefined) return undefined;
   try {
-    return await withHarness(cluster.url, async (rig) => {
-      const app = await rig.open();
-      return endure(app, rig, async () => {
+    return await withHarness(cluster.url, async (harness) => {
+      const app = await harness.open();
+      return endure(app, harness, async () => {
         await cluster.down();
         await pause(downMs);
         await cluster.up();
@@ -59,11 +59,14 @@ export async function serverCrashed(downMs: number): Promise<OutageFigures | und
   }
 }
 
-async function withHarness(url: string, use: (rig: PostgresHarness) => Promise<OutageFigures>): Promise<OutageFigures> {
-  const rig = new PostgresHarness(url, OPTIONS);
+async function withHarness(
+  url: string,
+  use: (harness: PostgresHarness) => Promise<OutageFigures>,
+): Promise<OutageFigures> {
+  const harness = new PostgresHarness(url, OPTIONS);
   try {
-    return await use(rig);
+    return await use(harness);
   } finally {
-    await rig.close();
+    await harness.close();
   }
 }

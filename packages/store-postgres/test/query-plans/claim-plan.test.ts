@@ -36,19 +36,19 @@ function blocksOf(node: PlanNode | undefined, index: string): number {
 for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
   it(`a claim reads only the rows it takes, even with stale statistics (${mode})`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
-    const client = new pg.Client({ connectionString: rig.url });
+    const harness = new PostgresHarness(database.url, { sweepMs: 60_000 });
+    const client = new pg.Client({ connectionString: harness.url });
     try {
-      const store = await rig.open();
+      const store = await harness.open();
       await client.connect();
       await client.query(`${PLANNER}; set plan_cache_mode = ${mode}`);
-      const text = inSchema(CLAIM, rig.schema);
+      const text = inSchema(CLAIM, harness.schema);
       await client.query(`prepare claim(int4[], text[], int8, int8, text, int8, int8, int8) as ${text}`);
       const job = { queue: 'mail', name: 'send', payload: '{}' };
       await store.enqueue([{ ...job, queue: 'other' }]);
-      await client.query(`analyze ${rig.schema}.ready, ${rig.schema}.job, ${rig.schema}.queue`);
+      await client.query(`analyze ${harness.schema}.ready, ${harness.schema}.job, ${harness.schema}.queue`);
       await store.enqueue(Array.from({ length: JOBS }, () => job));
-      const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue where name = 'mail'`);
+      const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue where name = 'mail'`);
       const { rows } = await client.query<{ 'QUERY PLAN': { Plan: PlanNode }[] }>(
         `explain (analyze, format json) execute claim('{${queue?.id}}', '{send}', ${LIMIT}, 1000, 'worker', -1, 0, 0)`,
       );
@@ -56,17 +56,17 @@ for (const mode of ['force_custom_plan', 'force_generic_plan'] as const) {
       expect(plan && mostRows(plan), JSON.stringify(plan)).toBeLessThanOrEqual(2 * LIMIT);
     } finally {
       await client.end();
-      await rig.close();
+      await harness.close();
     }
   });
 }
 
 it('promotion and expiry use indexes', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
-  const client = new pg.Client({ connectionString: rig.url });
+  const harness = new PostgresHarness(database.url, { sweepMs: 60_000 });
+  const client = new pg.Client({ connectionString: harness.url });
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await store.enqueue(
       Array.from({ length: JOBS }, () => ({
         queue: 'mail',
@@ -77,13 +77,13 @@ it('promotion and expiry use indexes', async (context) => {
       })),
     );
     await client.connect();
-    await client.query(`${PLANNER}; analyze ${rig.schema}.scheduled, ${rig.schema}.ready`);
+    await client.query(`${PLANNER}; analyze ${harness.schema}.scheduled, ${harness.schema}.ready`);
     for (const [name, text, due] of [
       ['promote', PROMOTE, 'run_at_ms = 1'],
       ['expire', EXPIRE_JOBS, 'expires_at_ms = number'],
     ]) {
-      await client.query(`begin; update ${rig.schema}.scheduled set ${due}`);
-      await client.query(`prepare ${name} as ${inSchema(text ?? '', rig.schema)}`);
+      await client.query(`begin; update ${harness.schema}.scheduled set ${due}`);
+      await client.query(`prepare ${name} as ${inSchema(text ?? '', harness.schema)}`);
       const { rows } = await client.query<{ 'QUERY PLAN': { Plan: PlanNode }[] }>(
         `explain (analyze, format json) execute ${name}`,
       );
@@ -93,16 +93,19 @@ it('promotion and expiry use indexes', async (context) => {
     }
   } finally {
     await client.end();
-    await rig.close();
+    await harness.close();
   }
 });
 
 it('a claim that starts at a cursor skips the dead tuples that vacuum cannot remove', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
-  const [client, reader] = [new pg.Client({ connectionString: rig.url }), new pg.Client({ connectionString: rig.url })];
+  const harness = new PostgresHarness(database.url, { sweepMs: 60_000 });
+  const [client, reader] = [
+    new pg.Client({ connectionString: harness.url }),
+    new pg.Client({ connectionString: harness.url }),
+  ];
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     await client.connect();
     await reader.connect();
     await reader.query('begin isolation level repeatable read');
@@ -113,10 +116,10 @@ it('a claim that starts at a cursor skips the dead tuples that vacuum cannot rem
     }
     await client.query(PLANNER);
     await client.query(
-      `prepare claim(int4[], text[], int8, int8, text, int8, int8, int8) as ${inSchema(CLAIM, rig.schema)}`,
+      `prepare claim(int4[], text[], int8, int8, text, int8, int8, int8) as ${inSchema(CLAIM, harness.schema)}`,
     );
-    const [place] = await rig.query<{ queue_id: number; priority: string; rank_ms: string; number: string }>(
-      `select * from ${rig.schema}.ready order by priority, rank_ms, number limit 1`,
+    const [place] = await harness.query<{ queue_id: number; priority: string; rank_ms: string; number: string }>(
+      `select * from ${harness.schema}.ready order by priority, rank_ms, number limit 1`,
     );
     const blocks = async (...from: readonly unknown[]) => {
       await client.query('begin');
@@ -132,6 +135,6 @@ it('a claim that starts at a cursor skips the dead tuples that vacuum cannot rem
   } finally {
     await reader.end();
     await client.end();
-    await rig.close();
+    await harness.close();
   }
 });

@@ -31,21 +31,23 @@ for (const [name, statistics] of [
 ] as const) {
   it(`a page reads a bounded number of rows with ${name} statistics`, async (context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
-    const client = new pg.Client({ connectionString: rig.url });
+    const harness = new PostgresHarness(database.url, { sweepMs: 60_000 });
+    const client = new pg.Client({ connectionString: harness.url });
     try {
-      const store = await rig.open();
+      const store = await harness.open();
       await client.connect();
       await client.query(PLANNER);
-      const tables = ['ready', 'scheduled', 'lease', 'ended', 'job', 'queue'].map((table) => `${rig.schema}.${table}`);
+      const tables = ['ready', 'scheduled', 'lease', 'ended', 'job', 'queue'].map(
+        (table) => `${harness.schema}.${table}`,
+      );
       const analyze = () => client.query(`analyze ${tables.join(', ')}`);
       const job = { queue: 'mail', name: 'send', payload: '{}' };
       await store.enqueue([{ ...job, queue: 'other' }, job]);
       if (statistics === 'before') await analyze();
       for (let left = JOBS; left > 0; left -= 5000) await store.enqueue(Array.from({ length: 5000 }, () => job));
       if (statistics === 'after') await analyze();
-      const [queue] = await rig.query<{ id: number }>(`select id from ${rig.schema}.queue where name = 'mail'`);
-      for (const place of [
+      const [queue] = await harness.query<{ id: number }>(`select id from ${harness.schema}.queue where name = 'mail'`);
+      for (const scope of [
         {},
         { state: 'ready' as const },
         { queueId: queue?.id ?? 0 },
@@ -56,27 +58,27 @@ for (const [name, statistics] of [
         { numbers: FIRST, state: 'ready' as const, queueId: queue?.id ?? 0 },
       ]) {
         for (const below of [null, JOBS / 2]) {
-          const { text, values } = pageText(place, { below, limit: LIMIT, withPayload: false });
+          const { text, values } = pageText(scope, { below, limit: LIMIT, withPayload: false });
           const { rows } = await client.query<{ 'QUERY PLAN': { Plan: PlanNode }[] }>(
-            `explain (analyze, format json) ${inSchema(text, rig.schema)}`,
+            `explain (analyze, format json) ${inSchema(text, harness.schema)}`,
             values,
           );
           const plan = rows[0]?.['QUERY PLAN'][0]?.Plan;
-          expect(plan && mostRows(plan), JSON.stringify([place, below, plan])).toBeLessThanOrEqual(COUNTED);
+          expect(plan && mostRows(plan), JSON.stringify([scope, below, plan])).toBeLessThanOrEqual(COUNTED);
         }
       }
     } finally {
       await client.end();
-      await rig.close();
+      await harness.close();
     }
   });
 }
 
 it('pages through both a small and a large queue', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url, { sweepMs: 60_000 });
+  const harness = new PostgresHarness(database.url, { sweepMs: 60_000 });
   try {
-    const store = await rig.open();
+    const store = await harness.open();
     const job = { queue: 'mail', name: 'send', payload: '{}' };
     const small = await store.enqueue(Array.from({ length: 30 }, () => ({ ...job, queue: 'small' })));
     for (let left = JOBS; left > 0; left -= 5000) await store.enqueue(Array.from({ length: 5000 }, () => job));
@@ -90,6 +92,6 @@ it('pages through both a small and a large queue', async (context) => {
     expect(next.rows).toHaveLength(2);
     expect(next.rows.every(({ queue, id }) => queue === 'mail' && id !== one?.id)).toBe(true);
   } finally {
-    await rig.close();
+    await harness.close();
   }
 });

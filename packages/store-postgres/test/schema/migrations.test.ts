@@ -5,52 +5,52 @@ import { migratePostgresStore } from '../../src/index.js';
 import { MIGRATIONS } from '../../src/migrations/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
-const overRig = databaseTests();
+const databaseTest = databaseTests();
 const WITHIN = { timeout: 15_000, interval: 20 };
 
-overRig('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (rig) => {
-  const where = { connectionString: rig.url, schema: rig.schema };
+databaseTest('a dry run returns the SQL and changes nothing, and a second migration does nothing', async (harness) => {
+  const where = { connectionString: harness.url, schema: harness.schema };
   const planned = await migratePostgresStore({ ...where, dryRun: true });
-  expect(planned).toContain(`create table "${rig.schema}".job`);
+  expect(planned).toContain(`create table "${harness.schema}".job`);
   expect(planned).not.toContain('hf.');
-  await expect(rig.open({ migrate: false })).rejects.toThrow(
+  await expect(harness.open({ migrate: false })).rejects.toThrow(
     /lacks migrations \(1, 2\).*migratePostgresStore.*or check the schema/,
   );
   expect(await migratePostgresStore(where)).toBe(planned);
   expect(await migratePostgresStore(where)).toBe('');
   expect(await migratePostgresStore({ ...where, dryRun: true })).toBe('');
-  const store = await rig.open({ migrate: false });
+  const store = await harness.open({ migrate: false });
   expect((await store.storage()).recovery.kind).toBe('new');
 });
 
-overRig('rejects a schema from a newer version', async (rig) => {
-  await (await rig.open()).close();
-  await rig.query(`insert into ${rig.schema}.migration (version, what) values (99, 'to come')`);
-  await expect(rig.open()).rejects.toThrow(StoreOpenError);
-  await expect(rig.open()).rejects.toThrow(/version 99/);
+databaseTest('rejects a schema from a newer version', async (harness) => {
+  await (await harness.open()).close();
+  await harness.query(`insert into ${harness.schema}.migration (version, what) values (99, 'to come')`);
+  await expect(harness.open()).rejects.toThrow(StoreOpenError);
+  await expect(harness.open()).rejects.toThrow(/version 99/);
 });
 
-overRig('creates the schema once when several stores open concurrently', async (rig) => {
-  const stores = await Promise.all([rig.open(), rig.open(), rig.open(), rig.open()]);
+databaseTest('creates the schema once when several stores open concurrently', async (harness) => {
+  const stores = await Promise.all([harness.open(), harness.open(), harness.open(), harness.open()]);
   expect(new Set(await Promise.all(stores.map(async (store) => (await store.storage()).storeId))).size).toBe(1);
-  expect(await rig.query(`select version from ${rig.schema}.migration`)).toHaveLength(MIGRATIONS.length);
+  expect(await harness.query(`select version from ${harness.schema}.migration`)).toHaveLength(MIGRATIONS.length);
 });
 
-overRig('sees a schema that another process created while it waited for the migration lock', async (rig) => {
-  const other = new pg.Client({ connectionString: rig.url });
+databaseTest('sees a schema that another process created while it waited for the migration lock', async (harness) => {
+  const other = new pg.Client({ connectionString: harness.url });
   await other.connect();
   try {
-    await (await rig.open()).close();
+    await (await harness.open()).close();
     // Renaming a schema does not invalidate the catalog cache of the waiting connection.
-    await other.query(`alter schema ${rig.schema} rename to ${rig.schema}_other`);
+    await other.query(`alter schema ${harness.schema} rename to ${harness.schema}_other`);
     await other.query('begin');
-    await other.query('select pg_advisory_xact_lock(hashtextextended($1, 0))', [`holdfast migrates ${rig.schema}`]);
-    const opened = rig.open();
+    await other.query('select pg_advisory_xact_lock(hashtextextended($1, 0))', [`holdfast migrates ${harness.schema}`]);
+    const opened = harness.open();
     const waiting =
       "select 1 from pg_stat_activity where wait_event = 'advisory' and pg_blocking_pids(pid) = $1::int4[]";
     const [{ pid } = { pid: 0 }] = (await other.query<{ pid: number }>('select pg_backend_pid() as pid')).rows;
-    await vi.waitFor(async () => expect(await rig.query(waiting, [[pid]])).toHaveLength(1), WITHIN);
-    await other.query(`alter schema ${rig.schema}_other rename to ${rig.schema}`);
+    await vi.waitFor(async () => expect(await harness.query(waiting, [[pid]])).toHaveLength(1), WITHIN);
+    await other.query(`alter schema ${harness.schema}_other rename to ${harness.schema}`);
     await other.query('commit');
     expect((await (await opened).storage()).recovery.kind).toBe('clean');
   } finally {
@@ -58,18 +58,19 @@ overRig('sees a schema that another process created while it waited for the migr
   }
 });
 
-overRig("rejects foreign objects with the store's names, and leaves them unchanged", async (rig) => {
-  const { schema } = rig;
-  const where = { connectionString: rig.url, schema };
+databaseTest("rejects foreign objects with the store's names, and leaves them unchanged", async (harness) => {
+  const { schema } = harness;
+  const where = { connectionString: harness.url, schema };
   const tables = async () =>
     (
-      await rig.query<{ name: string }>('select relname as name from pg_class where relnamespace = $1::regnamespace', [
-        schema,
-      ])
+      await harness.query<{ name: string }>(
+        'select relname as name from pg_class where relnamespace = $1::regnamespace',
+        [schema],
+      )
     )
       .map(({ name }) => name)
       .sort();
-  for (const [theirs, names] of [
+  for (const [foreign, names] of [
     ['table %.job (id int)', 'job'],
     ['view %.queue as select 1', 'queue'],
     ['sequence %.token', 'token'],
@@ -78,11 +79,11 @@ overRig("rejects foreign objects with the store's names, and leaves them unchang
       'job, migration',
     ],
   ] as const) {
-    await rig.query(`create schema ${schema}; create ${theirs.replaceAll('%', schema)}`);
+    await harness.query(`create schema ${schema}; create ${foreign.replaceAll('%', schema)}`);
     const before = await tables();
     for (const open of [
-      () => rig.open(),
-      () => rig.open({ migrate: false }),
+      () => harness.open(),
+      () => harness.open({ migrate: false }),
       () => migratePostgresStore({ ...where, dryRun: true }),
     ]) {
       await expect(open()).rejects.toThrow(StoreOpenError);
@@ -91,9 +92,9 @@ overRig("rejects foreign objects with the store's names, and leaves them unchang
       );
     }
     expect(await tables()).toEqual(before);
-    await rig.query(`drop schema ${schema} cascade`);
+    await harness.query(`drop schema ${schema} cascade`);
   }
   // Tables with other names are not a conflict.
-  await rig.query(`create schema ${schema}; create table ${schema}.orders (id int)`);
-  await rig.open();
+  await harness.query(`create schema ${schema}; create table ${schema}.orders (id int)`);
+  await harness.open();
 });

@@ -10,11 +10,11 @@ const REJECTED = { code: 'STORE_FAILED', outcome: 'rejected' };
 
 const keyed = (key: string) => ({ ...JOB, dedupe: { key, forMs: 60_000, onConflict: 'replace' } }) as const;
 
-function it(name: string, test: (rig: PostgresHarness, client: pg.Client) => Promise<void>): void {
-  databaseTests()(name, async (rig) => {
-    const client = new pg.Client({ connectionString: rig.url });
+function it(name: string, test: (harness: PostgresHarness, client: pg.Client) => Promise<void>): void {
+  databaseTests()(name, async (harness) => {
+    const client = new pg.Client({ connectionString: harness.url });
     await client.connect();
-    await test(rig, client).finally(() => client.end());
+    await test(harness, client).finally(() => client.end());
   });
 }
 
@@ -27,20 +27,20 @@ function endedBefore(client: pg.Client, ending: string, isLate: (text: string) =
   };
 }
 
-for (const [behind, ending, firstCut] of [
+for (const [where, ending, firstCut] of [
   ['in autocommit mode', 'rollback', 0],
   ['in the next transaction', 'rollback and chain', 1],
   ['in the outer transaction', 'rollback to nested', 1],
 ] as const) {
-  it(`after a rollback at any point of a call, the remaining statements change nothing ${behind}`, async (rig, client) => {
-    const store = await rig.open();
+  it(`after a rollback at any point of a call, the remaining statements change nothing ${where}`, async (harness, client) => {
+    const store = await harness.open();
     await store.sweepNow();
     await store.enqueue(['leased', 'waiting', 'done'].map(keyed));
     const jobs = await store.claim(CLAIM);
     await store.release(jobs.slice(1, 2));
     await store.ack(jobs.slice(2));
-    await client.query(`update ${rig.schema}.key_window set until_ms = 0`);
-    const all = TABLES.map((table) => `select t::text from ${rig.schema}.${table} t`).join(' union all ');
+    await client.query(`update ${harness.schema}.key_window set until_ms = 0`);
+    const all = TABLES.map((table) => `select t::text from ${harness.schema}.${table} t`).join(' union all ');
     const before = (await client.query(all)).rows;
     const more = [keyed('waiting'), keyed('done'), { ...JOB, delayMs: 60_000 }];
     const calls = [
@@ -52,20 +52,20 @@ for (const [behind, ending, firstCut] of [
       for (let cut: number = firstCut; ; cut++) {
         let sent = 0;
         await client.query('begin; savepoint nested');
-        const answer = await call(endedBefore(client, ending, () => sent++ === cut)).catch((error: unknown) => error);
+        const result = await call(endedBefore(client, ending, () => sent++ === cut)).catch((error: unknown) => error);
         if (sent <= cut) break;
         // Committing an aborted transaction would return ROLLBACK.
         expect((await client.query('commit')).command).toBe('COMMIT');
         expect((await client.query(all)).rows).toEqual(before);
-        expect(answer).toMatchObject(REJECTED);
+        expect(result).toMatchObject(REJECTED);
       }
       await client.query('rollback');
     }
   });
 }
 
-it('calls still pending after a failed Promise.all store nothing in the next transaction', async (rig, client) => {
-  const store = await rig.open();
+it('calls still pending after a failed Promise.all store nothing in the next transaction', async (harness, client) => {
+  const store = await harness.open();
   await client.query('begin');
   const calls = [JOB, keyed('a'), keyed('b')].map((job) =>
     store.enqueue([job], { transaction: pgTransaction(client) }),
@@ -76,8 +76,8 @@ it('calls still pending after a failed Promise.all store nothing in the next tra
   expect((await store.browse({}, { limit: 10 })).rows).toEqual([]);
 });
 
-it('a rollback to a savepoint discards only the calls of that nested transaction', async (rig, client) => {
-  const store = await rig.open();
+it('a rollback to a savepoint discards only the calls of that nested transaction', async (harness, client) => {
+  const store = await harness.open();
   const enqueue = (name: string) => store.enqueue([{ ...JOB, name }], { transaction: pgTransaction(client) });
   await client.query('begin; savepoint nested');
   await enqueue('before');
@@ -89,8 +89,8 @@ it('a rollback to a savepoint discards only the calls of that nested transaction
   expect((await store.claim(CLAIM)).map(({ name }) => name)).toEqual(['before', 'after']);
 });
 
-it('a call interrupted by a commit can be retried with its request id', async (rig, client) => {
-  const store = await rig.open();
+it('a call interrupted by a commit can be retried with its request id', async (harness, client) => {
+  const store = await harness.open();
   const [jobs, requestId] = [[keyed('waiting'), JOB], 'order'];
   const cutBefore = async (late: RegExp) => {
     await client.query('begin');
@@ -110,27 +110,27 @@ for (const [what, job] of [
     ['just before the commit', 'rollback to nested; commit', 'unknown'],
     ['by a concurrent nested transaction', 'rollback to beside', 'rejected'],
   ] as const) {
-    it(`does not record the request id of a ${what} that is rolled back ${how}`, async (rig, client) => {
-      const [store, requestId] = [await rig.open(), 'order'];
+    it(`does not record the request id of a ${what} that is rolled back ${how}`, async (harness, client) => {
+      const [store, requestId] = [await harness.open(), 'order'];
       await store.enqueue([keyed('waiting')]);
-      await client.query(`update ${rig.schema}.job set enqueued_at_ms = enqueued_at_ms - 1`);
+      await client.query(`update ${harness.schema}.job set enqueued_at_ms = enqueued_at_ms - 1`);
       await client.query('begin; savepoint nested');
       const cut = endedBefore(client, ending, (text) => /insert into \S+request/.test(text));
       const run: PostgresTransaction['run'] = async (text, values) => {
         if (/insert into \S+ready/.test(text)) await client.query('savepoint beside');
         return cut.run(text, values);
       };
-      const answer = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);
+      const result = await store.enqueue([job], { requestId, transaction: { run } }).catch((error: unknown) => error);
       await client.query('commit');
       await store.enqueue([job], { requestId });
       expect((await store.claim(CLAIM)).filter(({ payload }) => payload === job.payload)).toHaveLength(1);
-      expect(answer).toMatchObject({ code: 'STORE_FAILED', outcome });
+      expect(result).toMatchObject({ code: 'STORE_FAILED', outcome });
     });
   }
 }
 
-it('does not record the request id for the duplicate of a job that is rolled back just before the commit', async (rig, client) => {
-  const [store, requestId] = [await rig.open(), 'order'];
+it('does not record the request id for the duplicate of a job that is rolled back just before the commit', async (harness, client) => {
+  const [store, requestId] = [await harness.open(), 'order'];
   const jobs = [{ ...JOB, dedupe: { key: 'report' } }];
   const transaction = endedBefore(client, 'rollback to nested; commit', (text) => /insert into \S+request/.test(text));
   await client.query('begin; savepoint nested');
@@ -139,8 +139,8 @@ it('does not record the request id for the duplicate of a job that is rolled bac
   expect(await store.enqueue(jobs, { requestId })).toMatchObject([{ outcome: 'created' }]);
 });
 
-it('concurrent calls send one query at a time to a pg client', async (rig, client) => {
-  const store = await rig.open();
+it('concurrent calls send one query at a time to a pg client', async (harness, client) => {
+  const store = await harness.open();
   const queries = { open: 0, most: 0 };
   const counting = {
     connection: client.connection,

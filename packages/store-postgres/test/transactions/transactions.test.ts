@@ -118,12 +118,12 @@ it.for([true, false])(
   'does not deadlock when transactions exhaust the pool (session: %s)',
   async (session, context) => {
     if (database === undefined) return context.skip(NO_DATABASE);
-    const rig = new PostgresHarness(database.url);
+    const harness = new PostgresHarness(database.url);
     const connections = session ? 3 : 2;
-    const pool = new pg.Pool({ connectionString: rig.url, max: connections });
+    const pool = new pg.Pool({ connectionString: harness.url, max: connections });
     try {
-      await (await rig.open()).close();
-      const store = await openPostgresStore({ pool, schema: rig.schema, session });
+      await (await harness.open()).close();
+      const store = await openPostgresStore({ pool, schema: harness.schema, session });
       const clients = await Promise.all([pool.connect(), pool.connect()]);
       expect([pool.totalCount, pool.idleCount]).toEqual([connections, 0]);
       for (const [index, client] of clients.entries()) {
@@ -152,16 +152,16 @@ it.for([true, false])(
       await store.close();
     } finally {
       await pool.end();
-      await rig.close();
+      await harness.close();
     }
   },
 );
 
 it('rejects a pool, and a client without an open transaction', async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  const rig = new PostgresHarness(database.url);
-  const pool = new pg.Pool({ connectionString: rig.url, max: 1 });
-  const store = await rig.open();
+  const harness = new PostgresHarness(database.url);
+  const pool = new pg.Pool({ connectionString: harness.url, max: 1 });
+  const store = await harness.open();
   try {
     expect(() => pgTransaction(pool)).toThrow(
       /^client of pgTransaction is "the pool", but must be a client of the pool/,
@@ -178,21 +178,21 @@ it('rejects a pool, and a client without an open transaction', async (context) =
   } finally {
     await store.close();
     await pool.end();
-    await rig.close();
+    await harness.close();
   }
 });
 
-databaseTests()('rejects a dedupe key above READ COMMITTED', async (rig) => {
-  const store = await rig.open();
+databaseTests()('rejects a dedupe key above READ COMMITTED', async (harness) => {
+  const store = await harness.open();
   const keyed = { ...JOB, dedupe: { key: 'report' } };
   for (const level of ['repeatable read', 'serializable']) {
-    const { transaction, commit } = await rig.begin();
+    const { transaction, commit } = await harness.begin();
     await transaction.run(`set transaction isolation level ${level}`, []);
     await store.enqueue([JOB], { transaction });
     await store.enqueue([keyed]);
-    const refused = store.enqueue([keyed], { transaction });
-    await expect(refused).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
-    await expect(refused).rejects.toThrow(`isolation level is ${level}`);
+    const rejected = store.enqueue([keyed], { transaction });
+    await expect(rejected).rejects.toMatchObject({ code: 'STORE_FAILED', outcome: 'rejected' });
+    await expect(rejected).rejects.toThrow(`isolation level is ${level}`);
     await commit();
   }
   expect((await store.browse({ queue: JOB.queue }, { limit: 10 })).total.value).toBe(3);
@@ -202,9 +202,9 @@ function keyedJobs(name: string, length: number) {
   return Array.from({ length }, (_, index) => ({ ...JOB, dedupe: { key: `${name} ${index}` } }));
 }
 
-databaseTests()('transactions whose keys fit into the lock table together do not deadlock', async (rig) => {
-  const store = await rig.open();
-  const [one, other] = [await rig.begin(), await rig.begin()];
+databaseTests()('transactions whose keys fit into the lock table together do not deadlock', async (harness) => {
+  const store = await harness.open();
+  const [one, other] = [await harness.begin(), await harness.begin()];
   await store.enqueue(keyedJobs('one', 1001), { transaction: one.transaction });
   await store.enqueue(keyedJobs('shared', 1), { transaction: other.transaction });
   const [shared] = await Promise.all([
@@ -214,16 +214,16 @@ databaseTests()('transactions whose keys fit into the lock table together do not
   expect(shared).toMatchObject([{ outcome: 'duplicate' }]);
 });
 
-databaseTests()('calls with very many keys run one at a time, without blocking small calls', async (rig) => {
-  const store = await rig.open();
+databaseTests()('calls with very many keys run one at a time, without blocking small calls', async (harness) => {
+  const store = await harness.open();
   const half = "current_setting('max_locks_per_transaction')::int4 * current_setting('max_connections')::int4 / 2";
-  const many = (await rig.query<{ many: number }>(`select least(${half}, 9999) + 1 as many`))[0]?.many ?? 0;
-  const [one, other] = [await rig.begin(), await rig.begin()];
+  const many = (await harness.query<{ many: number }>(`select least(${half}, 9999) + 1 as many`))[0]?.many ?? 0;
+  const [one, other] = [await harness.begin(), await harness.begin()];
   const [backend] = (await other.transaction.run('select pg_backend_pid() as pid', [])) as { pid: number }[];
   await store.enqueue(keyedJobs('one', many), { transaction: one.transaction });
   const waiting = store.enqueue(keyedJobs('other', many), { transaction: other.transaction });
   const locks = "select granted from pg_locks where locktype = 'advisory' and pid = $1";
-  await expect.poll(() => rig.query(locks, [backend?.pid]), { timeout: 10_000 }).toEqual([{ granted: false }]);
+  await expect.poll(() => harness.query(locks, [backend?.pid]), { timeout: 10_000 }).toEqual([{ granted: false }]);
   await store.enqueue(keyedJobs('few', 2));
   await one.commit();
   expect(await waiting).toHaveLength(many);
