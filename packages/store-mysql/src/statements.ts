@@ -1,5 +1,5 @@
 import type { StatementName } from '@holdfast/sql-store';
-import * as acts from './steps/actions.js';
+import * as actions from './steps/actions.js';
 import * as awaited from './steps/awaited-jobs.js';
 import { claim } from './steps/claim.js';
 import * as deadGroups from './steps/dead-groups.js';
@@ -39,18 +39,18 @@ export const STEPS: { readonly [Name in StatementName]: Step<Name> } = {
   leasesToAwait,
   notedLeases: notes.notedLeases,
   keepNotes: notes.keepNotes,
-  cancel: acts.cancel,
-  redrive: acts.redrive,
-  runNow: acts.runNow,
-  reprioritise: acts.reprioritise,
-  transfer: acts.transfer,
-  remove: acts.remove,
-  forget: acts.forget,
+  cancel: actions.cancel,
+  redrive: actions.redrive,
+  runNow: actions.runNow,
+  reprioritise: actions.reprioritise,
+  transfer: actions.transfer,
+  remove: actions.remove,
+  forget: actions.forget,
   holdAwaited: awaited.holdAwaited,
   releaseAwaited: awaited.releaseAwaited,
   forgetAwaited: awaited.forgetAwaited,
   ends: awaited.ends,
-  expireJobs: acts.expireJobs,
+  expireJobs: actions.expireJobs,
   snapshot: plans.snapshot,
   hasBeen: plans.hasBeen,
   plannedCounts: plans.plannedCounts,

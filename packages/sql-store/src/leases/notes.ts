@@ -55,8 +55,8 @@ async function keepIn(queries: Queries, live: readonly LeaseKey[], { leases, not
   const byLease = new Map(rows.map((row): [string, CheckedNote[]] => [leaseName(row), []]));
   for (const [index, lease] of leases.entries()) byLease.get(leaseName(lease))?.push(notes[index]!);
   const kept = rows.flatMap(({ number, token, notes: before }) => {
-    const told = byLease.get(leaseName({ number, token })) ?? [];
-    const attempts = told.reduce((all, note) => withNote(all, token, note), (before ?? []).map(notesOf));
+    const noted = byLease.get(leaseName({ number, token })) ?? [];
+    const attempts = noted.reduce((all, note) => withNote(all, token, note), (before ?? []).map(notesOf));
     return attempts.map((attempt) => ({
       number,
       token: attempt.token,

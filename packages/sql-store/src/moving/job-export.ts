@@ -76,15 +76,15 @@ function attemptLog(
   attempts: readonly AttemptRow[],
   notes: readonly AttemptNoteRow[],
 ): ExportedAttempt[] {
-  const told = (token: number) => noteFields(notes.find((note) => note.token === token));
-  const ended = attempts.map((attempt) => ({ ...attemptOf(attempt), ...told(attempt.token), token: attempt.token }));
+  const noteOf = (token: number) => noteFields(notes.find((note) => note.token === token));
+  const ended = attempts.map((attempt) => ({ ...attemptOf(attempt), ...noteOf(attempt.token), token: attempt.token }));
   if (row.state === 'leased') {
     const { token, worker, leasedAtMs } = leaseOf(row);
     const running = { attempt: row.attempts, worker, startedAtMs: leasedAtMs, outcome: 'running' as const };
-    return [...ended, { ...running, ...told(token), token }];
+    return [...ended, { ...running, ...noteOf(token), token }];
   }
   if (row.state !== 'completed') return ended;
   const token = row.acked_token ?? 0;
   const started = { attempt: row.attempts, worker: row.acked_worker ?? '', startedAtMs: row.acked_leased_at_ms ?? 0 };
-  return [...ended, { ...started, endedAtMs: row.updated_at_ms, outcome: 'completed', ...told(token), token }];
+  return [...ended, { ...started, endedAtMs: row.updated_at_ms, outcome: 'completed', ...noteOf(token), token }];
 }

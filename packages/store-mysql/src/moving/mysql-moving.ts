@@ -28,7 +28,7 @@ type RunSql = StepContext['rows'];
  */
 export class MysqlMoving implements MovingDatabase {
   readonly location: string;
-  readonly checks: MoveChecks;
+  readonly looks: MoveChecks;
   readonly end: () => Promise<void>;
   readonly #options: MysqlConnection;
   readonly #connection: CheckedConnection;
@@ -48,14 +48,14 @@ export class MysqlMoving implements MovingDatabase {
     this.end = end;
     this.#pool = new Database({ ...connection, pool, environment: REAL_ENVIRONMENT, reached: () => {} });
     this.#runSql = this.#guarded(async (query) => (await this.#find()).database.runSql(query));
-    this.checks = this.#checks(this.#runSql);
+    this.looks = this.#checks(this.#runSql);
   }
 
   /** Includes the store id, because a server may disclose too little to identify it. */
   async place(): Promise<string> {
     const { schema } = await this.#find();
     const server = await serverName(this.#runSql);
-    const storeId = (await this.isThere()) ? await this.checks.heldId() : undefined;
+    const storeId = (await this.isThere()) ? await this.looks.heldId() : undefined;
     return `mysql ${server} ${schema.name} ${storeId ?? ''}`;
   }
 
@@ -93,7 +93,7 @@ export class MysqlMoving implements MovingDatabase {
           await holder(sql`select 1`);
           return checks.reach();
         };
-        return work({ checks: { ...checks, reach }, rows: tableReader(runSql) });
+        return work({ looks: { ...checks, reach }, rows: tableReader(runSql) });
       }),
     );
   }
@@ -104,7 +104,7 @@ export class MysqlMoving implements MovingDatabase {
     return this.#transaction(found, WRITE, async (runSql) => {
       await this.#locking(() => runSql(sql`select 1 from hf.meta for update`));
       const tables = (atMs: number) => tableWriter({ ...REAL_ENVIRONMENT, rows: runSql }, atMs);
-      return work({ checks: this.#checks(runSql), rows: tableReader(runSql), tables });
+      return work({ looks: this.#checks(runSql), rows: tableReader(runSql), tables });
     });
   }
 

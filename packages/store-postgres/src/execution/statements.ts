@@ -1,4 +1,4 @@
-import * as acts from '../sql/actions.js';
+import * as actions from '../sql/actions.js';
 import * as awaited from '../sql/awaited-jobs.js';
 import { CLAIM, DEAD_READY_TUPLES } from '../sql/claim.js';
 import * as deaths from '../sql/dead-groups.js';
@@ -51,18 +51,18 @@ const TEXTS = {
   leasesToAwait: LEASES_TO_AWAIT,
   notedLeases: NOTED_LEASES,
   keepNotes: KEEP_NOTES,
-  cancel: acts.CANCEL,
-  redrive: acts.REDRIVE,
-  runNow: acts.RUN_NOW,
-  reprioritise: acts.REPRIORITISE,
-  transfer: acts.TRANSFER,
-  remove: acts.REMOVE,
-  forget: acts.FORGET,
+  cancel: actions.CANCEL,
+  redrive: actions.REDRIVE,
+  runNow: actions.RUN_NOW,
+  reprioritise: actions.REPRIORITISE,
+  transfer: actions.TRANSFER,
+  remove: actions.REMOVE,
+  forget: actions.FORGET,
   holdAwaited: awaited.HOLD_AWAITED,
   releaseAwaited: awaited.RELEASE_AWAITED,
   forgetAwaited: awaited.FORGET_AWAITED,
   ends: awaited.ENDS,
-  expireJobs: acts.EXPIRE_JOBS,
+  expireJobs: actions.EXPIRE_JOBS,
   snapshot: plans.SNAPSHOT,
   hasBeen: plans.SNAPSHOT_REACHED,
   plannedCounts: plans.PLANNED_COUNTS,
