@@ -34,8 +34,8 @@ class Mailer {
     private readonly log: EventLog,
   ) {}
 
-  @Process('deaf')
-  async deaf(job: Job) {
+  @Process('unresponsive')
+  async unresponsive(job: Job) {
     this.basket.things = `${job.name} things`;
     await this.wall.fallen;
   }
@@ -61,22 +61,22 @@ const registerMail = () => HoldfastModule.registerQueue({ name: 'mail', defaults
 it('an attempt times out while its handler keeps running, which frees its slot and lists it as a runaway', async () => {
   const { app, log } = await startApp({ imports: [registerMail()], providers: [Mailer, Basket, Wall] });
   const mail = app.get(getQueueToken('mail'));
-  const { id } = await mail.enqueue('deaf', null);
+  const { id } = await mail.enqueue('unresponsive', null);
   await mail.enqueue('next', null);
   await log.seen('next ran');
   expect(await mail.job(id)).toMatchObject({ state: 'dead' });
-  expect(log.entries[0]).toMatch(/^dead with deaf things: .*100 ms/);
+  expect(log.entries[0]).toMatch(/^dead with unresponsive things: .*100 ms/);
   expect(app.get(HoldfastWorkers).list()).toMatchObject([
-    { running: 0, runaways: [{ id, name: 'deaf', attempt: 1, timeoutMs: 100 }] },
+    { running: 0, runaways: [{ id, name: 'unresponsive', attempt: 1, timeoutMs: 100 }] },
   ]);
   app.get(Wall).fall();
-  await log.seen('ended with deaf things');
+  await log.seen('ended with unresponsive things');
   expect(app.get(HoldfastWorkers).list()).toMatchObject([{ runaways: [] }]);
 });
 
 it('cancelling a running job aborts its signal with the reason', async () => {
   @Processor('mail', { leaseMs: 300 })
-  class Attentive {
+  class Abortable {
     constructor(private readonly log: EventLog) {}
 
     @Process('long')
@@ -92,7 +92,7 @@ it('cancelling a running job aborts its signal with the reason', async () => {
       this.log.add(`cancelled by ${by}`);
     }
   }
-  const { app, log } = await startApp({ imports: [registerMail()], providers: [Attentive] });
+  const { app, log } = await startApp({ imports: [registerMail()], providers: [Abortable] });
   const mail = app.get(getQueueToken('mail'));
   const { id } = await mail.enqueue('long', null);
   await log.seen('long began');

@@ -39,17 +39,17 @@ class Mailer {
     return (await this.store.leases(10)).find((lease) => lease.id === id)?.extensions;
   }
 
-  @Process('deaf')
-  deaf() {
-    this.log.add('deaf began');
+  @Process('unresponsive')
+  unresponsive() {
+    this.log.add('unresponsive began');
     return new Promise(() => {});
   }
 
-  @Process('attentive')
-  async attentive(_: Job, { signal }: JobContext) {
-    this.log.add('attentive began');
+  @Process('abortable')
+  async abortable(_: Job, { signal }: JobContext) {
+    this.log.add('abortable began');
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
-    this.log.add(`attentive heard ${signal.reason.reason}`);
+    this.log.add(`abortable aborted by ${signal.reason.reason}`);
     signal.throwIfAborted();
   }
 }
@@ -86,17 +86,18 @@ it('lets running jobs finish, extends their leases, and accepts enqueues until t
 it('releases unfinished jobs without counting the attempt, so they are immediately claimable', async () => {
   const { app, log, directory } = await startApp(metadata, { graceMs: 50 });
   const mail: Queue = app.get(getQueueToken('mail'));
-  const deaf = await mail.enqueue('deaf', null);
-  const attentive = await mail.enqueue('attentive', null);
-  await Promise.all([log.seen('deaf began'), log.seen('attentive began')]);
+  const unresponsive = await mail.enqueue('unresponsive', null);
+  const abortable = await mail.enqueue('abortable', null);
+  await Promise.all([log.seen('unresponsive began'), log.seen('abortable began')]);
   const lines: unknown[][] = [];
   const ignore = () => undefined;
   app.useLogger({ log: (...words) => lines.push(words), warn: ignore, error: ignore });
   await app.close();
   expect(lines).toContainEqual(['Closed the job store. Unfinished jobs returned to their queues: 2.', 'Holdfast']);
-  expect(log.entries).toContain('attentive heard shutdown');
+  expect(log.entries).toContain('abortable aborted by shutdown');
   const store = await openLogStore({ directory });
-  for (const { id } of [deaf, attentive]) expect(await store.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
+  for (const { id } of [unresponsive, abortable])
+    expect(await store.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
   expect(await store.leases(10)).toEqual([]);
   await store.close();
 });
@@ -167,10 +168,10 @@ it("calls the hooks of a released job in that job's scope", async () => {
       private readonly log: EventLog,
     ) {}
 
-    @Process('deaf')
-    deaf({ payload }: Job<string>) {
+    @Process('unresponsive')
+    unresponsive({ payload }: Job<string>) {
       this.basket.things = payload;
-      this.log.add('deaf began');
+      this.log.add('unresponsive began');
       return new Promise(() => {});
     }
 
@@ -180,8 +181,8 @@ it("calls the hooks of a released job in that job's scope", async () => {
     }
   }
   const { app, log } = await startApp({ imports: metadata.imports, providers: [Scoped, Basket] }, { graceMs: 0 });
-  await app.get(getQueueToken('mail')).enqueue('deaf', 'letters');
-  await log.seen('deaf began');
+  await app.get(getQueueToken('mail')).enqueue('unresponsive', 'letters');
+  await log.seen('unresponsive began');
   await app.close();
   expect(log.entries).toContain('released with letters');
 });
@@ -223,9 +224,9 @@ describe('waitFor', () => {
   it('rejects when the workers close, so that no request blocks shutdown, while enqueue still works', async () => {
     const { app, log } = await startApp(metadata, { graceMs: 0 });
     const mail: Queue = app.get(getQueueToken('mail'));
-    const { id } = await mail.enqueue('attentive', null);
+    const { id } = await mail.enqueue('abortable', null);
     const waited = mail.waitFor(id).catch((error: unknown) => error);
-    await log.seen('attentive began');
+    await log.seen('abortable began');
     await endWorkers(app);
     expect(await waited).toBeInstanceOf(StoreClosedError);
     const later = await mail.enqueue('later', null);

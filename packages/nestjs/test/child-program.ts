@@ -40,7 +40,7 @@ export class ChildProgram {
   /** Resolves with the first matching output line. Rejects if the program exits without one. */
   async waitForOutput(pattern: RegExp): Promise<string> {
     for (;;) {
-      const line = this.lines.find((heard) => pattern.test(heard));
+      const line = this.lines.find((candidate) => pattern.test(candidate));
       if (line !== undefined) return line;
       if (this.#over) throw new Error(`The program exited without printing ${pattern}:\n${this.lines.join('\n')}`);
       await new Promise<void>((look) => this.#looks.push(look));

@@ -48,11 +48,11 @@ describe('SIGTERM', () => {
   }, 60_000);
 
   it('sent twice still releases a job that ignores its signal, and the next process claims it immediately', async () => {
-    const { program, directory, again } = await start({ JOBS: 'deaf,failing', GRACE_MS: '100' });
+    const { program, directory, again } = await start({ JOBS: 'unresponsive,failing', GRACE_MS: '100' });
     program.signal('SIGTERM');
     program.signal('SIGTERM');
     expect(await program.ended).toBe('SIGTERM');
-    expect(await jobsIn(directory, 'deaf')).toMatchObject({
+    expect(await jobsIn(directory, 'unresponsive')).toMatchObject({
       kind: 'clean',
       leases: [],
       rows: [{ state: 'ready', attempts: 0 }],
@@ -61,14 +61,14 @@ describe('SIGTERM', () => {
       { state: expect.stringMatching(/^scheduled|ready$/), attempts: 1 },
     ]);
     const next = again({ JOBS: '' });
-    await next.waitForOutput(/^deaf began/);
+    await next.waitForOutput(/^unresponsive began/);
   }, 60_000);
 });
 
 it.each(['express', 'fastify'])(
   'app.close() lets the process exit: %s',
   async (PLATFORM) => {
-    const { program } = await start({ JOBS: 'deaf,failing', GRACE_MS: '100', PLATFORM });
+    const { program } = await start({ JOBS: 'unresponsive,failing', GRACE_MS: '100', PLATFORM });
     program.signal('SIGUSR2');
     expect(await program.ended).toBe(0);
   },

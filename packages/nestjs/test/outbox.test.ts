@@ -55,7 +55,7 @@ function relayOf(database: OutboxDatabase, queue: OutboxQueue, more: Partial<Sta
   const onError = (error: (typeof reported)[number]) => void reported.push(error);
   const relay = startOutboxRelay({ queue, outbox: database.outbox, onError, ...more });
   onTestFinished(() => relay.close());
-  return { relay, told: reported };
+  return { relay, reported };
 }
 
 const PATIENCE_MS = 20_000;
@@ -79,7 +79,7 @@ describe.each([
     const payload = { z: 'ä 😀 \0 \ud800 \' " \\', a: [1e21, 0.1, -1.5, 2 ** 53 - 1], nothing: null };
     await database.place([{ name: 'rolled back', payload }], 'ROLLBACK');
     await database.place([{ name: 'send', payload, options: { priority: 7, headers: { trace: 'ä' } } }], 'COMMIT');
-    const { told: reported } = relayOf(database, queue);
+    const { reported } = relayOf(database, queue);
     await emptied(database);
     const stored = await jobs();
     expect(stored).toMatchObject([{ name: 'send', priority: 7, headers: { trace: 'ä' } }]);
@@ -107,7 +107,7 @@ describe.each([
     await emptied(database);
     const requests = [...one.requests, ...other.requests];
     expect([requests.length, new Set(requests).size, (await jobs()).length]).toEqual([135, 135, 135]);
-    expect([first.told, second.told]).toEqual([[], []]);
+    expect([first.reported, second.reported]).toEqual([[], []]);
   });
 
   it('reports a connection lost between enqueue and delete once, and stores no duplicates', async (context) => {
@@ -117,7 +117,7 @@ describe.each([
     const queue = watched();
     const gate = new Gate();
     queue.hold = () => gate.opened;
-    const { told: reported } = relayOf(database, queue);
+    const { reported } = relayOf(database, queue);
     await vi.waitUntil(() => queue.requests.length === 3, PATIENCE_MS);
     await database.terminateTransactions();
     gate.open();
@@ -131,7 +131,7 @@ describe.each([
     const { queue, jobs } = await openQueue();
     await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', 'no JSON')`);
     await database.query(`INSERT INTO outbox (name, payload) VALUES ('send', '{"number":1}')`);
-    const { relay, told: reported } = relayOf(database, queue, { rowsMax: 1 });
+    const { relay, reported } = relayOf(database, queue, { rowsMax: 1 });
     await vi.waitUntil(async () => (await jobs()).length === 1, PATIENCE_MS);
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
     const [kept] = await database.query('SELECT payload, refused FROM outbox');
@@ -155,7 +155,7 @@ describe.each([
       (rest, index) => `(${2n ** 60n + 3n - BigInt(index)}, 'send', ${rest})`,
     );
     await database.query(`INSERT INTO outbox (id, name, payload, refused) ${own} VALUES ${rows.join(', ')}`);
-    const { told: reported } = relayOf(database, queue, { rowsMax: 2 });
+    const { reported } = relayOf(database, queue, { rowsMax: 2 });
     await vi.waitUntil(async () => (await rowsOf(database)) === 1, PATIENCE_MS);
     expect((await jobs()).map(({ payload }) => payload).sort()).toEqual([0, 2, 3]);
     const kept = await database.query('SELECT payload FROM outbox WHERE refused IS NOT NULL');
@@ -167,7 +167,7 @@ describe.each([
     const { queue, jobs } = await openQueue();
     await database.place(send(1), 'COMMIT');
     await database.query('ALTER TABLE outbox RENAME TO elsewhere');
-    const { told: reported } = relayOf(database, queue);
+    const { reported } = relayOf(database, queue);
     await vi.waitUntil(() => reported.length === 1, PATIENCE_MS);
     expect(reported[0]).toMatchObject({ code: 'OUTBOX_FAILED', message: expect.stringContaining('outbox') });
     await database.query('ALTER TABLE elsewhere RENAME TO outbox');
@@ -181,7 +181,7 @@ it('a MySQL or MariaDB outbox works on connections without a default database', 
   if (typeof database === 'string') return context.skip(database);
   const { queue, jobs } = await openQueue();
   await database.place(send(2), 'COMMIT');
-  const { told: reported } = relayOf({ ...database, outbox: database.unchosen }, queue);
+  const { reported } = relayOf({ ...database, outbox: database.unchosen }, queue);
   await vi.waitUntil(async () => reported.length > 0 || (await rowsOf(database)) === 0, PATIENCE_MS);
   expect([reported, (await jobs()).length]).toEqual([[], 2]);
 });

@@ -62,11 +62,11 @@ class Mailer {
   constructor(private readonly log: EventLog) {}
 
   /** Waits for its signal, logs the reason and throws. */
-  @Process('attentive')
-  async attentive(_job: Job, { signal }: JobContext) {
-    this.log.add('attentive began');
+  @Process('abortable')
+  async abortable(_job: Job, { signal }: JobContext) {
+    this.log.add('abortable began');
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
-    this.log.add(`heard ${signal.reason.reason}`);
+    this.log.add(`aborted by ${signal.reason.reason}`);
     signal.throwIfAborted();
   }
 
@@ -77,9 +77,9 @@ class Mailer {
   }
 
   /** Ignores its signal, and returns when the test allows it. */
-  @Process('deaf')
-  async deaf({ attempt }: Job) {
-    this.log.add(`deaf began attempt ${attempt}`);
+  @Process('unresponsive')
+  async unresponsive({ attempt }: Job) {
+    this.log.add(`unresponsive began attempt ${attempt}`);
     await this.log.seen(`let attempt ${attempt} answer`);
     return 'too late';
   }
@@ -141,12 +141,12 @@ describe('a job that throws during shutdown', () => {
 describe('a shutdown that lasts longer than the lease', () => {
   it('extends the lease until the grace period ends, and the job starts once', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 3 * LEASE_MS });
-    const { id } = await mail.enqueue('attentive', null);
+    const { id } = await mail.enqueue('abortable', null);
     await jobs.advance(0, SHORT_WAIT);
     const startedAtMs = jobs.now;
     await module.close();
     expect(jobs.now - startedAtMs).toBeGreaterThanOrEqual(3 * LEASE_MS);
-    expect(log.entries).toEqual(['attentive began', 'heard shutdown']);
+    expect(log.entries).toEqual(['abortable began', 'aborted by shutdown']);
     (store as ReturnType<typeof memoryStore>).restart('closed');
     expect(await store.leaseExpiries()).toEqual([]);
     expect(await store.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
@@ -171,7 +171,7 @@ describe('unusual lifecycles', () => {
 describe('a handler that ignores its signal', () => {
   it('delays close only by the grace period; its job is immediately claimable and its late result is discarded', async () => {
     const { module, mail, jobs, log, store } = await start(work, { graceMs: 5 * SECOND_MS });
-    const { id } = await mail.enqueue('deaf', null, { timeoutMs: 6 * HOUR_MS });
+    const { id } = await mail.enqueue('unresponsive', null, { timeoutMs: 6 * HOUR_MS });
     await jobs.advance(0, SHORT_WAIT);
     const closedAtMs = jobs.now;
     await module.close();
@@ -188,13 +188,13 @@ describe('a handler that never settles, with a timeout', () => {
   it('fails on time and frees its slot, and no second attempt starts while the first holds the lease', async () => {
     const { mail, jobs, log, store, module } = await start(work);
     const backoff = { kind: 'fixed', baseMs: SECOND_MS, jitter: 'none' } as const;
-    const { id } = await mail.enqueue('deaf', null, { timeoutMs: 2 * SECOND_MS, maxAttempts: 2, backoff });
+    const { id } = await mail.enqueue('unresponsive', null, { timeoutMs: 2 * SECOND_MS, maxAttempts: 2, backoff });
     await mail.enqueue('send', 'next');
     await jobs.advance(2 * SECOND_MS, SHORT_WAIT);
-    expect(log.entries).toEqual(['deaf began attempt 1']);
+    expect(log.entries).toEqual(['unresponsive began attempt 1']);
     expect(await store.leases(10)).toHaveLength(1);
     await jobs.advance(SECOND_MS / 2, SHORT_WAIT);
-    expect(log.entries).toEqual(['deaf began attempt 1', 'sent next']);
+    expect(log.entries).toEqual(['unresponsive began attempt 1', 'sent next']);
     expect(await mail.job(id)).toMatchObject({
       state: 'scheduled',
       attemptLog: [{ error: { class: 'JobTimeoutError' } }],
@@ -202,7 +202,7 @@ describe('a handler that never settles, with a timeout', () => {
     expect(module.get(HoldfastWorkers).list()).toMatchObject([{ running: 0, runaways: [{ id, attempt: 1 }] }]);
     log.add('let attempt 1 answer');
     await jobs.advance(SECOND_MS, SHORT_WAIT);
-    expect(log.entries.at(-1)).toBe('deaf began attempt 2');
+    expect(log.entries.at(-1)).toBe('unresponsive began attempt 2');
     log.add('let attempt 2 answer');
     expect(await jobs.drain()).toMatchObject({ completed: 1 });
     expect(await mail.job(id)).toMatchObject({ state: 'completed', result: 'too late', attempts: 2 });
@@ -213,14 +213,14 @@ describe('cancelling a job', () => {
   it('aborts a running job without a retry, keeps waiting jobs from running, and reports a finished job as such', async () => {
     const { mail, jobs, log, store } = await start(work);
     const by = { actor: 'ada', reason: 'sold out' };
-    const running = await mail.enqueue('attentive', null);
+    const running = await mail.enqueue('abortable', null);
     const waiting = await mail.enqueue('send', 'waiting');
     const delayed = await mail.enqueue('send', 'delayed', { delayMs: HOUR_MS });
     await jobs.advance(0, SHORT_WAIT);
     const ids = [running.id, waiting.id, delayed.id];
     expect(await store.cancel({ ids }, by)).toEqual({ matched: 3, done: 3, skipped: {} });
     await jobs.advance(LEASE_MS / 3, SHORT_WAIT);
-    expect(log.entries).toEqual(['attentive began', 'heard cancelled']);
+    expect(log.entries).toEqual(['abortable began', 'aborted by cancelled']);
     await jobs.advance(24 * HOUR_MS);
     expect(log.entries).toHaveLength(2);
     await mail.enqueue('send', 'done');
@@ -283,18 +283,18 @@ describe('the result of a second enqueue with the same dedupe key', () => {
 
   it('names the existing job and its state while it is scheduled, ready or leased', async () => {
     const { mail, jobs } = await start(work);
-    const scheduled = await mail.enqueue('attentive', null, { dedupe, delayMs: SECOND_MS });
+    const scheduled = await mail.enqueue('abortable', null, { dedupe, delayMs: SECOND_MS });
     expect(scheduled).toMatchObject({ outcome: 'created', state: 'scheduled' });
-    const again = () => mail.enqueue('attentive', null, { dedupe });
+    const again = () => mail.enqueue('abortable', null, { dedupe });
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'scheduled' });
     await mail.runNow([scheduled.id], { actor: 'ada' });
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'ready' });
     await jobs.advance(0, SHORT_WAIT);
     expect(await again()).toEqual({ id: scheduled.id, outcome: 'duplicate', state: 'leased' });
-    expect(await mail.enqueue('attentive', 'new', { dedupe: { ...dedupe, onConflict: 'replace' } })).toMatchObject({
+    expect(await mail.enqueue('abortable', 'new', { dedupe: { ...dedupe, onConflict: 'replace' } })).toMatchObject({
       outcome: 'duplicate',
     });
-    jobs.expectEnqueued({ name: 'attentive' }, { times: 1 });
+    jobs.expectEnqueued({ name: 'abortable' }, { times: 1 });
   });
 
   it('is a new job if the first has finished, even while it is retained', async () => {

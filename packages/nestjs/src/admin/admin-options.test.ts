@@ -39,14 +39,14 @@ it.each<[string, object]>([
   ['redactPath', { redactPath: ['user.email'] }],
   ['allowClone of', { allowClone: 'false' }],
   ['undoWindowMs of', { undoWindowMs: Number.NaN }],
-])('names %s in the error for the options %j, also from a factory', async (words, settings) => {
-  expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(words);
+])('names %s in the error for the options %j, also from a factory', async (message, settings) => {
+  expect(() => HoldfastAdminModule.forRoot({ path: '/admin', ...settings })).toThrow(message);
   const imports = [HoldfastAdminModule.forRootAsync({ path: '/admin', useFactory: () => settings })];
   await expect(
     Test.createTestingModule({ imports })
       .useMocker(() => ({}))
       .compile(),
-  ).rejects.toThrow(words);
+  ).rejects.toThrow(message);
 });
 
 it('rejects a setting passed next to the factory, where it would be ignored', () => {

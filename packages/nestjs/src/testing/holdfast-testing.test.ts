@@ -46,15 +46,15 @@ class Mailer {
     for (const name of payload) await this.mail.enqueue('send', name);
   }
 
-  @Process('deaf')
-  deaf() {
+  @Process('unresponsive')
+  unresponsive() {
     return new Promise(() => {});
   }
 
-  @Process('attentive')
-  async attentive(_job: Job, { signal }: JobContext) {
+  @Process('abortable')
+  async abortable(_job: Job, { signal }: JobContext) {
     await new Promise((resolve) => signal.addEventListener('abort', resolve));
-    this.log.add(`heard ${signal.reason.reason}`);
+    this.log.add(`aborted by ${signal.reason.reason}`);
     signal.throwIfAborted();
   }
 }
@@ -188,10 +188,10 @@ describe('drain', () => {
 
   it('names the jobs whose handlers hang', async () => {
     const { mail, jobs } = await startTested();
-    const { id } = await mail.enqueue('attentive', null);
+    const { id } = await mail.enqueue('abortable', null);
     const error = await jobs.drain({ timeoutMs: 30 }).catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(StillWorkingError);
-    expect(String(error)).toMatch(`${id} (mail/attentive)`);
+    expect(String(error)).toMatch(`${id} (mail/abortable)`);
     expect(String(error)).toMatch('advance(ms)');
   });
 
@@ -239,11 +239,11 @@ describe('advance', () => {
 
   it('aborts handlers that time out', async () => {
     const { mail, jobs, log } = await startTested();
-    await mail.enqueue('attentive', null, { timeoutMs: 90 * MINUTE_MS });
+    await mail.enqueue('abortable', null, { timeoutMs: 90 * MINUTE_MS });
     expect(await jobs.advance(89 * MINUTE_MS, { patienceMs: 10 })).toMatchObject({ runs: [] });
     expect(log.entries).toEqual([]);
     expect(await jobs.advance(MINUTE_MS)).toMatchObject({ failed: 1 });
-    expect(log.entries).toEqual(['heard timeout']);
+    expect(log.entries).toEqual(['aborted by timeout']);
   });
 
   it('rejects an invalid duration', async () => {
@@ -356,7 +356,7 @@ describe('inline', () => {
 
   it('waits for handlers up to timeoutMs', async () => {
     const { mail } = await startTested(HoldfastTestingModule.forRoot({ inline: true, timeoutMs: 10 }));
-    await expect(mail.enqueue('deaf', null)).rejects.toThrow(/\b10 ms/);
+    await expect(mail.enqueue('unresponsive', null)).rejects.toThrow(/\b10 ms/);
   });
 
   it('rejects an unknown option', () => {
@@ -376,10 +376,10 @@ describe('inline', () => {
 describe('shutdown', () => {
   it('skips the grace period in real time, even if a handler ignores its signal', async () => {
     const { module, mail, jobs } = await startTested();
-    await mail.enqueue('deaf', null);
+    await mail.enqueue('unresponsive', null);
     await expect(jobs.drain({ timeoutMs: 10 })).rejects.toThrow(StillWorkingError);
     await module.close();
-    expect(jobs.runs).toMatchObject([{ name: 'deaf', outcome: 'released' }]);
+    expect(jobs.runs).toMatchObject([{ name: 'unresponsive', outcome: 'released' }]);
   });
 
   it('does not run waiting jobs', async () => {

@@ -44,8 +44,8 @@ it("logs the cause of a failed fetch and the handler's stack frame", () => {
 });
 
 it('logs the messages of a ValidationPipe, also as the cause of another error', () => {
-  const refusal = new BadRequestException(['to must be an email']);
-  for (const error of [refusal, new Error('no letter', { cause: refusal })]) {
+  const rejection = new BadRequestException(['to must be an email']);
+  for (const error of [rejection, new Error('no letter', { cause: rejection })]) {
     expect(retryLine({ job, durationMs: 2, error })).toContain('(caused by to must be an email)');
   }
 });

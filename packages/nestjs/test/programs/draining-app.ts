@@ -31,9 +31,9 @@ class Worker {
     return 'whole';
   }
 
-  @Process('deaf')
-  deaf() {
-    console.log('deaf began');
+  @Process('unresponsive')
+  unresponsive() {
+    console.log('unresponsive began');
     return new Promise(() => {});
   }
 

@@ -15,11 +15,11 @@ describe('payloadText', () => {
     ['🙂', 4],
   ])('never truncates inside the character %s', (character, bytes) => {
     for (let ahead = 0; ahead < 4; ahead++) {
-      const whole = 'a'.repeat(ahead) + character.repeat(MAX + 1);
-      const { text, truncated, bytes: all } = payloadText(whole);
+      const original = 'a'.repeat(ahead) + character.repeat(MAX + 1);
+      const { text, truncated, bytes: all } = payloadText(original);
       expect(truncated).toBe(true);
       expect(all).toBe(ahead + bytes * (MAX + 1));
-      expect(whole.startsWith(text)).toBe(true);
+      expect(original.startsWith(text)).toBe(true);
       expect(Buffer.byteLength(text)).toBeGreaterThan(MAX - bytes);
       expect(Buffer.byteLength(text)).toBeLessThanOrEqual(MAX);
     }
