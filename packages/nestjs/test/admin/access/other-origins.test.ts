@@ -32,7 +32,7 @@ describe.each(PLATFORMS)('an application that allows every origin, on %s', (plat
   it('mentions the Host header only when the origin check depended on it', async () => {
     const app = await start();
     const send = () => app.http.get(`${MOUNT}/api/v1/jobs`).set('Origin', 'http://shop.example');
-    expect((await send()).body.detail).toContain('must pass Host on unchanged');
+    expect((await send()).body.detail).toContain('must forward the Host header unchanged');
     expect((await send().set('Sec-Fetch-Site', 'cross-site')).body.detail).not.toContain('Host');
   });
 

@@ -88,7 +88,9 @@ it('explains what to do when the store is too full to start a removal', async ()
   vi.spyOn(store, 'enqueue').mockRejectedValue(new StoreFullError('data/queue', 4711));
   const rejected = await post('bulk/operations', { planId, reason: 'full' });
   expect(rejected).toMatchObject({ status: 507, code: 'STORE_FULL' });
-  expect(rejected.detail).toMatch(/^The disk of data\/queue has too little room.*Enlarge the disk/);
+  expect(rejected.detail).toMatch(
+    /^The operation was not started: the disk at data\/queue is too full.*enlarge the disk/,
+  );
 });
 
 it('does not redrive internal jobs', async () => {

@@ -52,7 +52,7 @@ describe.each(PLATFORMS)('POST redrives on %s', (platform) => {
     expect(response.status).toBe(403);
     expect(response.body).toMatchObject({
       code: 'ROLE_TOO_LOW',
-      detail: expect.stringContaining('needs the role operator'),
+      detail: expect.stringContaining('requires the operator role'),
     });
     expect(faults.callsTo('redrive')).toEqual([]);
     expect(app.log.lines).toContainEqual(expect.stringMatching(/^warn POST .*ROLE_TOO_LOW/));

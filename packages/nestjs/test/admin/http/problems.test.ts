@@ -69,7 +69,7 @@ describe.each(PLATFORMS)('error responses on %s', (platform) => {
   it('prevents log injection through the request', async () => {
     app = await startAdminApp(platform, { settings: viewer });
     await app.http.get('/admin/queues/api/v1/jobs?x%0Aforged%1B=1').expect(400);
-    expect(app.log.lines.at(-1)).toContain('x forged  is not known');
+    expect(app.log.lines.at(-1)).toContain('x forged  is not a known field');
   });
 
   it('hides a Holdfast error from a caller who is not authorized yet', async () => {
