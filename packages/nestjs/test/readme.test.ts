@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { type AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -59,7 +59,7 @@ it('compiles the examples in the guides, the operations pages and the package RE
     ...pagesIn('docs/guides'),
     ...pagesIn('docs/operations'),
     ...packages.map((name) => `packages/${name}/README.md`),
-  ];
+  ].filter((page) => /^```ts$/m.test(readFileSync(join(ROOT, page), 'utf8')));
   // One compiler run for all pages, with a folder for each.
   const sources = pages.flatMap((page) =>
     [...sourcesOf(`../../../${page}`)].map(
