@@ -5,7 +5,7 @@ import { BUFFER_MS, BURST_MAX, IsolateNotes } from './isolate-notes.js';
 
 function createHarness(clock = new VirtualClock()) {
   const reported: Notes[] = [];
-  return { clock, told: reported, notes: new IsolateNotes(clock, (some) => reported.push(some)) };
+  return { clock, reported, notes: new IsolateNotes(clock, (some) => reported.push(some)) };
 }
 
 function times(count: number, call: (index: number) => void): void {
@@ -13,7 +13,7 @@ function times(count: number, call: (index: number) => void): void {
 }
 
 it('sends the first calls immediately, so that a crash loses none', () => {
-  const { notes, told: reported, clock } = createHarness();
+  const { notes, reported, clock } = createHarness();
   notes.progress({ step: 1 });
   notes.log('one');
   notes.log('two');
@@ -26,7 +26,7 @@ it('sends the first calls immediately, so that a crash loses none', () => {
 });
 
 it('buffers a flood of calls, keeping the last progress and lines and counting the dropped lines', async () => {
-  const { notes, told: reported, clock } = createHarness();
+  const { notes, reported, clock } = createHarness();
   times(BURST_MAX + 1000, (row) => {
     notes.progress(row);
     notes.log(`${row}`);
@@ -38,7 +38,7 @@ it('buffers a flood of calls, keeping the last progress and lines and counting t
 });
 
 it('keeps sending from a synchronous loop, in which no timer fires', () => {
-  const { notes, told: reported, clock } = createHarness();
+  const { notes, reported, clock } = createHarness();
   let nowMs = 0;
   clock.monotonicMs = () => nowMs;
   for (; nowMs <= 10 * BUFFER_MS; nowMs++) times(BURST_MAX, () => notes.progress(nowMs));
@@ -47,14 +47,14 @@ it('keeps sending from a synchronous loop, in which no timer fires', () => {
 });
 
 it('sends a line immediately, however much progress preceded it', () => {
-  const { notes, told: reported } = createHarness();
+  const { notes, reported } = createHarness();
   times(1000, (row) => notes.progress(row));
   notes.log('about to crash');
   expect(reported.at(-1)).toEqual({ progress: '999', lines: ['about to crash'], droppedLines: 0 });
 });
 
 it('allows a new burst after an idle period, but no larger than the first', async () => {
-  const { notes, told: reported, clock } = createHarness();
+  const { notes, reported, clock } = createHarness();
   times(1000, () => notes.log('early'));
   await clock.advance(3_600_000);
   reported.length = 0;
@@ -63,7 +63,7 @@ it('allows a new burst after an idle period, but no larger than the first', asyn
 });
 
 it('sends the buffer once on flush, and leaves no timer', () => {
-  const { notes, told: reported, clock } = createHarness();
+  const { notes, reported, clock } = createHarness();
   times(BURST_MAX + 1, () => notes.log('x'.repeat(5000)));
   notes.flush();
   notes.flush();

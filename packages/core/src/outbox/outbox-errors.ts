@@ -11,9 +11,9 @@ export class OutboxFailedError extends HoldfastError {
     super(
       'OUTBOX_FAILED',
       'unknown',
-      `Failed to relay the outbox of queue ${JSON.stringify(queue)}: ${reasonOf(cause)} The rows are kept and retried ` +
-        'at least every 5 seconds, and further failures are not reported until a retry succeeds. ' +
-        'Check that the database and the store are reachable.',
+      `Failed to relay the outbox of queue ${JSON.stringify(queue)}: ${reasonOf(cause)} ` +
+        'The rows are kept and retried at least every 5 seconds, and further failures are not reported until ' +
+        'a retry succeeds. Check that the database and the store are reachable.',
       { cause },
     );
     this.queue = queue;

@@ -52,9 +52,9 @@ it('a claim without waitMs is never held', async () => {
 });
 
 it('during advances the clock until a worker with a stuck handler has closed', async () => {
-  const { clock, workers, mail, close } = start({ deaf: () => new Promise(() => {}) });
-  const { id } = await mail.enqueue('deaf', 'a');
-  await expect(workers.drain({ timeoutMs: 5 })).rejects.toThrow(`${id} (mail/deaf)`);
+  const { clock, workers, mail, close } = start({ stuck: () => new Promise(() => {}) });
+  const { id } = await mail.enqueue('stuck', 'a');
+  await expect(workers.drain({ timeoutMs: 5 })).rejects.toThrow(`${id} (mail/stuck)`);
   await close();
   expect(clock.monotonicMs()).toBeGreaterThanOrEqual(10_000);
   expect(await mail.job(id)).toMatchObject({ state: 'ready', attempts: 0 });
@@ -87,8 +87,8 @@ it('advance keeps running a job that enqueues itself with a delay', async () => 
 });
 
 it('the clock waits for a handler even if one with the same token in another store was abandoned', async () => {
-  const { clock, workers, mail } = start({ deaf: () => new Promise(() => {}) });
-  await mail.enqueue('deaf', 'a');
+  const { clock, workers, mail } = start({ stuck: () => new Promise(() => {}) });
+  await mail.enqueue('stuck', 'a');
   await workers.advance(0, { patienceMs: 0 });
   const store = memoryStore({ clock, random: new SeededRandom(1) });
   const endedAtMs: number[] = [];

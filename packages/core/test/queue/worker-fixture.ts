@@ -4,6 +4,7 @@ import { Queue } from '../../src/queue/producer/queue.js';
 import type { Handler } from '../../src/queue/worker/handler.js';
 import { Worker } from '../../src/queue/worker/worker.js';
 import type { WorkerEvents } from '../../src/queue/worker/worker-events.js';
+import type { WorkerOptions } from '../../src/queue/worker/worker-options.js';
 import { StoreHarness } from './store-harness.js';
 
 export let clock: VirtualClock;

@@ -129,8 +129,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * @throws PayloadNotJsonError if encoding the payload would lose data
    * @throws RequestMismatchError if the `requestId` was already used for a different job
    * @throws StoreClosedError, StoreFullError
-   * @throws StoreFailedError If its `outcome` is `unknown`, the job may have been stored. After all other errors it was
-   *   not.
+   * @throws StoreFailedError if the store fails; when its `outcome` is `unknown`, the job may have been stored
    */
   enqueue<Name extends JobName<Jobs>>(
     name: Name,
@@ -211,7 +210,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * jobs of this queue.
    */
   redrive(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.redrive(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
+    return this.store.redrive(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, withDefaultActor(by));
   }
 
   /**
@@ -219,17 +218,17 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * scheduled or ready jobs of this queue.
    */
   cancel(jobs: readonly JobId[] | 'allScheduled' | 'allReady', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.cancel(this.#waiting(jobs), actedBy(by));
+    return this.store.cancel(this.#waiting(jobs), withDefaultActor(by));
   }
 
   /** Permanently deletes jobs. Running jobs are skipped, so cancel them first. */
   remove(jobs: readonly JobId[] | 'allDead', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.remove(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, actedBy(by));
+    return this.store.remove(jobs === 'allDead' ? this.#all('dead') : { ids: jobs }, withDefaultActor(by));
   }
 
   /** Makes scheduled jobs ready immediately, including those that are waiting for a retry. */
   runNow(jobs: readonly JobId[] | 'allScheduled', by?: Partial<ActionOrigin>): Promise<ActionOutcome> {
-    return this.store.runNow(this.#waiting(jobs), actedBy(by));
+    return this.store.runNow(this.#waiting(jobs), withDefaultActor(by));
   }
 
   /** Changes the priority of scheduled or ready jobs. Lower numbers run first. */
@@ -238,7 +237,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     priority: number,
     by?: Partial<ActionOrigin>,
   ): Promise<ActionOutcome> {
-    return this.store.reprioritise(this.#waiting(jobs), priority, actedBy(by));
+    return this.store.reprioritise(this.#waiting(jobs), priority, withDefaultActor(by));
   }
 
   /**
@@ -253,7 +252,7 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
     const { store } = this;
     if (store.transfer === undefined)
       throw new InvalidArgumentError('store', 'a store without `transfer`', 'a store that supports transfers');
-    return store.transfer(this.#waiting(jobs), queue, actedBy(by));
+    return store.transfer(this.#waiting(jobs), queue, withDefaultActor(by));
   }
 
   /**
@@ -261,12 +260,12 @@ export class Queue<Jobs extends object = JobMap, Transaction = never> {
    * continue. The pause survives restarts.
    */
   pause(by?: Partial<ActionOrigin> & PauseOptions, options?: PauseOptions): Promise<QueuePause> {
-    return this.store.pause(this.name, actedBy(by), options ?? by);
+    return this.store.pause(this.name, withDefaultActor(by), options ?? by);
   }
 
   /** Ends a pause. Returns whether the queue was paused. */
   resume(by?: Partial<ActionOrigin>): Promise<boolean> {
-    return this.store.resume(this.name, actedBy(by));
+    return this.store.resume(this.name, withDefaultActor(by));
   }
 
   #waiting(jobs: readonly JobId[] | 'allScheduled' | 'allReady'): Selection {
@@ -326,7 +325,7 @@ function pathOf(index: number): string {
 }
 
 /** Anything that is not an object is left for the store to reject. */
-function actedBy(by: Partial<ActionOrigin> = {}): ActionOrigin {
+function withDefaultActor(by: Partial<ActionOrigin> = {}): ActionOrigin {
   return typeof by === 'object' && by?.actor === undefined ? { ...by, actor: 'application' } : (by as ActionOrigin);
 }
 

@@ -37,12 +37,12 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
 
   it("reports the request, the abort and the handler's outcome", async () => {
     const [began, aborted, proceed] = [later<string>(), later<void>(), later<void>()];
-    const worker = startWorker<{ deaf: null }>({
+    const worker = startWorker<{ stuck: null }>({
       store,
       queue: 'mail',
       leaseMs: LEASE_MS,
       handlers: {
-        deaf: async (job, { signal }) => {
+        stuck: async (job, { signal }) => {
           signal.addEventListener('abort', () => aborted.resolve());
           began.resolve(job.id);
           await proceed.promise;
@@ -50,7 +50,7 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
         },
       },
     });
-    await store.enqueue([{ queue: 'mail', name: 'deaf', payload: 'null' }]);
+    await store.enqueue([{ queue: 'mail', name: 'stuck', payload: 'null' }]);
     const id = await began.promise;
     const run = async () => (await app.http.get(`${API}/jobs/${id}`).expect(200)).body.cancelledRun;
     expect(await run()).toBeUndefined();
@@ -119,6 +119,6 @@ describe.each(PLATFORMS)('cancelling a running job on %s', (platform) => {
       acts: [{ act: 'cancel', actor: 'olga@example.org', reason: 'sold out' }],
     });
     const again = await app.http.post(`${API}/jobs/${id}/acts/cancel`).set(SAME_ORIGIN).send({}).expect(409);
-    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('is cancelled') });
+    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('on a cancelled job') });
   });
 });

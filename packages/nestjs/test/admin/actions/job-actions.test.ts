@@ -158,7 +158,7 @@ describe.each(PLATFORMS)('job actions on %s', (platform) => {
     const moved = await posted(`jobs/${first}/acts/transfer`, { queue: 'slow', reason: 'too many' });
     expect(moved).toMatchObject({ job: { id: first, queue: 'slow', state: 'ready' } });
     const again = await post(`jobs/${first}/acts/transfer`, { queue: 'slow' }).expect(409);
-    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('in that queue already') });
+    expect(again.body).toMatchObject({ code: 'JOB_STATE', detail: expect.stringContaining('already in that queue') });
     await posted(`jobs/${(await dead(1))[0]}/acts/transfer`, { queue: 'slow' }, 409);
     await posted(`jobs/${first}/acts/transfer`, { queue: 'holdfast.activity' }, 403);
     await posted(`jobs/${first}/acts/transfer`, {}, 400);
