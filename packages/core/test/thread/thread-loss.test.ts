@@ -57,7 +57,7 @@ describe('an engine thread that is terminated under load', () => {
     expect(errors.length).toBeLessThanOrEqual(200);
     for (const error of errors) expect(error).toMatchObject({ code: 'STORE_FAILED', outcome: 'unknown' });
     expect(healths.map(({ status }) => status)).toEqual(['failed', 'open']);
-    expect(healths[0]?.detail).toMatch(/thread ended/);
+    expect(healths[0]?.detail).toMatch(/thread exited/);
     expect(store.health()).toEqual({ status: 'open', reopened: 1 });
     expect(new Set(ids).size).toBe(ids.length);
     const found = await Promise.all(ids.map((id) => store.job(id)));
@@ -92,7 +92,7 @@ describe('an engine thread that is terminated under load', () => {
       await endThread();
       const enqueued = store.enqueue([JOB]);
       await vi.waitUntil(() => healths.length >= 2, { timeout: 50_000 });
-      expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('tried again') });
+      expect(store.health()).toMatchObject({ status: 'failed', detail: expect.stringContaining('Retrying in') });
       expect(existsSync(directory)).toBe(by !== 'gone');
       rmSync(directory, { recursive: true, force: true });
       renameSync(moved, directory);

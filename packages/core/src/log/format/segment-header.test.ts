@@ -96,7 +96,7 @@ it('allows reading but not writing a log with unknown read-only features', () =>
 });
 
 it('rejects numbers above the safe integer range', () => {
-  expect(() => decodeSegmentHeader(changed(47, 255, true), 'file')).toThrow('impossible');
+  expect(() => decodeSegmentHeader(changed(47, 255, true), 'file')).toThrow('out of range');
 });
 
 it('rejects a truncated header', () => {
