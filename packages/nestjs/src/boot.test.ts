@@ -104,7 +104,7 @@ describe('the boot fails with an actionable error when', () => {
       'concurrency is not a number',
       [Uncountable, Host],
       'INVALID_ARGUMENT',
-      /"mail".*processors: Uncountable\. concurrency is NaN.*whole number from 1/,
+      /"mail".*processors: Uncountable\)\. concurrency is NaN.*integer from 1/,
     ],
     [
       'a method and a file handle the same name',
