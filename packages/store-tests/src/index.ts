@@ -1,4 +1,6 @@
 export { hasOpenssl, NO_OPENSSL, writeCertificate } from './certificates.js';
+export { compareWithMemoryStore, type Subject, type SubjectEnvironment } from './differential/compare-stores.js';
+export { sqlSubject } from './differential/sql-subject.js';
 export { freePort } from './free-port.js';
 export {
   type Fault,
@@ -11,4 +13,3 @@ export {
 } from './proof.js';
 export { disagreements, type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
 export { TcpProxy } from './tcp-proxy.js';
-export { EvenRandom, TWIN_RETENTION, TwinLife, type TwinSubject } from './twin-life.js';

@@ -7,14 +7,14 @@ import { SimFileSystem } from '../sim/sim-file-system.js';
 
 export interface LogStoreHarnessOptions {
   readonly clock?: VirtualClock;
-  /** What the store draws from; the disk has a source of its own. */
+  /** The store's random source. The disk has its own. */
   readonly random?: Random;
   readonly retention?: RetentionOptions;
   readonly segmentBytes?: number;
   readonly diskReserveBytes?: number;
 }
 
-/** The whole log store in this thread, on a simulated disk and a virtual clock, opened again and again. */
+/** Runs a log store in this thread, on a simulated disk and a virtual clock, and can reopen it. */
 export class LogStoreHarness {
   readonly clock: VirtualClock;
   readonly #options: LogStoreHarnessOptions;
@@ -45,7 +45,7 @@ export class LogStoreHarness {
     return this.#store;
   }
 
-  /** Killed: nothing of the former process goes on, and only what it wrote is there. */
+  /** With `killed`, the store is not closed: its timers are dropped and only what it had written remains. */
   async reopen(how: 'closed' | 'killed'): Promise<JobStore> {
     if (how === 'closed') await this.#store?.close();
     this.clock.dropTimers();
@@ -53,21 +53,21 @@ export class LogStoreHarness {
     return this.open();
   }
 
-  /** Goes on from a snapshot, which is as if the process had been killed at that moment. */
+  /** Takes a snapshot and opens it, which is equivalent to a crash at that moment. */
   async restore(): Promise<JobStore> {
     const directory = `${this.#directory}+`;
     let isOver = false;
     const snapshot = this.#store?.snapshot(directory).finally(() => {
       isOver = true;
     });
-    // Its steps are made by a timer.
+    // A timer drives the snapshot's steps.
     while (snapshot !== undefined && !isOver) await this.clock.advance(0);
     await snapshot;
     this.#directory = directory;
     return this.reopen('killed');
   }
 
-  /** As if others had taken all that was free. */
+  /** Leaves no free space on the disk. */
   fillDisk(): void {
     this.#disk.capacityBytes = this.#disk.usedBytes;
   }
@@ -77,7 +77,7 @@ export class LogStoreHarness {
   }
 }
 
-/** A disk whose syncs end as soon as the running code has. */
+/** A file system whose syncs complete in the next microtask. */
 class PromptFileSystem extends SimFileSystem {
   override beginSync(finish: () => void): void {
     queueMicrotask(finish);

@@ -47,7 +47,7 @@ export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void 
     const [place, base] = asOf.split('.');
     const toCome = [place, base, 'zzzzzz', ''].join('.');
     await expect(store.cancel({ all: ALL, asOf: toCome, limit: 1 }, BY)).rejects.toThrow(
-      /selection\.asOf.*what plan gave/,
+      /selection\.asOf.*a value returned by plan/,
     );
   });
 

@@ -1,0 +1,236 @@
+import {
+  type BackoffOptions,
+  type ClaimRequest,
+  type FailItem,
+  JOB_STATES,
+  type JobError,
+  type JobFilter,
+  type JobState,
+  type LeaseRef,
+  type NewJob,
+  type NoteItem,
+  type PauseOptions,
+} from '@holdfast/contract';
+import type { SeededRandom } from '@holdfast/testing';
+
+/** `restored` takes a snapshot and continues from it. */
+export type RestartKind = 'closed' | 'killed' | 'restored';
+export type PlannedFilter = JobFilter & { readonly state: JobState };
+type PlainAction = 'cancel' | 'remove' | 'runNow' | 'redrive';
+type Note = Omit<NoteItem, keyof LeaseRef>;
+
+/**
+ * A call on a store, as plain data. A `pick` is an index, modulo the number of jobs, leases, requests or waiting claims
+ * seen so far, so an operation stays valid when earlier ones are removed during shrinking.
+ */
+export type StoreCall =
+  | { readonly type: 'enqueue'; readonly jobs: readonly NewJob[]; readonly requestId: string | undefined }
+  | { readonly type: 'repeatRequest' | 'abortClaim'; readonly pick: number }
+  | { readonly type: 'claim' | 'waitingClaim'; readonly request: ClaimRequest }
+  | { readonly type: 'ack'; readonly picks: readonly number[]; readonly result: string | undefined }
+  | {
+      readonly type: 'fail';
+      readonly picks: readonly number[];
+      readonly error: JobError;
+      readonly next: FailItem['then'];
+    }
+  | { readonly type: 'release'; readonly picks: readonly number[]; readonly delayMs: number }
+  | { readonly type: 'extend'; readonly picks: readonly number[]; readonly leaseMs: number }
+  | { readonly type: 'note'; readonly picks: readonly number[]; readonly note: Note }
+  | {
+      readonly type: 'action';
+      readonly action: PlainAction | 'reprioritise' | 'transfer';
+      readonly target: readonly number[] | JobState;
+      readonly priority: number;
+      readonly queue: string;
+    }
+  | { readonly type: 'plan'; readonly filter: PlannedFilter }
+  | { readonly type: 'plannedBatch'; readonly action: PlainAction; readonly limit: number }
+  | { readonly type: 'clone'; readonly pick: number; readonly changes: { readonly payload?: string } }
+  | { readonly type: 'pause'; readonly queue: string; readonly options: PauseOptions }
+  | { readonly type: 'resume'; readonly queue: string }
+  | { readonly type: 'browse'; readonly filter: JobFilter; readonly limit: number };
+
+/** One step of a run: a call on both stores, or a change to their environment. */
+export type Operation =
+  | StoreCall
+  | { readonly type: 'advance'; readonly ms: number }
+  | { readonly type: 'setWall'; readonly byMs: number }
+  | { readonly type: 'restart'; readonly how: RestartKind };
+
+/** Enables the operations that not every store supports. */
+export interface OperationMix {
+  /** The store's own timers run on the virtual clock. Enables waiting claims and jumps of the wall clock. */
+  readonly virtualTimers?: boolean;
+  /** The weight of each kind of restart. The weights of all other operations add up to about 60. */
+  readonly restarts?: Readonly<Partial<Record<RestartKind, number>>>;
+}
+
+type Weighted = readonly [weight: number, generate: (random: SeededRandom) => Operation];
+
+const QUEUES = ['a', 'b'];
+const PLAIN_ACTIONS = ['cancel', 'remove', 'runNow', 'redrive', 'redrive'] as const;
+const ERRORS: readonly JobError[] = [
+  { class: 'TypeError', message: 'no such thing\nat all' },
+  { class: 'TypeError', message: 'box 7 is full', stack: 'TypeError\n    at send (/app/src/mail.js:3:1)' },
+];
+const PLAN_FILTERS = [{}, { queue: 'a' }, { name: 'x' }, { attemptsMin: 1 }, { queue: 'b', errorClass: 'TypeError' }];
+const BROWSE_FILTERS: readonly JobFilter[] = [
+  {},
+  { queue: 'a' },
+  { state: 'dead' },
+  { state: 'dead', queue: 'a' },
+  { state: 'completed', name: 'x' },
+];
+
+const COMMON: readonly Weighted[] = [
+  [6, enqueue],
+  [1, (random) => ({ type: 'repeatRequest', pick: pick(random) })],
+  [8, claim],
+  [6, (random) => ({ type: 'ack', picks: picks(random), result: random.pick([undefined, '', 'done']) })],
+  [4, fail],
+  [3, (random) => ({ type: 'release', picks: picks(random), delayMs: random.pick([0, 0, 400]) })],
+  [3, (random) => ({ type: 'extend', picks: picks(random), leaseMs: between(random, 100, 4000) })],
+  [3, (random) => ({ type: 'note', picks: picks(random), note: note(random) })],
+  [5, action],
+  [3, (random) => ({ type: 'plan', filter: { state: random.pick(JOB_STATES), ...random.pick(PLAN_FILTERS) } })],
+  [4, (random) => ({ type: 'plannedBatch', action: random.pick(PLAIN_ACTIONS), limit: between(random, 1, 4) })],
+  [1, (random) => ({ type: 'clone', pick: pick(random), changes: random.pick([{}, { payload: 'new' }]) })],
+  [1, pause],
+  [2, (random) => ({ type: 'resume', queue: random.pick(QUEUES) })],
+  [2, (random) => ({ type: 'browse', filter: random.pick(BROWSE_FILTERS), limit: between(random, 1, 6) })],
+  [6, (random) => ({ type: 'advance', ms: between(random, 0, 3000) })],
+];
+
+const WITH_VIRTUAL_TIMERS: readonly Weighted[] = [
+  [3, waitingClaim],
+  [1, (random) => ({ type: 'abortClaim', pick: pick(random) })],
+  [1, (random) => ({ type: 'setWall', byMs: between(random, -5000, 5000) })],
+];
+
+/** Generates the operations of one run. */
+export function randomOperations(
+  random: SeededRandom,
+  [min, max]: readonly [min: number, max: number],
+  { virtualTimers = false, restarts = {} }: OperationMix,
+): Operation[] {
+  const choices = [...COMMON, ...(virtualTimers ? WITH_VIRTUAL_TIMERS : [])];
+  for (const how of ['closed', 'killed', 'restored'] as const) {
+    choices.push([restarts[how] ?? 0, () => ({ type: 'restart', how })]);
+  }
+  const total = choices.reduce((sum, [weight]) => sum + weight, 0);
+  return Array.from({ length: between(random, min, max) }, () => {
+    let rest = random.fraction() * total;
+    for (const [weight, generate] of choices) {
+      if (rest < weight) return generate(random);
+      rest -= weight;
+    }
+    // Reached only through rounding errors.
+    return enqueue(random);
+  });
+}
+
+function enqueue(random: SeededRandom): Operation {
+  const jobs = Array.from({ length: between(random, 1, 4) }, () => newJob(random));
+  return { type: 'enqueue', jobs, requestId: random.chance(0.45) ? `r${random.below(4)}` : undefined };
+}
+
+function newJob(random: SeededRandom): NewJob {
+  const queue = random.pick(QUEUES);
+  const dedupe = {
+    key: random.pick(['k', 'l']),
+    ...random.pick([{}, { onConflict: 'keep' }, { onConflict: 'replace' }, { onConflict: 'runOnceMore' }] as const),
+    ...(random.chance(0.5) ? { forMs: random.pick([1, 2000, 20_000]) } : {}),
+  };
+  return {
+    queue,
+    name: random.pick(['x', 'y']),
+    payload: `of ${queue}`,
+    priority: random.pick([0, 0, 0, 1, 2]),
+    maxAttempts: random.pick([null, 1, 2, 3]),
+    delayMs: random.chance(0.7) ? 0 : between(random, 1, 3000),
+    backoff: backoff(random),
+    ...(random.chance(0.25) ? { expiresInMs: 3500 } : {}),
+    ...(random.chance(0.3) ? random.pick([{ headers: { trace: 'a' }, timeoutMs: 5 }, { timeoutMs: 70 }]) : {}),
+    ...(random.chance(0.4) ? { dedupe } : {}),
+  };
+}
+
+function backoff(random: SeededRandom): BackoffOptions {
+  if (random.chance(0.1)) return { kind: 'named', name: 'webhook' };
+  return {
+    ...random.pick([
+      { kind: 'fixed', jitter: 'none' },
+      { kind: 'fixed', jitter: 'full' },
+      { kind: 'exponential', jitter: 'none' },
+      { kind: 'exponential', jitter: 'full' },
+      { kind: 'exponential', jitter: 'decorrelated' },
+      { kind: 'named', name: 'own', jitter: 'none' },
+      { kind: 'named', name: 'mail', jitter: 'decorrelated' },
+    ] as const),
+    baseMs: random.pick([0, 100, 701]),
+    maxMs: random.pick([50, 1000, 2000]),
+  };
+}
+
+function claim(random: SeededRandom): Operation {
+  const queues = random.pick([['a'], ['b'], ['a', 'b'], ['b', 'none', 'b']]);
+  const size = { limit: between(random, 1, 5), leaseMs: between(random, 100, 4000) };
+  return { type: 'claim', request: { queues, ...names(random), ...size, worker: 'worker' } };
+}
+
+function waitingClaim(random: SeededRandom): Operation {
+  const queues = [random.pick(QUEUES)];
+  const size = { limit: between(random, 1, 3), waitMs: between(random, 1, 3000), leaseMs: 900 };
+  return { type: 'waitingClaim', request: { queues, ...names(random), ...size, worker: 'waiting' } };
+}
+
+function names(random: SeededRandom): Pick<ClaimRequest, 'names'> {
+  return random.pick([{}, {}, { names: ['x'] }, { names: ['y', 'x', 'y'] }]);
+}
+
+function fail(random: SeededRandom): Operation {
+  const retries = [{ retryInMs: between(random, 0, 900) }, { retryInMs: 0 }];
+  const next = random.pick(['backoff', 'backoff', 'dead', 'cancel', ...retries] as const);
+  return { type: 'fail', picks: picks(random), error: random.pick(ERRORS), next };
+}
+
+/** Long notes exceed the limits on the size of a line and, together, on the lines and bytes of a job. */
+function note(random: SeededRandom): Note {
+  const lines = Array.from({ length: between(random, 0, 60) }, (_, index) => ({
+    atMs: index / 2,
+    text: random.pick(['', 'a', 'x'.repeat(between(random, 0, 600)), 'ü'.repeat(600)]),
+  }));
+  return {
+    ...(random.chance(0.5) ? { progress: random.pick(['0.5', '"half"', '7']) } : {}),
+    ...(random.chance(0.8) ? { lines } : {}),
+    ...(random.chance(0.3) ? { droppedLines: random.pick([1, 1000]) } : {}),
+  };
+}
+
+function action(random: SeededRandom): Operation {
+  return {
+    type: 'action',
+    action: random.pick([...PLAIN_ACTIONS, 'reprioritise', 'transfer'] as const),
+    target: random.chance(1 / 3) ? random.pick(JOB_STATES) : picks(random),
+    priority: random.below(3),
+    queue: random.pick(QUEUES),
+  };
+}
+
+function pause(random: SeededRandom): Operation {
+  return { type: 'pause', queue: random.pick(QUEUES), options: random.pick([{}, { forMs: 500 }, { forMs: 2500 }]) };
+}
+
+function pick(random: SeededRandom): number {
+  return random.below(1000);
+}
+
+function picks(random: SeededRandom): number[] {
+  return Array.from({ length: between(random, 1, 4) }, () => pick(random));
+}
+
+/** Returns an integer from `min` to `max` inclusive, with a bias towards those two values. */
+function between(random: SeededRandom, min: number, max: number): number {
+  return random.chance(0.1) ? random.pick([min, max]) : min + random.below(max - min + 1);
+}

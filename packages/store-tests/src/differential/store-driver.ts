@@ -1,0 +1,236 @@
+import {
+  type ClaimRequest,
+  type JobFilter,
+  type JobStore,
+  type LeasedJob,
+  type LeaseRef,
+  type NewJob,
+  type QueueSummary,
+  RequestMismatchError,
+} from '@holdfast/contract';
+import type { PlannedFilter, StoreCall } from './operations.js';
+
+/** The differences from the memory store that a store is allowed to have. */
+export interface Tolerances {
+  /** Fields that are not compared, at any depth of a result. */
+  readonly ignoredFields?: readonly string[];
+  /** The store compacts its history, so after a restart it may have lost throughput counts and idle queues. */
+  readonly compacts?: boolean;
+}
+
+type CallOf<Type> = Extract<StoreCall, { type: Type }>;
+
+interface WaitingClaim {
+  jobs: LeasedJob[] | undefined;
+  readonly abort: AbortController;
+}
+
+const BY = { actor: 'olga', reason: 'test' };
+const UNKNOWN_LEASE: LeaseRef = { id: 'unknown', token: 'unknown' };
+/** How many of the newest jobs are read in full after each step. */
+const DETAILED_JOBS = 6;
+
+/**
+ * Applies calls to one of the two stores being compared. Ids, tokens and cursors differ between stores, so the driver
+ * records them in order of appearance, and `normalize` replaces them with their index.
+ */
+export class StoreDriver {
+  store: JobStore;
+  readonly #tolerances: Tolerances;
+  readonly #ids: string[] = [];
+  readonly #leases: LeaseRef[] = [];
+  readonly #requests: (readonly [jobs: readonly NewJob[], requestId: string])[] = [];
+  #waiting: WaitingClaim[] = [];
+  #planned: { readonly all: PlannedFilter; readonly asOf: string; readonly cursor?: string } | undefined;
+
+  constructor(store: JobStore, tolerances: Tolerances) {
+    this.store = store;
+    this.#tolerances = tolerances;
+  }
+
+  async apply(call: StoreCall): Promise<unknown> {
+    const { store } = this;
+    switch (call.type) {
+      case 'enqueue':
+        if (call.requestId !== undefined) this.#requests.push([call.jobs, call.requestId]);
+        return this.#enqueue(call.jobs, call.requestId);
+      case 'repeatRequest':
+        return this.#enqueue(...(picked(this.#requests, call.pick) ?? ([[], 'r1'] as const)));
+      case 'claim':
+        return this.#recordLeases(await store.claim(call.request));
+      case 'waitingClaim':
+        return this.#startClaim(call.request);
+      case 'abortClaim':
+        return picked(this.#waiting, call.pick)?.abort.abort();
+      case 'ack':
+        return this.#ack(call);
+      case 'fail':
+        // biome-ignore lint/suspicious/noThenProperty: a field of FailItem, never awaited
+        return store.fail(this.#items(call.picks, { error: call.error, then: call.next }));
+      case 'release':
+        return store.release(this.#items(call.picks, { delayMs: call.delayMs }));
+      case 'extend':
+        return store.extend(this.#items(call.picks, { leaseMs: call.leaseMs }));
+      case 'note':
+        return store.note?.(this.#items(call.picks, call.note));
+      case 'action':
+        return this.#action(call);
+      case 'plan':
+        return this.#plan(call.filter);
+      case 'plannedBatch':
+        return this.#plannedBatch(call);
+      case 'clone':
+        return this.#clone(call);
+      case 'pause':
+        return store.pause(call.queue, BY, call.options);
+      case 'resume':
+        return store.resume(call.queue, BY);
+      case 'browse':
+        return this.#allPages(call.filter, call.limit);
+    }
+  }
+
+  /** Returns the result of each waiting claim, or `undefined` if it is pending, and stops tracking finished ones. */
+  takeClaimResults(): unknown {
+    const results = this.#waiting.map(({ jobs }) => jobs);
+    this.#waiting = this.#waiting.filter(({ jobs }) => jobs === undefined);
+    for (const jobs of results) this.#recordLeases(jobs ?? []);
+    return results;
+  }
+
+  /** After a crash, waiting claims never resolve. */
+  abandonClaims(): void {
+    this.#waiting = [];
+  }
+
+  /** Reads the store's observable state, with all queries issued in one turn. */
+  async readState(): Promise<unknown> {
+    const { store } = this;
+    const comparable = (queues: QueueSummary[]) => (this.#tolerances.compacts ? survivingCompaction(queues) : queues);
+    const [jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, { totals }, details] = await Promise.all([
+      store.browse({}, { limit: 200 }),
+      store.deadGroups?.({}, { limit: 200 }),
+      store.queues().then(comparable),
+      store.queues(['b', 'none', 'b']).then(comparable),
+      store.leases(100).then(sortedByJob),
+      store.leaseExpiries().then(sortedByJob),
+      store.metrics(),
+      Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
+    ]);
+    return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details };
+  }
+
+  /** Makes a result comparable with that of the other store. */
+  normalize(result: unknown): unknown {
+    if (Array.isArray(result)) return result.map((item) => this.normalize(item));
+    if (typeof result !== 'object' || result === null) return result;
+    const fields = Object.entries(result).filter(([key]) => !this.#tolerances.ignoredFields?.includes(key));
+    return Object.fromEntries(fields.map(([key, value]) => [key, this.#normalizeField(key, value)]));
+  }
+
+  #normalizeField(key: string, value: unknown): unknown {
+    if (key === 'id' || key === 'clonedFrom') return this.#ids.indexOf(String(value));
+    if (key === 'samples') return (value as readonly string[]).map((id) => this.#ids.indexOf(id));
+    if (key === 'token') return this.#leases.findIndex(({ token }) => token === value);
+    // Cursors are opaque, and the times of a dead group may include jobs that have left it.
+    if (key === 'next' || key === 'firstDeadAtMs' || key === 'lastDeadAtMs') return typeof value;
+    return this.normalize(value);
+  }
+
+  async #enqueue(jobs: readonly NewJob[], requestId: string | undefined): Promise<unknown> {
+    try {
+      const results = await this.store.enqueue(jobs, requestId === undefined ? undefined : { requestId });
+      for (const { id } of results) if (!this.#ids.includes(id)) this.#ids.push(id);
+      return results;
+    } catch (error) {
+      if (error instanceof RequestMismatchError) return error.code;
+      throw error;
+    }
+  }
+
+  #startClaim(request: ClaimRequest): void {
+    const claim: WaitingClaim = { jobs: undefined, abort: new AbortController() };
+    this.#waiting.push(claim);
+    void this.store.claim({ ...request, signal: claim.abort.signal }).then((jobs) => {
+      claim.jobs = jobs;
+    });
+  }
+
+  #recordLeases(jobs: readonly LeasedJob[]): readonly LeasedJob[] {
+    this.#leases.push(...jobs.map(({ id, token }) => ({ id, token })));
+    return jobs;
+  }
+
+  #ack({ picks, result }: CallOf<'ack'>): Promise<unknown> {
+    const lostOrNone = (pick: number) => (pick % 2 === 0 ? {} : ({ resultLost: true } as const));
+    return this.store.ack(
+      picks.map((pick) => ({ ...this.#lease(pick), ...(result === undefined ? lostOrNone(pick) : { result }) })),
+    );
+  }
+
+  async #action({ action, target, priority, queue }: CallOf<'action'>): Promise<unknown> {
+    const selection =
+      typeof target === 'string' ? { all: { state: target } } : { ids: target.map((pick) => this.#id(pick)) };
+    if (action === 'reprioritise') return this.store.reprioritise(selection, priority, BY);
+    if (action === 'transfer') return this.store.transfer?.(selection, queue, BY);
+    return this.store[action](selection, BY);
+  }
+
+  async #plan(all: PlannedFilter): Promise<unknown> {
+    if (this.store.plan === undefined) return undefined;
+    const { asOf, ...plan } = await this.store.plan({ all });
+    this.#planned = { all, asOf };
+    return plan;
+  }
+
+  /** Runs the next batch of the latest plan, whatever has happened since it was made. */
+  async #plannedBatch({ action, limit }: CallOf<'plannedBatch'>): Promise<unknown> {
+    if (this.#planned === undefined) return undefined;
+    const { all, asOf } = this.#planned;
+    const outcome = await this.store[action]({ ...this.#planned, limit }, BY);
+    this.#planned = { all, asOf, ...(outcome.next === undefined ? {} : { cursor: outcome.next }) };
+    return outcome;
+  }
+
+  async #clone({ pick, changes }: CallOf<'clone'>): Promise<unknown> {
+    const cloned = await this.store.clone(this.#id(pick), BY, changes);
+    if (cloned !== undefined) this.#ids.push(cloned.id);
+    return cloned;
+  }
+
+  async #allPages(filter: JobFilter, limit: number): Promise<unknown> {
+    const pages = [await this.store.browse(filter, { limit })];
+    for (let cursor = pages[0]?.next; cursor !== undefined; cursor = pages.at(-1)?.next) {
+      pages.push(await this.store.browse(filter, { limit, cursor }));
+    }
+    return pages;
+  }
+
+  #items<Fields>(picks: readonly number[], fields: Fields): (LeaseRef & Fields)[] {
+    return picks.map((pick) => ({ ...this.#lease(pick), ...fields }));
+  }
+
+  #lease(pick: number): LeaseRef {
+    return picked(this.#leases, pick) ?? UNKNOWN_LEASE;
+  }
+
+  #id(pick: number): string {
+    return picked(this.#ids, pick) ?? 'unknown';
+  }
+}
+
+function picked<Item>(items: readonly Item[], pick: number): Item | undefined {
+  return items[pick % Math.max(1, items.length)];
+}
+
+function survivingCompaction(queues: readonly QueueSummary[]): unknown[] {
+  return queues
+    .filter(({ counts, paused }) => paused !== undefined || Object.values(counts).some((count) => count > 0))
+    .map(({ throughput: _, ...summary }) => summary);
+}
+
+/** Leases with the same deadline have no defined order. Every store's ids end in the job number, in radix 10 or 36. */
+function sortedByJob<Row extends { readonly id: string; readonly attempt: number }>(rows: readonly Row[]): Row[] {
+  const position = ({ id }: Row) => Number.parseInt(id.slice(id.lastIndexOf('-') + 1), 36);
+  return rows.toSorted((one, other) => position(one) - position(other) || one.attempt - other.attempt);
+}
