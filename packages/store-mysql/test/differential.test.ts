@@ -1,46 +1,39 @@
 import process from 'node:process';
-import { EvenRandom, TWIN_RETENTION, TwinLife, type TwinSubject } from '@holdfast/store-tests';
-import { chooseSeed, type VirtualClock } from '@holdfast/testing';
-import { expect, it } from 'vitest';
+import { compareWithMemoryStore, type Subject, type SubjectEnvironment, sqlSubject } from '@holdfast/store-tests';
+import { chooseSeed } from '@holdfast/testing';
+import { it } from 'vitest';
 import { migrateMysqlStore } from '../src/index.js';
 import { SqlText } from '../src/sql/sql-text.js';
 import { findTestDatabase, MysqlHarness, NO_DATABASE } from './harness/test-database.js';
 
-/** HOLDFAST_SEED replays the first life of a run; HOLDFAST_RUNS makes more of them. */
 const seed = chooseSeed();
-const LIVES = Number(process.env.HOLDFAST_RUNS ?? 2);
-const STEPS = 40;
+const RUNS = Number(process.env.HOLDFAST_RUNS ?? 2);
 
 const database = await findTestDatabase();
 
-it(`the store on MySQL and MariaDB and the store in memory answer alike (seed ${seed}, ${LIVES} lives)`, {
-  timeout: 60_000 * LIVES,
+it(`the MySQL store behaves like the memory store (HOLDFAST_SEED=${seed}, ${RUNS} runs)`, {
+  timeout: 60_000 * RUNS,
 }, async (context) => {
   if (database === undefined) return context.skip(NO_DATABASE);
-  for (let life = 0; life < LIVES; life++) await live(database.url, seed + life);
+  await compareWithMemoryStore({
+    seed,
+    runs: RUNS,
+    steps: [40, 40],
+    // The contract lets a store omit this field.
+    ignoredFields: ['ahead'],
+    open: (environment) => open(database.url, environment),
+  });
 });
 
-async function live(url: string, seedOfLife: number): Promise<void> {
-  // The sweeps are made by hand.
-  const harness = new MysqlHarness(url, { retention: TWIN_RETENTION, session: false, sweepMs: 60_000, pollMs: 60_000 });
-  const twins = await TwinLife.begin((clock) => openOn(clock, harness), seedOfLife);
-  try {
-    for (let step = 0; step < STEPS; step++) await twins.step();
-  } catch (error) {
-    expect.fail(`seed ${seedOfLife}, after\n${twins.steps.join('\n')}\n${String(error)}`);
-  } finally {
-    await harness.close();
-  }
-}
-
-/** The time is what a table says, and chance is even. */
-async function openOn(clock: VirtualClock, harness: MysqlHarness): Promise<TwinSubject> {
+/** Opens a store that reads the time from a table, has fixed jitter and sweeps only on request. */
+async function open(url: string, { clock, random, retention }: SubjectEnvironment): Promise<Subject> {
+  const harness = new MysqlHarness(url, { retention, session: false, sweepMs: 60_000, pollMs: 60_000 });
   const { schema } = harness;
   await migrateMysqlStore({ connectionString: harness.url, schema });
   await harness.query(`create table ${schema}.virtual_clock (at_ms bigint not null)`);
   await harness.query(`insert into ${schema}.virtual_clock values (${clock.now()})`);
   const now = new SqlText('(select v.at_ms from hf.virtual_clock v)');
   const setTime = (nowMs: number) => harness.query(`update ${schema}.virtual_clock set at_ms = ?`, [nowMs]);
-  const store = await harness.open({}, { now, random: new EvenRandom(2) });
-  return { name: 'The store on MySQL and MariaDB', store, setTime };
+  const store = await harness.open({}, { now, random });
+  return sqlSubject({ store, clock, setTime, close: () => harness.close() });
 }

@@ -98,6 +98,9 @@ function problemOf(file: SourceFile, imported: Import, dependenciesOf: Dependenc
   const target = importedPath(file, specifier);
   if (target !== undefined) {
     if (folder === undefined || isHarness(folder)) return undefined;
+    // The log store's differential test runs on core's simulated disk, which core does not publish.
+    if (file.path.startsWith('packages/store-tests/test/') && target.startsWith('packages/core/test/'))
+      return undefined;
     return packageFolder(target) === folder ? undefined : `imports ${target}, which is outside ${folder}`;
   }
   if (harnesses.some((harness) => within(specifier, harness)) && (folder === undefined || !isHarness(folder))) {
