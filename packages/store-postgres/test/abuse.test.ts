@@ -1,4 +1,4 @@
-import { ABUSE, abuseAdminApi } from '@holdfast/store-tests/suites';
+import { ABUSE, fuzzAdminApi } from '@holdfast/store-tests/suites';
 import { databaseTests } from './harness/test-database.js';
 
-databaseTests()(ABUSE.name, (harness) => abuseAdminApi({ store: harness.source() }), ABUSE.timeoutMs);
+databaseTests()(ABUSE.name, (harness) => fuzzAdminApi({ store: harness.source() }), ABUSE.timeoutMs);

@@ -1,4 +1,4 @@
-import { exerciseFolding } from '@holdfast/store-tests/suites';
+import { exerciseLedger } from '@holdfast/store-tests/suites';
 import { databaseTests } from './harness/test-database.js';
 
-exerciseFolding(databaseTests());
+exerciseLedger(databaseTests());

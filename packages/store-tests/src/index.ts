@@ -6,8 +6,8 @@ export {
   type Fault,
   faultsOf,
   type ProofFigures,
+  type ProofHarness,
   type ProofPlan,
-  type ProofRig,
   prove,
   type WorkerOpening,
 } from './proof.js';

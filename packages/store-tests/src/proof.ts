@@ -8,7 +8,7 @@ import { WorkerProcess } from './worker-process.js';
 export type Fault = 'none' | 'kill' | 'terminate';
 
 /** A store in its own schema. */
-export interface ProofRig extends ReadableStore {
+export interface ProofHarness extends ReadableStore {
   /** Opens the store in this process, sweeping ten times per second. */
   open(): Promise<JobStore>;
   /** Makes the server terminate two worker connections. */
@@ -57,7 +57,7 @@ const JOB = {
  * Processes `plan.jobs` jobs in several worker processes while injecting faults. Returns counts that must account for
  * every attempt.
  */
-export async function prove(rig: ProofRig, plan: ProofPlan): Promise<ProofFigures> {
+export async function prove(rig: ProofHarness, plan: ProofPlan): Promise<ProofFigures> {
   const store = await rig.open();
   for (let left = plan.jobs; left > 0; left -= ENQUEUE_JOBS) {
     await store.enqueue(Array.from({ length: Math.min(left, ENQUEUE_JOBS) }, () => JOB));
@@ -83,7 +83,7 @@ export async function prove(rig: ProofRig, plan: ProofPlan): Promise<ProofFigure
 
 /** Manages the worker processes and tallies their output. */
 class Crew {
-  readonly #rig: ProofRig;
+  readonly #rig: ProofHarness;
   readonly #plan: ProofPlan;
   readonly #random: SeededRandom;
   readonly #tokens = new Set<string>();
@@ -95,7 +95,7 @@ class Crew {
   #sharedLeases = 0;
   #ended = false;
 
-  constructor(rig: ProofRig, plan: ProofPlan) {
+  constructor(rig: ProofHarness, plan: ProofPlan) {
     this.#rig = rig;
     this.#plan = plan;
     this.#random = new SeededRandom(plan.seed);

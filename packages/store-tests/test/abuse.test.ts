@@ -5,7 +5,7 @@ import { openLogStore } from '@holdfast/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { describe, it, onTestFinished } from 'vitest';
-import { ABUSE, abuseAdminApi } from '../src/suites/abuse.js';
+import { ABUSE, fuzzAdminApi } from '../src/suites/abuse.js';
 
 describe.each([
   { platform: 'Express', Adapter: ExpressAdapter },
@@ -15,6 +15,6 @@ describe.each([
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-abuse-'));
     onTestFinished(() => rm(directory, { recursive: true, force: true }));
     const store = { location: directory, open: () => openLogStore({ directory }) };
-    await abuseAdminApi({ store, adapter: new Adapter() });
+    await fuzzAdminApi({ store, adapter: new Adapter() });
   });
 });

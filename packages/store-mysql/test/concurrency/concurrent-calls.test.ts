@@ -1,8 +1,8 @@
-import { exerciseAtOnce } from '@holdfast/store-tests/suites';
+import { exerciseConcurrentCalls } from '@holdfast/store-tests/suites';
 import type { MysqlTransaction } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
-exerciseAtOnce<MysqlTransaction>({
+exerciseConcurrentCalls<MysqlTransaction>({
   overRig: databaseTests(),
   endConnections: async (harness) => {
     const { schema } = harness;

@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
-import type { OpenTransaction, TrialRig } from '@holdfast/store-tests/suites';
+import type { OpenTransaction, SqlStoreHarness } from '@holdfast/store-tests/suites';
 import mysql from 'mysql2/promise';
 import { afterAll, it } from 'vitest';
 import { type Server, serverOf } from '../../src/connection/server-checks.js';
@@ -111,7 +111,7 @@ export function databaseTests(options: Partial<MysqlStoreOptions> = {}) {
 let schemas = 0;
 
 /** A test database in which stores can be opened and reopened. */
-export class MysqlHarness implements TrialRig<MysqlTransaction> {
+export class MysqlHarness implements SqlStoreHarness<MysqlTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<MysqlStoreOptions>;

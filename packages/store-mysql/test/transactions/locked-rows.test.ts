@@ -1,11 +1,11 @@
-import { exerciseHeldRows } from '@holdfast/store-tests/suites';
+import { exerciseLockedRows } from '@holdfast/store-tests/suites';
 import { expect, vi } from 'vitest';
 import { interceptedPool } from '../harness/intercepted-pool.js';
 import { databaseTests } from '../harness/test-database.js';
 
 const databaseTest = databaseTests();
 
-exerciseHeldRows(databaseTest);
+exerciseLockedRows(databaseTest);
 
 databaseTest('retention skips a locked job', async (harness) => {
   const store = await harness.open();

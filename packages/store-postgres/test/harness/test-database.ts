@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type { JobStore } from '@holdfast/contract';
-import type { OpenTransaction, TrialRig } from '@holdfast/store-tests/suites';
+import type { OpenTransaction, SqlStoreHarness } from '@holdfast/store-tests/suites';
 import pg from 'pg';
 import { it } from 'vitest';
 import {
@@ -59,7 +59,7 @@ export function databaseTests(options: Partial<PostgresStoreOptions> = {}) {
 let schemas = 0;
 
 /** A test schema in which stores can be opened and reopened. */
-export class PostgresHarness implements TrialRig<PostgresTransaction> {
+export class PostgresHarness implements SqlStoreHarness<PostgresTransaction> {
   readonly schema = `hf_test_${process.pid}_${Date.now().toString(36)}_${schemas++}`;
   readonly url: string;
   readonly #options: Partial<PostgresStoreOptions>;

@@ -7,13 +7,13 @@ import { Test } from '@nestjs/testing';
 import { ACTOR_HEADER, OWN_HEADERS, ROLE_HEADER } from './hostile-requests.js';
 import { send, type WireRequest } from './wire.js';
 
-export interface AbuseSubject {
+export interface FuzzSubject {
   readonly store: { readonly location: string; open(): Promise<JobStore> };
   /** Default: Express. */
   readonly adapter?: AbstractHttpAdapter;
 }
 
-export type AbusedServer = Awaited<ReturnType<typeof startAbusedServer>>;
+export type FuzzedServer = Awaited<ReturnType<typeof startFuzzedServer>>;
 
 function authorize({ headers }: AdminContext) {
   const role = headers[ROLE_HEADER];
@@ -21,7 +21,7 @@ function authorize({ headers }: AdminContext) {
 }
 
 /** Starts an application on the loopback interface, with the admin API and cloning enabled. */
-export async function startAbusedServer({ store, adapter }: AbuseSubject) {
+export async function startFuzzedServer({ store, adapter }: FuzzSubject) {
   const errors: string[] = [];
   const testing = await Test.createTestingModule({
     imports: [
@@ -43,7 +43,7 @@ export async function startAbusedServer({ store, adapter }: AbuseSubject) {
     isFastify: adapter?.getType() === 'fastify',
     ask,
     /** Sends a valid request, as a POST if there is a body. */
-    async askWell<Answer>(path: string, body?: object): Promise<Answer> {
+    async sendValid<Answer>(path: string, body?: object): Promise<Answer> {
       const headers = { ...OWN_HEADERS, [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: `ada ${actors++}` };
       const method = body === undefined ? 'GET' : 'POST';
       const answer = await ask({ method, path, headers, body: Buffer.from(JSON.stringify(body) ?? '') });

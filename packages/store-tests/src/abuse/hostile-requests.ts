@@ -20,7 +20,7 @@ export interface Route extends Operation {
 
 export interface HostileRequest extends WireRequest {
   /** The server must reject this request regardless of its fields. */
-  readonly mustBeRefused?: boolean;
+  readonly mustBeRejected?: boolean;
 }
 
 export const ROLE_HEADER = 'x-role';
@@ -42,7 +42,7 @@ const withHeader = (request: HostileRequest, name: string, value: string): Hosti
   ...request,
   headers: { ...request.headers, [name]: value },
 });
-const refused = (request: HostileRequest): HostileRequest => ({ ...request, mustBeRefused: true });
+const refused = (request: HostileRequest): HostileRequest => ({ ...request, mustBeRejected: true });
 
 const OF_ANY: readonly Spoiler[] = [
   (request) => refused(withHeader(request, ROLE_HEADER, '')),

@@ -8,7 +8,7 @@ import type {
   JobsResponse,
 } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
-import type { AbusedServer } from './abused-server.js';
+import type { FuzzedServer } from './abused-server.js';
 import type { Known } from './field-values.js';
 
 const BY = { actor: 'olga' };
@@ -24,19 +24,19 @@ const QUICK = 200;
  * Replaces all jobs with a fresh set in various states, and pauses bulk operations so that only requests change
  * anything.
  */
-export async function restock(server: AbusedServer): Promise<Known> {
+export async function restock(server: FuzzedServer): Promise<Known> {
   const { store } = server;
   await store.pause(RUNS_QUEUE, BY);
   await clear(store);
   const ids = await fill(store);
   const plans = [{ ids }, { filter: { queue: 'mail' } }].map((selection) => ({ act: { kind: 'cancel' }, selection }));
   const planIds: string[] = [];
-  for (const plan of plans) planIds.push((await server.askWell<BulkPlanResponse>('/bulk/plans', plan)).planId);
+  for (const plan of plans) planIds.push((await server.sendValid<BulkPlanResponse>('/bulk/plans', plan)).planId);
   const start = { planId: planIds[0], ratePerSecond: QUICK };
-  const { operation } = await server.askWell<BulkOperationResponse>('/bulk/operations', start);
-  const jobs = await server.askWell<JobsResponse>('/jobs?limit=1');
-  const groups = await server.askWell<DeadGroupsResponse>('/dead/groups?limit=1');
-  const { entries } = await server.askWell<ActivityResponse>('/activity?limit=1');
+  const { operation } = await server.sendValid<BulkOperationResponse>('/bulk/operations', start);
+  const jobs = await server.sendValid<JobsResponse>('/jobs?limit=1');
+  const groups = await server.sendValid<DeadGroupsResponse>('/dead/groups?limit=1');
+  const { entries } = await server.sendValid<ActivityResponse>('/activity?limit=1');
   return new Map([
     ['id', [...ids, operation.id, ...entries.map(({ id }) => id)]],
     ['cursor', [jobs.next ?? '', groups.next ?? '']],
@@ -83,10 +83,10 @@ export async function stockOf(store: JobStore) {
 }
 
 /** Runs the accepted bulk operations to their end. One with a forged plan may fail, but never with a store error. */
-export async function workOffOperations(server: AbusedServer): Promise<void> {
-  const listed = async () => (await server.askWell<BulkOperationsResponse>('/bulk/operations')).operations;
+export async function drainOperations(server: FuzzedServer): Promise<void> {
+  const listed = async () => (await server.sendValid<BulkOperationsResponse>('/bulk/operations')).operations;
   for (const { id, status, ratePerSecond } of await listed()) {
-    if (status === 'waiting' && ratePerSecond < QUICK) await server.askWell(`/bulk/operations/${id}/abort`, {});
+    if (status === 'waiting' && ratePerSecond < QUICK) await server.sendValid(`/bulk/operations/${id}/abort`, {});
   }
   await server.store.resume(RUNS_QUEUE, BY);
   await vi.waitFor(async () => {

@@ -11,14 +11,14 @@ export interface WireRequest {
   readonly hangsUp?: boolean;
 }
 
-export interface WireAnswer {
+export interface WireResponse {
   readonly status: number;
   readonly type: string;
   readonly text: string;
 }
 
 /** @returns `undefined` where the connection ended without an answer */
-export function send(port: number, base: string, request: WireRequest): Promise<WireAnswer | undefined> {
+export function send(port: number, base: string, request: WireRequest): Promise<WireResponse | undefined> {
   const { method, body, hangsUp = false } = request;
   const headers = { ...request.headers, 'content-length': body.length + Number(hangsUp) };
   const sent = httpRequest({ host: '127.0.0.1', port, method, path: `${base}${request.path}`, headers, agent: false });
@@ -30,7 +30,7 @@ export function send(port: number, base: string, request: WireRequest): Promise<
   });
 }
 
-async function read(response: IncomingMessage): Promise<WireAnswer> {
+async function read(response: IncomingMessage): Promise<WireResponse> {
   const head = { status: response.statusCode ?? 0, type: response.headers['content-type'] ?? '' };
   if (!head.type.startsWith('text/event-stream')) return { ...head, text: await text(response) };
   response.destroy();

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { type AbusedServer, type AbuseSubject, startAbusedServer } from '../abuse/abused-server.js';
+import { type FuzzedServer, type FuzzSubject, startFuzzedServer } from '../abuse/abused-server.js';
 import type { Known } from '../abuse/field-values.js';
 import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } from '../abuse/hostile-requests.js';
-import { restock, stockOf, workOffOperations } from '../abuse/stock.js';
-import type { WireAnswer } from '../abuse/wire.js';
+import { drainOperations, restock, stockOf } from '../abuse/stock.js';
+import type { WireResponse } from '../abuse/wire.js';
 
 /** Set HOLDFAST_RUNS=40 for a longer run. */
 const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 1);
@@ -22,14 +22,14 @@ export const ABUSE = {
 };
 
 /** Fuzzes every route in the OpenAPI document with invalid, forged, truncated, repeated and unauthorized requests. */
-export async function abuseAdminApi(subject: AbuseSubject): Promise<void> {
-  const server = await startAbusedServer(subject);
+export async function fuzzAdminApi(subject: FuzzSubject): Promise<void> {
+  const server = await startFuzzedServer(subject);
   const statuses: Record<string, number> = {};
   try {
     for (let round = 0; round < ROUNDS; round++) {
       const faults = await new Round(server, SEED + round, statuses).run(await restock(server));
       expect(faults, `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1`).toEqual([]);
-      await workOffOperations(server);
+      await drainOperations(server);
       expect(server.errors.filter((line) => !line.includes('501 NOT_SUPPORTED'))).toEqual([]);
       expect(server.store.health()).toMatchObject({ status: 'open', reopened: 0 });
     }
@@ -41,13 +41,13 @@ export async function abuseAdminApi(subject: AbuseSubject): Promise<void> {
 }
 
 class Round {
-  readonly #server: AbusedServer;
+  readonly #server: FuzzedServer;
   readonly #seed: number;
   readonly #statuses: Record<string, number>;
   readonly #faults: string[] = [];
   #stock: unknown;
 
-  constructor(server: AbusedServer, seed: number, statuses: Record<string, number>) {
+  constructor(server: FuzzedServer, seed: number, statuses: Record<string, number>) {
     this.#server = server;
     this.#seed = seed;
     this.#statuses = statuses;
@@ -56,7 +56,7 @@ class Round {
   /** @returns a description of each failure */
   async run(known: Known): Promise<string[]> {
     const random = new SeededRandom(this.#seed);
-    const routes = routesOf(await this.#server.askWell<OpenApiDocument>('/openapi.json'));
+    const routes = routesOf(await this.#server.sendValid<OpenApiDocument>('/openapi.json'));
     const draws = routes.flatMap((route) => {
       const fields = JSON.stringify([route.parameters, route.requestBody]).split('"type"').length;
       const length = Math.min(REQUESTS_EACH * fields, REQUESTS_EACH_MAX);
@@ -79,7 +79,7 @@ class Round {
     if (await this.#hasChanged()) this.#note(request, again, 'changed more when it was repeated');
   }
 
-  async #ask(request: HostileRequest): Promise<WireAnswer | undefined> {
+  async #ask(request: HostileRequest): Promise<WireResponse | undefined> {
     const answer = await this.#server.ask(request);
     const status = answer?.status ?? 'none';
     this.#statuses[status] = (this.#statuses[status] ?? 0) + 1;
@@ -94,7 +94,7 @@ class Round {
     return !isDeepStrictEqual(before, this.#stock);
   }
 
-  #note({ method, path, headers, body }: HostileRequest, answer: WireAnswer | undefined, fault: string): void {
+  #note({ method, path, headers, body }: HostileRequest, answer: WireResponse | undefined, fault: string): void {
     const sent = `${method} ${path.slice(0, 300)} ${JSON.stringify(headers)} ${body.subarray(0, 600)}`;
     this.#faults.push(`${fault}: ${sent} -> ${answer?.status} ${answer?.text.slice(0, 300)}`);
   }
@@ -105,18 +105,18 @@ function makesAnother({ path, body }: HostileRequest): boolean {
   return /(\/clone|\/bulk\/operations)(\?|$)/.test(path) && !body.includes('"requestId"');
 }
 
-function faultOf(request: HostileRequest, answer: WireAnswer | undefined, isFastify: boolean): string | undefined {
+function faultOf(request: HostileRequest, answer: WireResponse | undefined, isFastify: boolean): string | undefined {
   // A server that rejects a request before reading all of it may close the connection before its response arrives.
   const isUnread = request.body.length > BODY_BYTES_TAKEN || request.path.length > URL_BYTES_TAKEN;
   if (answer === undefined) return request.hangsUp || isUnread ? undefined : 'got no response';
-  if (answer.status < 300) return request.mustBeRefused ? 'was not rejected' : undefined;
+  if (answer.status < 300) return request.mustBeRejected ? 'was not rejected' : undefined;
   if (answer.status >= 500 && !answer.text.includes('"NOT_SUPPORTED"')) return 'caused a server error';
   // Node rejects oversized headers, and Fastify undecodable paths, before the application sees the request.
   if (answer.status === 431 || (isFastify && answer.text.includes('FST_ERR_BAD_URL'))) return undefined;
   return isProblem(answer) ? undefined : 'got no problem document';
 }
 
-function isProblem({ status, type, text }: WireAnswer): boolean {
+function isProblem({ status, type, text }: WireResponse): boolean {
   if (!type.startsWith('application/problem+json')) return false;
   const problem = JSON.parse(text);
   const texts = ['type', 'title', 'detail', 'code', 'requestId'].map((name) => problem[name]);

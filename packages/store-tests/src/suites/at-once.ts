@@ -3,14 +3,18 @@ import { HoldfastError, type JobStore, type LeasedJob, type NewJob } from '@hold
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
 import { disagreements, type ReadableStore } from '../store-account.js';
-import type { TrialRig } from './trial-rig.js';
+import type { SqlStoreHarness } from './trial-rig.js';
 
-export type ReadableRig<Transaction> = TrialRig<Transaction> & ReadableStore;
+export type ReadableHarness<Transaction> = SqlStoreHarness<Transaction> & ReadableStore;
 
-export interface AtOnceSuite<Transaction> {
-  readonly overRig: (name: string, test: (rig: ReadableRig<Transaction>) => Promise<void>, timeoutMs?: number) => void;
+export interface ConcurrentCallsSuite<Transaction> {
+  readonly overRig: (
+    name: string,
+    test: (rig: ReadableHarness<Transaction>) => Promise<void>,
+    timeoutMs?: number,
+  ) => void;
   /** Makes the server terminate some of this store's connections. */
-  readonly endConnections: (rig: ReadableRig<Transaction>) => Promise<void>;
+  readonly endConnections: (rig: ReadableHarness<Transaction>) => Promise<void>;
 }
 
 const QUEUES = ['mail', 'print', 'scan'] as const;
@@ -28,7 +32,10 @@ const RETENTION = { completed: { count: 20 }, cancelled: { count: 20 }, dead: { 
 const BY = { actor: 'olga' };
 
 /** Runs all state-changing calls concurrently, then checks that the tables and counts are consistent. */
-export function exerciseAtOnce<Transaction>({ overRig, endConnections }: AtOnceSuite<Transaction>): void {
+export function exerciseConcurrentCalls<Transaction>({
+  overRig,
+  endConnections,
+}: ConcurrentCallsSuite<Transaction>): void {
   const seed = chooseSeed();
   overRig(
     `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
@@ -57,7 +64,7 @@ export function exerciseAtOnce<Transaction>({ overRig, endConnections }: AtOnceS
 /** Concurrent callers that share job ids but do not know the jobs' current states. */
 class Crowd {
   readonly surprises: string[] = [];
-  readonly #rig: ReadableRig<unknown>;
+  readonly #rig: ReadableHarness<unknown>;
   readonly #seed: number;
   readonly #tokens = new Set<string>();
   readonly #completed = new Set<string>();
@@ -67,7 +74,7 @@ class Crowd {
   #untilMs = 0;
   #isTroubled = false;
 
-  constructor(rig: ReadableRig<unknown>, seed: number) {
+  constructor(rig: ReadableHarness<unknown>, seed: number) {
     this.#rig = rig;
     this.#seed = seed;
   }

@@ -1,8 +1,8 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
-import type { ReadableRig } from './at-once.js';
-import type { TrialRig } from './trial-rig.js';
+import type { ReadableHarness } from './at-once.js';
+import type { SqlStoreHarness } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -27,7 +27,7 @@ interface Hold {
   readonly release: () => Promise<unknown>;
 }
 
-export function exerciseConnection<Transaction, Rig extends ReadableRig<Transaction>>(
+export function exerciseConnection<Transaction, Rig extends ReadableHarness<Transaction>>(
   overRig: (name: string, test: (rig: Rig) => Promise<void>) => void,
   { port, tells, endSession, hold }: ConnectionSuite<Rig>,
 ): void {
@@ -71,7 +71,7 @@ export function exerciseConnection<Transaction, Rig extends ReadableRig<Transact
 }
 
 /** A standby that takes over may lack the last commits. */
-async function expectQueueMadeAgain(rig: ReadableRig<unknown>, endSession: () => Promise<unknown>): Promise<void> {
+async function expectQueueMadeAgain(rig: ReadableHarness<unknown>, endSession: () => Promise<unknown>): Promise<void> {
   const store = await rig.open();
   await store.pause('mail', { actor: 'ann' });
   await rig.query(`delete from ${rig.schema}.queue`);
@@ -82,7 +82,7 @@ async function expectQueueMadeAgain(rig: ReadableRig<unknown>, endSession: () =>
 }
 
 async function expectNothingLeft(
-  rig: TrialRig<unknown>,
+  rig: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   hold: () => Promise<Hold>,
@@ -107,7 +107,7 @@ async function expectNothingLeft(
   await store.close();
 }
 
-async function expectReconnected(rig: TrialRig<unknown>, url: string, proxy: TcpProxy): Promise<void> {
+async function expectReconnected(rig: SqlStoreHarness<unknown>, url: string, proxy: TcpProxy): Promise<void> {
   const store = await rig.open({ connectionString: url, pollMs: 500 });
   await store.enqueue([{ ...JOB, queue: 'other' }]);
   const waiting = store.claim({ ...CLAIM, waitMs: 30_000 });
@@ -131,7 +131,12 @@ async function expectReconnected(rig: TrialRig<unknown>, url: string, proxy: Tcp
 const SILENCE_MS = 3000;
 
 /** Neither side learns that the other is gone, as when a machine loses power or a firewall drops the connection. */
-async function expectSilenceEnded(rig: TrialRig<unknown>, url: string, proxy: TcpProxy, tells: boolean): Promise<void> {
+async function expectSilenceEnded(
+  rig: SqlStoreHarness<unknown>,
+  url: string,
+  proxy: TcpProxy,
+  tells: boolean,
+): Promise<void> {
   const options = { callTimeoutMs: SILENCE_MS, sweepMs: 100, ...(tells ? { pollMs: 60_000 } : {}) };
   const silent = await rig.open({ ...options, connectionString: url });
   await vi.waitFor(async () => expect(await rig.leaders()).toBe(1), WITHIN);
@@ -154,7 +159,7 @@ async function expectSilenceEnded(rig: TrialRig<unknown>, url: string, proxy: Tc
 }
 
 async function expectNotHeldUp(
-  rig: TrialRig<unknown>,
+  rig: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
   hold: () => Promise<Hold>,

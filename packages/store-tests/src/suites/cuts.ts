@@ -4,7 +4,7 @@ import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
 import { CUT_CALLS, type CutCall } from '../cut-calls.js';
 import { type Cut, type Direction, TcpProxy } from '../tcp-proxy.js';
-import type { AtOnceSuite, ReadableRig } from './at-once.js';
+import type { ConcurrentCallsSuite, ReadableHarness } from './at-once.js';
 
 /**
  * The number of random cut positions per direction, in addition to the last bytes. HOLDFAST_CUTS=all tries every byte.
@@ -25,9 +25,9 @@ const KEPT = { count: 1_000_000, ageMs: null };
 type Ending = 'answered' | 'rejected' | 'unknown, done' | 'unknown, not done';
 
 /** @param port The default port, for URLs without one. */
-export function exerciseCuts<Transaction>(overRig: AtOnceSuite<Transaction>['overRig'], port: number): void {
+export function exerciseCuts<Transaction>(overRig: ConcurrentCallsSuite<Transaction>['overRig'], port: number): void {
   const seed = chooseSeed();
-  const trial = async (rig: ReadableRig<Transaction>) => {
+  const trial = async (rig: ReadableHarness<Transaction>) => {
     const socketsBefore = openSockets();
     const { proxy, url } = await TcpProxy.before(rig.url, port);
     try {
@@ -49,7 +49,12 @@ function openSockets(): number {
   return process.getActiveResourcesInfo().filter((kind) => kind === 'TCPSocketWrap').length;
 }
 
-async function cutAll(rig: ReadableRig<unknown>, url: string, proxy: TcpProxy, random: SeededRandom): Promise<void> {
+async function cutAll(
+  rig: ReadableHarness<unknown>,
+  url: string,
+  proxy: TcpProxy,
+  random: SeededRandom,
+): Promise<void> {
   // With a single connection, a leaked pool slot would block the next call.
   const options = { session: false, connectionsMax: 1, retention: { completed: KEPT } };
   const witness = await rig.open(options);

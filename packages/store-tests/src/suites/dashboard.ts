@@ -19,7 +19,7 @@ import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import type { SqlStore } from '@holdfast/sql-store';
 import { Test } from '@nestjs/testing';
 import { expect, vi } from 'vitest';
-import type { OverRig, TrialRig } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
 
 const API = '/queues/api/v1';
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };
@@ -27,7 +27,7 @@ const JOB = { name: 'send', payload: '{"to":"x"}' };
 const WITHIN = { timeout: 20_000, interval: 50 };
 
 /** Starts an application that serves only the admin API. */
-async function startServer<Transaction>(rig: TrialRig<Transaction>) {
+async function startServer<Transaction>(rig: SqlStoreHarness<Transaction>) {
   const authorize = () => ({ role: 'admin', actor: 'ada' }) as const;
   const testing = await Test.createTestingModule({
     imports: [
@@ -79,7 +79,7 @@ function ended(server: Server, id: string): Promise<BulkOperation> {
 }
 
 interface Around {
-  readonly rig: TrialRig<unknown>;
+  readonly rig: SqlStoreHarness<unknown>;
   /** The store kind that the storage report should show. */
   readonly kind: string;
 }
@@ -212,7 +212,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
 };
 
 /** Tests the admin API on servers that run no workers. */
-export function exerciseDashboard<Transaction>(overRig: OverRig<Transaction>, kind: string): void {
+export function exerciseDashboard<Transaction>(overRig: DatabaseTest<Transaction>, kind: string): void {
   for (const [name, trial] of Object.entries(TRIALS)) {
     overRig(name, async (rig) => {
       const store = await rig.open();

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { ReadableRig } from './at-once.js';
+import type { ReadableHarness } from './at-once.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 /** How often the ledger's rows are doubled, to far exceed one batch. */
@@ -7,8 +7,8 @@ const DOUBLINGS = 15;
 const QUEUES = 1000;
 
 /** Tests folding a large ledger, as accumulates when there is no leader or sweeps are rare. */
-export function exerciseFolding<Transaction>(
-  overRig: (name: string, test: (rig: ReadableRig<Transaction>) => Promise<void>) => void,
+export function exerciseLedger<Transaction>(
+  overRig: (name: string, test: (rig: ReadableHarness<Transaction>) => Promise<void>) => void,
 ): void {
   overRig('one sweep folds a ledger of any size without changing the counts', async (rig) => {
     const store = await rig.open({ sweepMs: 60_000 });

@@ -2,18 +2,18 @@ import type { NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { expect } from 'vitest';
-import type { ReadableRig } from './at-once.js';
-import type { TrialOptions } from './trial-rig.js';
+import type { ReadableHarness } from './at-once.js';
+import type { HarnessOpenOptions } from './trial-rig.js';
 
-type Rig = ReadableRig<unknown>;
-type OverRig = (name: string, test: (rig: Rig) => Promise<void>) => void;
+type Rig = ReadableHarness<unknown>;
+type DatabaseTest = (name: string, test: (rig: Rig) => Promise<void>) => void;
 
 const HOUR_MS = 3_600_000;
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: HOUR_MS, worker: 'one' };
 
 /** Each test keeps a transaction open until the sweep has finished, so a sweep that blocks on it fails. */
-export function exerciseHeldRows(overRig: OverRig): void {
+export function exerciseLockedRows(overRig: DatabaseTest): void {
   overRig('a sweep deletes old events despite an uncommitted one', besideEvent);
   overRig('a sweep skips an expired request id that a transaction is reusing', besideRequest);
   overRig('a sweep skips an expired window whose key a transaction is taking', besideWindow);
@@ -35,7 +35,7 @@ export function exerciseHeldRows(overRig: OverRig): void {
 }
 
 /** Opens a store and runs its first sweep, which performs every task. It does not sweep automatically afterwards. */
-async function swept(rig: Rig, options: TrialOptions = {}) {
+async function swept(rig: Rig, options: HarnessOpenOptions = {}) {
   const store = await rig.open(options);
   await store.sweepNow();
   return store;

@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import type { OverRig, TrialRig } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
@@ -7,7 +7,7 @@ const BY = { actor: 'olga' };
 const WITHIN = { timeout: 15_000, interval: 20 };
 
 /** The tests, by title. `notifies`: whether the database supports notifications between processes. */
-const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) => Promise<void>>> = {
+const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, tells: boolean) => Promise<void>>> = {
   async 'a waiting claim receives a job that another process makes ready'(rig, tells) {
     // With notifications, polling is too slow to explain a wake-up. Without them, it is fast enough to keep the test
     // short.
@@ -150,7 +150,7 @@ const TRIALS: Readonly<Record<string, (rig: TrialRig<unknown>, tells: boolean) =
 
 /** Tests several processes on one store. Each open store stands for a process. */
 export function exerciseManyProcesses<Transaction>(
-  overRig: OverRig<Transaction>,
+  overRig: DatabaseTest<Transaction>,
   { tells }: { readonly tells: boolean },
 ): void {
   for (const [name, trial] of Object.entries(TRIALS)) overRig(name, (rig) => trial(rig, tells));

@@ -1,12 +1,12 @@
 import type { ExportedJob, MovableStore, StoreContents } from '@holdfast/contract/moving';
 import { expect } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
-import type { TrialOptions, TrialRig } from './trial-rig.js';
+import type { HarnessOpenOptions, SqlStoreHarness } from './trial-rig.js';
 
 const JOBS = 700;
 const KEPT_MS = 3_600_000;
 
-export interface MovingRig<Transaction> extends TrialRig<Transaction> {
+export interface MovingHarness<Transaction> extends SqlStoreHarness<Transaction> {
   readonly schema: string;
   query(text: string): Promise<unknown[]>;
 }
@@ -30,14 +30,14 @@ async function jobsOf(contents: StoreContents): Promise<ExportedJob[]> {
   return jobs;
 }
 
-async function fill(rig: TrialRig<unknown>): Promise<void> {
+async function fill(rig: SqlStoreHarness<unknown>): Promise<void> {
   const store = await rig.open();
   await store.enqueue(Array.from({ length: JOBS }, (_, index) => ({ queue: 'q', name: 'n', payload: `${index}` })));
   await store.close();
 }
 
 /** Opens and closes movable stores for the tests. */
-class Mover<Rig extends MovingRig<unknown>> {
+class Mover<Rig extends MovingHarness<unknown>> {
   readonly suite: MovingSuite<Rig>;
 
   constructor(suite: MovingSuite<Rig>) {
@@ -66,7 +66,7 @@ class Mover<Rig extends MovingRig<unknown>> {
   }
 }
 
-type Test = <Rig extends MovingRig<unknown>>(mover: Mover<Rig>, source: Rig, target: Rig) => Promise<void>;
+type Test = <Rig extends MovingHarness<unknown>>(mover: Mover<Rig>, source: Rig, target: Rig) => Promise<void>;
 
 const keepsOthersOut: Test = async (mover, source, target) => {
   await fill(source);
@@ -122,7 +122,7 @@ const refusesASecondFiller: Test = async (mover, source, target) => {
 
 const refusesWhatIsOpen: Test = async (mover, source, target) => {
   await fill(source);
-  const withoutSession: TrialOptions = { session: false };
+  const withoutSession: HarnessOpenOptions = { session: false };
   await mover.between(source, target, async (from, to) => {
     const open = await target.open(withoutSession);
     await expect(from.readWhole((contents) => to.take(contents, async () => {}))).rejects.toMatchObject({
@@ -231,7 +231,7 @@ const TESTS: readonly (readonly [name: string, test: Test])[] = [
 ];
 
 /** @param overRigs Registers a test that receives two empty schemas. */
-export function exerciseMoving<Rig extends MovingRig<unknown>>(
+export function exerciseMoving<Rig extends MovingHarness<unknown>>(
   overRigs: (name: string, test: (source: Rig, target: Rig) => Promise<void>) => void,
   suite: MovingSuite<Rig>,
 ): void {

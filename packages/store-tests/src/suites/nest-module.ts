@@ -5,7 +5,7 @@ import { getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nes
 import { Test } from '@nestjs/testing';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
-import type { OverRig, TrialRig } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
 
 interface SumJobs {
   add: { a: number; b: number };
@@ -23,7 +23,7 @@ class Sums {
 const OUTAGE_MS = 1500;
 
 /** Starts a Nest application on the store. */
-async function startApp<Transaction>(rig: TrialRig<Transaction>, url: string) {
+async function startApp<Transaction>(rig: SqlStoreHarness<Transaction>, url: string) {
   const app = await Test.createTestingModule({
     imports: [HoldfastModule.forRoot({ store: rig.source(url) }), HoldfastModule.registerQueue({ name: 'sums' })],
     providers: [Sums],
@@ -33,7 +33,7 @@ async function startApp<Transaction>(rig: TrialRig<Transaction>, url: string) {
 }
 
 /** @param port The default port, for URLs without one. */
-export function exerciseNestModule<Transaction>(overRig: OverRig<Transaction>, port: number): void {
+export function exerciseNestModule<Transaction>(overRig: DatabaseTest<Transaction>, port: number): void {
   overRig('the Nest module enqueues, processes, joins a transaction and survives an outage', async (rig) => {
     const { proxy, url } = await TcpProxy.before(rig.url, port);
     const { app, queue } = await startApp(rig, url);

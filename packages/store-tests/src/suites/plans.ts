@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import type { OverRig } from './trial-rig.js';
+import type { DatabaseTest } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
 /** Tests of plans that involve transactions, which the conformance suite does not cover. */
-export function exercisePlans<Transaction>(overRig: OverRig<Transaction>): void {
+export function exercisePlans<Transaction>(overRig: DatabaseTest<Transaction>): void {
   overRig('a plan excludes jobs committed after it, even by an older transaction', async (rig) => {
     const store = await rig.open();
     const [before] = await store.enqueue([JOB]);

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { expect, vi } from 'vitest';
 import { TcpProxy } from '../tcp-proxy.js';
-import type { OverRig, TrialRig } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const KEYED = { ...JOB, dedupe: { key: 'k' } };
@@ -10,8 +10,11 @@ const KEYED = { ...JOB, dedupe: { key: 'k' } };
  * Tests the connection pools that a store creates itself.
  * @param port The default port, for URLs without one.
  */
-export function exercisePools<Transaction>(overRig: OverRig<Transaction>, port: number): void {
-  const overProxy = (name: string, test: (rig: TrialRig<Transaction>, url: string, proxy: TcpProxy) => Promise<void>) =>
+export function exercisePools<Transaction>(overRig: DatabaseTest<Transaction>, port: number): void {
+  const overProxy = (
+    name: string,
+    test: (rig: SqlStoreHarness<Transaction>, url: string, proxy: TcpProxy) => Promise<void>,
+  ) =>
     overRig(name, async (rig) => {
       await (await rig.open()).close();
       const { proxy, url } = await TcpProxy.before(rig.url, port);
@@ -23,7 +26,7 @@ export function exercisePools<Transaction>(overRig: OverRig<Transaction>, port: 
   overProxy('closing a store with an unresponsive server leaves no socket open', expectNoSockets);
 }
 
-async function expectPatience<Transaction>(rig: TrialRig<Transaction>): Promise<void> {
+async function expectPatience<Transaction>(rig: SqlStoreHarness<Transaction>): Promise<void> {
   const store = await rig.open({ connectionsMax: 1, connectTimeoutMs: 1000 });
   await store.enqueue([JOB]);
   const { transaction, commit } = await rig.begin();
@@ -35,14 +38,18 @@ async function expectPatience<Transaction>(rig: TrialRig<Transaction>): Promise<
 }
 
 /** If the calls timed out one at a time, the test would exceed its own timeout. */
-async function expectNoLine(rig: TrialRig<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
+async function expectNoLine(rig: SqlStoreHarness<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
   const store = await rig.open({ connectionString, connectionsMax: 1, connectTimeoutMs: 1000, callTimeoutMs: 1000 });
   proxy.swallow();
   const calls = await Promise.allSettled(Array.from({ length: 200 }, () => store.enqueue([JOB])));
   expect(calls.at(-1)).toMatchObject({ reason: { code: 'STORE_FAILED', outcome: 'rejected' } });
 }
 
-async function expectNoSockets(rig: TrialRig<unknown>, connectionString: string, proxy: TcpProxy): Promise<void> {
+async function expectNoSockets(
+  rig: SqlStoreHarness<unknown>,
+  connectionString: string,
+  proxy: TcpProxy,
+): Promise<void> {
   const connect = vi.spyOn(net.Socket.prototype, 'connect');
   try {
     const store = await rig.open({ connectionString, callTimeoutMs: 1000 });

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { OverRig } from './trial-rig.js';
+import type { DatabaseTest } from './trial-rig.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' };
@@ -13,7 +13,10 @@ interface Transaction<Value, Answer> {
  * Tests races between reading a dedupe key and replacing its job.
  * @param takesJob Matches the statement that locks a ready job in order to replace it.
  */
-export function exerciseReplacing<Value, Answer>(overRig: OverRig<Transaction<Value, Answer>>, takesJob: RegExp): void {
+export function exerciseReplacing<Value, Answer>(
+  overRig: DatabaseTest<Transaction<Value, Answer>>,
+  takesJob: RegExp,
+): void {
   const overtaken = (transaction: Transaction<Value, Answer>, meanwhile: () => Promise<void>): typeof transaction => ({
     async run(text, values) {
       if (takesJob.test(text)) await meanwhile();

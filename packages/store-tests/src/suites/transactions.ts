@@ -1,7 +1,7 @@
 import { type LeasedJob, RequestMismatchError } from '@holdfast/contract';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect } from 'vitest';
-import type { OverRig } from './trial-rig.js';
+import type { DatabaseTest } from './trial-rig.js';
 
 /** The payload contains sequences that libraries may mistake for parameters. */
 const JOB = { queue: 'mail', name: 'send', payload: '{"a":"it\'s ?$1 ?? :a"}' };
@@ -37,7 +37,7 @@ export interface TransactionSuite<Transaction> {
 
 /** The harnesses must poll so rarely that only the commit can wake a waiting claim. */
 export function exerciseTransactions<Transaction>(
-  overRig: OverRig<Transaction>,
+  overRig: DatabaseTest<Transaction>,
   { libraries, adapter, hears }: TransactionSuite<Transaction>,
 ): void {
   for (const [name, library] of Object.entries(libraries)) {

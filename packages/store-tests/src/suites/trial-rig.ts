@@ -8,7 +8,7 @@ export interface OpenTransaction<Transaction> {
   rollback(): Promise<void>;
 }
 
-export interface TrialOptions {
+export interface HarnessOpenOptions {
   /** An alternative URL of the server, such as a proxy. */
   readonly connectionString?: string;
   readonly connectionsMax?: number;
@@ -21,11 +21,11 @@ export interface TrialOptions {
 }
 
 /** A private schema on a test server, in which a store can be opened any number of times. */
-export interface TrialRig<Transaction> {
+export interface SqlStoreHarness<Transaction> {
   /** The server's URL. */
   readonly url: string;
   /** Opens the store again, which simulates another process. */
-  open(options?: TrialOptions): Promise<SqlStore<Transaction>>;
+  open(options?: HarnessOpenOptions): Promise<SqlStore<Transaction>>;
   begin(): Promise<OpenTransaction<Transaction>>;
   /** Returns the number of leader processes: 0 or 1. */
   leaders(): Promise<number>;
@@ -34,4 +34,7 @@ export interface TrialRig<Transaction> {
 }
 
 /** Registers a test that receives an empty harness. The test is skipped if no server is available. */
-export type OverRig<Transaction> = (name: string, test: (rig: TrialRig<Transaction>) => Promise<void>) => void;
+export type DatabaseTest<Transaction> = (
+  name: string,
+  test: (rig: SqlStoreHarness<Transaction>) => Promise<void>,
+) => void;

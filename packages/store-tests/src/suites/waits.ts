@@ -1,8 +1,8 @@
 import { Queue, startWorker } from '@holdfast/core';
 import { expect } from 'vitest';
-import type { ReadableRig } from './at-once.js';
+import type { ReadableHarness } from './at-once.js';
 
-type Rig = ReadableRig<unknown>;
+type Rig = ReadableHarness<unknown>;
 
 const KEEPS_NONE = { retention: { completed: { count: 0 } }, sweepMs: 50 };
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
