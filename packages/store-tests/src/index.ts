@@ -11,5 +11,5 @@ export {
   prove,
   type WorkerOpening,
 } from './proof.js';
-export { disagreements, type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
+export { findInconsistencies, type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
 export { TcpProxy } from './tcp-proxy.js';

@@ -46,7 +46,7 @@ function placesOf(schema: string): string {
 /**
  * Checks the store's tables for consistency and returns the offending rows. Must be empty after any sequence of calls.
  */
-export async function disagreements(store: ReadableStore): Promise<string[]> {
+export async function findInconsistencies(store: ReadableStore): Promise<string[]> {
   const { schema } = store;
   const places = placesOf(schema);
   const count = (column: string) =>

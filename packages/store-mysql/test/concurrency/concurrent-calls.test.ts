@@ -3,7 +3,7 @@ import type { MysqlTransaction } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
 exerciseConcurrentCalls<MysqlTransaction>({
-  overRig: databaseTests(),
+  databaseTest: databaseTests(),
   endConnections: async (harness) => {
     const { schema } = harness;
     const connections = await harness.query<{ id: number }>(

@@ -37,7 +37,7 @@ const databaseTest = databaseTests();
 
 exerciseConnection<MysqlTransaction, MysqlHarness>(databaseTest, {
   port: 3306,
-  tells: false,
+  notifies: false,
   async endSession(harness) {
     const [holder] = await harness.query<{ id: number }>(
       `select is_used_lock(concat('hf:${harness.schema}:of:', id)) as id from ${harness.schema}.process`,

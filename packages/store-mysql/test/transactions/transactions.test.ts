@@ -128,7 +128,7 @@ if (NO_PRISMA === undefined) {
   });
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
-exerciseTransactions(databaseTest, { libraries, adapter: 'mysqlTransaction', hears: 'producer' });
+exerciseTransactions(databaseTest, { libraries, adapter: 'mysqlTransaction', notified: 'producer' });
 
 for (const [name, library] of Object.entries(libraries)) {
   databaseTest(

@@ -3,7 +3,7 @@ import type { PostgresTransaction } from '../../src/index.js';
 import { databaseTests } from '../harness/test-database.js';
 
 exerciseConcurrentCalls<PostgresTransaction>({
-  overRig: databaseTests(),
+  databaseTest: databaseTests(),
   endConnections: async (harness) => {
     const { schema } = harness;
     await harness.query(`select pg_terminate_backend(pid) from pg_stat_activity

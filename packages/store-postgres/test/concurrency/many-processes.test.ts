@@ -1,4 +1,4 @@
 import { exerciseManyProcesses } from '@holdfast/store-tests/suites';
 import { databaseTests } from '../harness/test-database.js';
 
-exerciseManyProcesses(databaseTests(), { tells: true });
+exerciseManyProcesses(databaseTests(), { notifies: true });

@@ -50,7 +50,7 @@ describe('an unusable database', () => {
 
 exerciseConnection<PostgresTransaction, PostgresHarness>(databaseTests(), {
   port: 5432,
-  tells: true,
+  notifies: true,
   endSession: (harness) =>
     harness.query(
       `select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and classid = '${harness.schema}.process'::regclass::oid`,

@@ -110,7 +110,7 @@ if (NO_PRISMA === undefined) {
   });
 } else it('prisma: a rollback discards the jobs, and a commit wakes waiting claims', ({ skip }) => skip(NO_PRISMA));
 
-const suite = { libraries, adapter: 'pgTransaction', hears: 'everybody' } as const;
+const suite = { libraries, adapter: 'pgTransaction', notified: 'everybody' } as const;
 
 exerciseTransactions(databaseTests({ pollMs: 60_000 }), suite);
 

@@ -2,13 +2,13 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeasedJob, type NewJob } from '@holdfast/contract';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { disagreements, type ReadableStore } from '../store-account.js';
+import { findInconsistencies, type ReadableStore } from '../store-account.js';
 import type { SqlStoreHarness } from './trial-rig.js';
 
 export type ReadableHarness<Transaction> = SqlStoreHarness<Transaction> & ReadableStore;
 
 export interface ConcurrentCallsSuite<Transaction> {
-  readonly overRig: (
+  readonly databaseTest: (
     name: string,
     test: (rig: ReadableHarness<Transaction>) => Promise<void>,
     timeoutMs?: number,
@@ -33,29 +33,29 @@ const BY = { actor: 'olga' };
 
 /** Runs all state-changing calls concurrently, then checks that the tables and counts are consistent. */
 export function exerciseConcurrentCalls<Transaction>({
-  overRig,
+  databaseTest,
   endConnections,
 }: ConcurrentCallsSuite<Transaction>): void {
   const seed = chooseSeed();
-  overRig(
+  databaseTest(
     `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
     async (rig) => {
       const crowd = new Crowd(rig, seed);
       await crowd.run(SECONDS * 1000);
       expect(crowd.surprises).toEqual([]);
-      expect(await disagreements(rig)).toEqual([]);
+      expect(await findInconsistencies(rig)).toEqual([]);
       expect(await crowd.miscounts()).toEqual([]);
     },
     TEST_MS,
   );
 
-  overRig(
+  databaseTest(
     `concurrent calls leave the tables consistent when connections are terminated (HOLDFAST_SEED=${seed})`,
     async (rig) => {
       const crowd = new Crowd(rig, seed);
       await crowd.run(SECONDS * 1000, () => endConnections(rig));
       expect(crowd.surprises).toEqual([]);
-      expect(await disagreements(rig)).toEqual([]);
+      expect(await findInconsistencies(rig)).toEqual([]);
     },
     TEST_MS,
   );

@@ -14,7 +14,7 @@ export interface ConnectionSuite<Rig> {
   /** The default port, for URLs without one. */
   readonly port: number;
   /** Whether the database supports notifications between processes. */
-  readonly tells: boolean;
+  readonly notifies: boolean;
   /** Makes the server terminate the store's session connection. */
   endSession(rig: Rig): Promise<unknown>;
   /** Takes a lock that blocks an enqueue with a request id. */
@@ -28,11 +28,11 @@ interface Hold {
 }
 
 export function exerciseConnection<Transaction, Rig extends ReadableHarness<Transaction>>(
-  overRig: (name: string, test: (rig: Rig) => Promise<void>) => void,
-  { port, tells, endSession, hold }: ConnectionSuite<Rig>,
+  databaseTest: (name: string, test: (rig: Rig) => Promise<void>) => void,
+  { port, notifies, endSession, hold }: ConnectionSuite<Rig>,
 ): void {
   const overProxy = (name: string, test: (rig: Rig, url: string, proxy: TcpProxy) => Promise<void>) =>
-    overRig(name, async (rig) => {
+    databaseTest(name, async (rig) => {
       const { proxy, url } = await TcpProxy.before(rig.url, port);
       try {
         await test(rig, url, proxy);
@@ -43,7 +43,7 @@ export function exerciseConnection<Transaction, Rig extends ReadableHarness<Tran
 
   overProxy('reconnects after a lost connection while a claim keeps waiting', expectReconnected);
 
-  overRig('reconnects without losing leases after the server terminates its session', async (rig) => {
+  databaseTest('reconnects without losing leases after the server terminates its session', async (rig) => {
     const store = await rig.open();
     await store.enqueue([JOB]);
     const [job] = await store.claim(CLAIM);
@@ -54,14 +54,16 @@ export function exerciseConnection<Transaction, Rig extends ReadableHarness<Tran
     expect(await store.claim(CLAIM)).toHaveLength(1);
   });
 
-  overRig('recreates a queue that was lost in a failover', (rig) => expectQueueMadeAgain(rig, () => endSession(rig)));
+  databaseTest('recreates a queue that was lost in a failover', (rig) =>
+    expectQueueMadeAgain(rig, () => endSession(rig)),
+  );
 
   overProxy('times out a transaction whose packets are dropped, and can still close', (rig, url, proxy) =>
     expectNotHeldUp(rig, url, proxy, () => hold(rig)),
   );
 
   overProxy('gives up a silent connection on both sides, hands over leadership and recovers', (rig, url, proxy) =>
-    expectSilenceEnded(rig, url, proxy, tells),
+    expectSilenceEnded(rig, url, proxy, notifies),
   );
 
   overProxy(
@@ -135,9 +137,9 @@ async function expectSilenceEnded(
   rig: SqlStoreHarness<unknown>,
   url: string,
   proxy: TcpProxy,
-  tells: boolean,
+  notifies: boolean,
 ): Promise<void> {
-  const options = { callTimeoutMs: SILENCE_MS, sweepMs: 100, ...(tells ? { pollMs: 60_000 } : {}) };
+  const options = { callTimeoutMs: SILENCE_MS, sweepMs: 100, ...(notifies ? { pollMs: 60_000 } : {}) };
   const silent = await rig.open({ ...options, connectionString: url });
   await vi.waitFor(async () => expect(await rig.leaders()).toBe(1), WITHIN);
   const other = await rig.open(options);

@@ -25,7 +25,10 @@ const KEPT = { count: 1_000_000, ageMs: null };
 type Ending = 'answered' | 'rejected' | 'unknown, done' | 'unknown, not done';
 
 /** @param port The default port, for URLs without one. */
-export function exerciseCuts<Transaction>(overRig: ConcurrentCallsSuite<Transaction>['overRig'], port: number): void {
+export function exerciseCuts<Transaction>(
+  databaseTest: ConcurrentCallsSuite<Transaction>['databaseTest'],
+  port: number,
+): void {
   const seed = chooseSeed();
   const trial = async (rig: ReadableHarness<Transaction>) => {
     const socketsBefore = openSockets();
@@ -38,7 +41,7 @@ export function exerciseCuts<Transaction>(overRig: ConcurrentCallsSuite<Transact
       await proxy.close();
     }
   };
-  overRig(
+  databaseTest(
     `a call whose connection is cut at any byte reports its outcome correctly (HOLDFAST_SEED=${seed})`,
     trial,
     TEST_MS,

@@ -212,9 +212,9 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
 };
 
 /** Tests the admin API on servers that run no workers. */
-export function exerciseDashboard<Transaction>(overRig: DatabaseTest<Transaction>, kind: string): void {
+export function exerciseDashboard<Transaction>(databaseTest: DatabaseTest<Transaction>, kind: string): void {
   for (const [name, trial] of Object.entries(TRIALS)) {
-    overRig(name, async (rig) => {
+    databaseTest(name, async (rig) => {
       const store = await rig.open();
       const server = await startServer(rig);
       try {

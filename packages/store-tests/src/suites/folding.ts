@@ -8,9 +8,9 @@ const QUEUES = 1000;
 
 /** Tests folding a large ledger, as accumulates when there is no leader or sweeps are rare. */
 export function exerciseLedger<Transaction>(
-  overRig: (name: string, test: (rig: ReadableHarness<Transaction>) => Promise<void>) => void,
+  databaseTest: (name: string, test: (rig: ReadableHarness<Transaction>) => Promise<void>) => void,
 ): void {
-  overRig('one sweep folds a ledger of any size without changing the counts', async (rig) => {
+  databaseTest('one sweep folds a ledger of any size without changing the counts', async (rig) => {
     const store = await rig.open({ sweepMs: 60_000 });
     await store.enqueue([JOB]);
     await store.sweepNow();
@@ -29,7 +29,7 @@ export function exerciseLedger<Transaction>(
     expect((await store.metrics()).totals.enqueued).toBe(2 ** DOUBLINGS + 1);
   });
 
-  overRig('lists correct counts for many queues, whether or not their ledger rows are folded', async (rig) => {
+  databaseTest('lists correct counts for many queues, whether or not their ledger rows are folded', async (rig) => {
     const store = await rig.open({ sweepMs: 60_000 });
     const names = Array.from({ length: QUEUES }, (_, index) => `queue-${String(index).padStart(5, '0')}`);
     const jobs = names.map((queue) => ({ ...JOB, queue }));

@@ -13,25 +13,25 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: HOUR_MS, worker: 'one' };
 
 /** Each test keeps a transaction open until the sweep has finished, so a sweep that blocks on it fails. */
-export function exerciseLockedRows(overRig: DatabaseTest): void {
-  overRig('a sweep deletes old events despite an uncommitted one', besideEvent);
-  overRig('a sweep skips an expired request id that a transaction is reusing', besideRequest);
-  overRig('a sweep skips an expired window whose key a transaction is taking', besideWindow);
-  overRig('a sweep expires leases and deletes jobs despite an uncommitted ack', besideAck);
-  overRig('extensions and notes neither block on an uncommitted ack nor lose its lease', pastAck);
-  overRig('concurrent extensions and notes on one lease are all applied', amongNotes);
+export function exerciseLockedRows(databaseTest: DatabaseTest): void {
+  databaseTest('a sweep deletes old events despite an uncommitted one', besideEvent);
+  databaseTest('a sweep skips an expired request id that a transaction is reusing', besideRequest);
+  databaseTest('a sweep skips an expired window whose key a transaction is taking', besideWindow);
+  databaseTest('a sweep expires leases and deletes jobs despite an uncommitted ack', besideAck);
+  databaseTest('extensions and notes neither block on an uncommitted ack nor lose its lease', pastAck);
+  databaseTest('concurrent extensions and notes on one lease are all applied', amongNotes);
   for (const count of [1, 40]) {
-    overRig(`a sweep processes due work despite uncommitted jobs and acks (${count} due)`, (rig) =>
+    databaseTest(`a sweep processes due work despite uncommitted jobs and acks (${count} due)`, (rig) =>
       besideNewJobs(rig, count),
     );
   }
   for (const delayMs of [0, HOUR_MS]) {
-    overRig(`a sweep moves other jobs while one is being replaced (delay: ${delayMs})`, (rig) =>
+    databaseTest(`a sweep moves other jobs while one is being replaced (delay: ${delayMs})`, (rig) =>
       besideReplace(rig, delayMs),
     );
   }
-  overRig('one sweep deletes more than one batch of events', manyEvents);
-  overRig('a sweep deletes the oldest requests when they cover too many jobs', manyRequests);
+  databaseTest('one sweep deletes more than one batch of events', manyEvents);
+  databaseTest('a sweep deletes the oldest requests when they cover too many jobs', manyRequests);
 }
 
 /** Opens a store and runs its first sweep, which performs every task. It does not sweep automatically afterwards. */

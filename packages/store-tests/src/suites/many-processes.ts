@@ -7,11 +7,11 @@ const BY = { actor: 'olga' };
 const WITHIN = { timeout: 15_000, interval: 20 };
 
 /** The tests, by title. `notifies`: whether the database supports notifications between processes. */
-const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, tells: boolean) => Promise<void>>> = {
-  async 'a waiting claim receives a job that another process makes ready'(rig, tells) {
+const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: boolean) => Promise<void>>> = {
+  async 'a waiting claim receives a job that another process makes ready'(rig, notifies) {
     // With notifications, polling is too slow to explain a wake-up. Without them, it is fast enough to keep the test
     // short.
-    const pollMs = tells ? 60_000 : 200;
+    const pollMs = notifies ? 60_000 : 200;
     const [one, other] = [await rig.open({ pollMs }), await rig.open({ pollMs })];
     for (const make of [
       () => other.enqueue([JOB]),
@@ -30,7 +30,7 @@ const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, tells: boo
     }
   },
 
-  async 'a worker learns that another process has cancelled or settled its job'(rig, tells) {
+  async 'a worker learns that another process has cancelled or settled its job'(rig, notifies) {
     const [worker, operator] = [await rig.open(), await rig.open()];
     await worker.enqueue([JOB, JOB]);
     const [cancelled, frozen] = (await worker.claim(CLAIM)).map(({ id, token }) => ({ id, token }));
@@ -38,7 +38,7 @@ const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, tells: boo
     const told: unknown[] = [];
     const stop = worker.onLeasesCancelled((leases) => told.push(...leases));
     await operator.cancel({ ids: [cancelled.id] }, BY);
-    if (tells) await vi.waitFor(() => expect(told).toEqual([cancelled]), WITHIN);
+    if (notifies) await vi.waitFor(() => expect(told).toEqual([cancelled]), WITHIN);
     stop();
     expect(await worker.extend([{ ...cancelled, leaseMs: 1000 }])).toEqual(['cancelled']);
     // A frozen worker's lease expires, another worker completes the job, and the first one resumes.
@@ -150,8 +150,8 @@ const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, tells: boo
 
 /** Tests several processes on one store. Each open store stands for a process. */
 export function exerciseManyProcesses<Transaction>(
-  overRig: DatabaseTest<Transaction>,
-  { tells }: { readonly tells: boolean },
+  databaseTest: DatabaseTest<Transaction>,
+  { notifies }: { readonly notifies: boolean },
 ): void {
-  for (const [name, trial] of Object.entries(TRIALS)) overRig(name, (rig) => trial(rig, tells));
+  for (const [name, trial] of Object.entries(TRIALS)) databaseTest(name, (rig) => trial(rig, notifies));
 }

@@ -230,11 +230,11 @@ const TESTS: readonly (readonly [name: string, test: Test])[] = [
   ['distinguishes a connection lost midway from an unreachable address', tellsALossFromAWrongAddress],
 ];
 
-/** @param overRigs Registers a test that receives two empty schemas. */
+/** @param databasePairTest Registers a test that receives two empty schemas. */
 export function exerciseMoving<Rig extends MovingHarness<unknown>>(
-  overRigs: (name: string, test: (source: Rig, target: Rig) => Promise<void>) => void,
+  databasePairTest: (name: string, test: (source: Rig, target: Rig) => Promise<void>) => void,
   suite: MovingSuite<Rig>,
 ): void {
   const mover = new Mover(suite);
-  for (const [name, test] of TESTS) overRigs(name, (source, target) => test(mover, source, target));
+  for (const [name, test] of TESTS) databasePairTest(name, (source, target) => test(mover, source, target));
 }

@@ -33,8 +33,8 @@ async function startApp<Transaction>(rig: SqlStoreHarness<Transaction>, url: str
 }
 
 /** @param port The default port, for URLs without one. */
-export function exerciseNestModule<Transaction>(overRig: DatabaseTest<Transaction>, port: number): void {
-  overRig('the Nest module enqueues, processes, joins a transaction and survives an outage', async (rig) => {
+export function exerciseNestModule<Transaction>(databaseTest: DatabaseTest<Transaction>, port: number): void {
+  databaseTest('the Nest module enqueues, processes, joins a transaction and survives an outage', async (rig) => {
     const { proxy, url } = await TcpProxy.before(rig.url, port);
     const { app, queue } = await startApp(rig, url);
     try {

@@ -6,8 +6,8 @@ const BY = { actor: 'olga' };
 const ALL = { state: 'ready' } as const;
 
 /** Tests of plans that involve transactions, which the conformance suite does not cover. */
-export function exercisePlans<Transaction>(overRig: DatabaseTest<Transaction>): void {
-  overRig('a plan excludes jobs committed after it, even by an older transaction', async (rig) => {
+export function exercisePlans<Transaction>(databaseTest: DatabaseTest<Transaction>): void {
+  databaseTest('a plan excludes jobs committed after it, even by an older transaction', async (rig) => {
     const store = await rig.open();
     const [before] = await store.enqueue([JOB]);
     // Both jobs are numbered before the plan. The later one commits first, so the plan includes it but not the earlier
@@ -28,7 +28,7 @@ export function exercisePlans<Transaction>(overRig: DatabaseTest<Transaction>): 
     expect((await store.job(after?.id ?? ''))?.state).toBe('ready');
   });
 
-  overRig('a plan is unaffected by rolled-back transactions', async (rig) => {
+  databaseTest('a plan is unaffected by rolled-back transactions', async (rig) => {
     const store = await rig.open();
     for (let index = 0; index < 3; index++) {
       const { transaction, rollback } = await rig.begin();
@@ -41,7 +41,7 @@ export function exercisePlans<Transaction>(overRig: DatabaseTest<Transaction>): 
     expect(await store.cancel({ all: ALL, asOf, limit: 100 }, BY)).toEqual({ matched: 3, done: 3, skipped: {} });
   });
 
-  overRig('rejects an asOf in the future', async (rig) => {
+  databaseTest('rejects an asOf in the future', async (rig) => {
     const store = await rig.open();
     const { asOf } = await store.plan({ all: ALL });
     const [place, base] = asOf.split('.');
@@ -51,7 +51,7 @@ export function exercisePlans<Transaction>(overRig: DatabaseTest<Transaction>): 
     );
   });
 
-  overRig('rejects a malformed asOf as an invalid argument, not a database failure', async (rig) => {
+  databaseTest('rejects a malformed asOf as an invalid argument, not a database failure', async (rig) => {
     const store = await rig.open();
     await store.enqueue([JOB]);
     const [place, base] = (await store.plan({ all: ALL })).asOf.split('.');

@@ -10,18 +10,18 @@ const KEYED = { ...JOB, dedupe: { key: 'k' } };
  * Tests the connection pools that a store creates itself.
  * @param port The default port, for URLs without one.
  */
-export function exercisePools<Transaction>(overRig: DatabaseTest<Transaction>, port: number): void {
+export function exercisePools<Transaction>(databaseTest: DatabaseTest<Transaction>, port: number): void {
   const overProxy = (
     name: string,
     test: (rig: SqlStoreHarness<Transaction>, url: string, proxy: TcpProxy) => Promise<void>,
   ) =>
-    overRig(name, async (rig) => {
+    databaseTest(name, async (rig) => {
       await (await rig.open()).close();
       const { proxy, url } = await TcpProxy.before(rig.url, port);
       await test(rig, url, proxy).finally(() => proxy.close());
     });
 
-  overRig('a call waits for a busy pool beyond connectTimeoutMs', expectPatience);
+  databaseTest('a call waits for a busy pool beyond connectTimeoutMs', expectPatience);
   overProxy('calls queued for an unresponsive server fail together, not one at a time', expectNoLine);
   overProxy('closing a store with an unresponsive server leaves no socket open', expectNoSockets);
 }

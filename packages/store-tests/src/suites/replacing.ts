@@ -14,7 +14,7 @@ interface Transaction<Value, Answer> {
  * @param takesJob Matches the statement that locks a ready job in order to replace it.
  */
 export function exerciseReplacing<Value, Answer>(
-  overRig: DatabaseTest<Transaction<Value, Answer>>,
+  databaseTest: DatabaseTest<Transaction<Value, Answer>>,
   takesJob: RegExp,
 ): void {
   const overtaken = (transaction: Transaction<Value, Answer>, meanwhile: () => Promise<void>): typeof transaction => ({
@@ -24,7 +24,7 @@ export function exerciseReplacing<Value, Answer>(
     },
   });
 
-  overRig('does not replace a job that lost its key by being transferred away and back', async (rig) => {
+  databaseTest('does not replace a job that lost its key by being transferred away and back', async (rig) => {
     const store = await rig.open();
     const keyed = { ...JOB, dedupe: { key: 'report', onConflict: 'replace' } } as const;
     const id = (await store.enqueue([keyed]))[0]?.id ?? '';
@@ -39,7 +39,7 @@ export function exerciseReplacing<Value, Answer>(
     expect(await store.job(id)).toMatchObject({ queue: 'mail', state: 'ready', payload: '{}' });
   });
 
-  overRig('finishes replacing many jobs even if a worker always claims the next one first', async (rig) => {
+  databaseTest('finishes replacing many jobs even if a worker always claims the next one first', async (rig) => {
     const store = await rig.open();
     const jobs = Array.from({ length: 51 }, (_, key) => ({
       ...JOB,

@@ -32,20 +32,20 @@ export interface TransactionSuite<Transaction> {
    */
   readonly adapter: string;
   /** Which processes learn of a commit immediately: all of them, or only the one that enqueued. */
-  readonly hears: 'everybody' | 'producer';
+  readonly notified: 'everybody' | 'producer';
 }
 
 /** The harnesses must poll so rarely that only the commit can wake a waiting claim. */
 export function exerciseTransactions<Transaction>(
-  overRig: DatabaseTest<Transaction>,
-  { libraries, adapter, hears }: TransactionSuite<Transaction>,
+  databaseTest: DatabaseTest<Transaction>,
+  { libraries, adapter, notified }: TransactionSuite<Transaction>,
 ): void {
   for (const [name, library] of Object.entries(libraries)) {
-    overRig(`${name}: a rollback leaves nothing behind, and a commit wakes waiting claims`, async (rig) => {
+    databaseTest(`${name}: a rollback leaves nothing behind, and a commit wakes waiting claims`, async (rig) => {
       const { run, end } = await library(rig.url);
       try {
         const [producer, worker] = [await rig.open(), await rig.open()];
-        const processes = { producer, worker, waiter: hears === 'everybody' ? worker : producer };
+        const processes = { producer, worker, waiter: notified === 'everybody' ? worker : producer };
         await producer.pause('mail', { actor: 'test' });
         await producer.resume('mail', { actor: 'test' });
         await expectRollback(processes, run);
@@ -60,7 +60,7 @@ export function exerciseTransactions<Transaction>(
     });
   }
 
-  overRig('does not serialize different transactions that share a source object', async (rig) => {
+  databaseTest('does not serialize different transactions that share a source object', async (rig) => {
     const store = await rig.open();
     const [one, other] = [await rig.begin(), await rig.begin()];
     // Like a proxy object that resolves to the transaction of the current request.
@@ -75,7 +75,7 @@ export function exerciseTransactions<Transaction>(
     await other.commit();
   });
 
-  overRig('rejects an invalid transaction', async (rig) => {
+  databaseTest('rejects an invalid transaction', async (rig) => {
     const store = await rig.open();
     const enqueued = store.enqueue([JOB], { transaction: {} as Transaction });
     await expect(enqueued).rejects.toThrow(new RegExp(`enqueue\\.transaction.*${adapter}`));

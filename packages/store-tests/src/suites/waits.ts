@@ -9,9 +9,9 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const PATIENTLY = { timeout: 20_000 };
 
-export function exerciseWaits(overRig: (name: string, test: (rig: Rig) => Promise<void>) => void): void {
-  overRig('waitFor gets every result from a worker in another process when no completed job is kept', manyWaits);
-  overRig('retention skips a job that another process awaits, until that hold expires', expiringHold);
+export function exerciseWaits(databaseTest: (name: string, test: (rig: Rig) => Promise<void>) => void): void {
+  databaseTest('waitFor gets every result from a worker in another process when no completed job is kept', manyWaits);
+  databaseTest('retention skips a job that another process awaits, until that hold expires', expiringHold);
 }
 
 async function manyWaits(rig: Rig): Promise<void> {
