@@ -3,7 +3,7 @@ import type { SqlStore } from '@holdfast/sql-store';
 import { expect, vi } from 'vitest';
 
 /** The context of one call. */
-export interface Scene {
+export interface CallContext {
   /** Connected through the proxy. */
   readonly store: JobStore;
   /** A second store with a direct connection, used to observe what the call did. */
@@ -26,7 +26,7 @@ export interface CutCall {
   readonly jobs: number;
   /** Empties the pool first, so that the cut can also hit the handshake and statement preparation. */
   readonly connects?: boolean;
-  prepare(scene: Scene, jobs: number): Promise<PreparedCall>;
+  prepare(scene: CallContext, jobs: number): Promise<PreparedCall>;
 }
 
 const HOUR_MS = 3_600_000;
@@ -44,13 +44,13 @@ export const CUT_CALLS: Readonly<Record<string, CutCall>> = {
   'an ack': { jobs: 2, prepare: ack },
 };
 
-function newJobs({ queue, name }: Scene, count: number): NewJob[] {
+function newJobs({ queue, name }: CallContext, count: number): NewJob[] {
   const backoff = { kind: 'fixed', baseMs: 1, jitter: 'none' } as const;
   return Array.from({ length: count }, (_, place) => ({ queue, name, payload: `{"n":${place}}`, backoff }));
 }
 
 /** Returns the ids of this call's jobs, which are the newest in the queue. */
-async function stored({ witness, queue, name }: Scene, state?: string): Promise<string[]> {
+async function stored({ witness, queue, name }: CallContext, state?: string): Promise<string[]> {
   const { rows } = await witness.browse({ queue }, { limit: 10 });
   return idsOf(rows.filter((row) => row.name === name && (state === undefined || row.state === state)));
 }
@@ -63,7 +63,7 @@ function idsOf(jobs: readonly Pick<Enqueued, 'id'>[]): string[] {
  * A plain enqueue is not idempotent, so any stored jobs are removed before the retry. The retry prepares the statement
  * again; otherwise the next call would do so and send different bytes.
  */
-async function plainEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
+async function plainEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
   const make = () => scene.store.enqueue(newJobs(scene, count));
   const followUp = async (wasDone: boolean) => {
     if (wasDone) await scene.witness.remove({ ids: await stored(scene) }, { actor: 'olga' });
@@ -72,17 +72,17 @@ async function plainEnqueue(scene: Scene, count: number): Promise<PreparedCall> 
   return { make, done: async () => (await stored(scene)).length, followUp };
 }
 
-async function keyedEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
+async function keyedEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
   const jobs = newJobs(scene, count).map((job) => ({ ...job, dedupe: { key: scene.name } }));
   return repeatable(scene, () => scene.store.enqueue(jobs));
 }
 
-async function requestedEnqueue(scene: Scene, count: number): Promise<PreparedCall> {
+async function requestedEnqueue(scene: CallContext, count: number): Promise<PreparedCall> {
   const requestId = `${scene.queue} ${scene.name}`;
   return repeatable(scene, () => scene.store.enqueue(newJobs(scene, count), { requestId }));
 }
 
-function repeatable(scene: Scene, make: () => Promise<Enqueued[]>): PreparedCall {
+function repeatable(scene: CallContext, make: () => Promise<Enqueued[]>): PreparedCall {
   return {
     make,
     done: async () => (await stored(scene)).length,
@@ -91,7 +91,7 @@ function repeatable(scene: Scene, make: () => Promise<Enqueued[]>): PreparedCall
 }
 
 /** If the response is lost, the leases expire and count as an attempt. */
-async function claim(scene: Scene, limit: number): Promise<PreparedCall> {
+async function claim(scene: CallContext, limit: number): Promise<PreparedCall> {
   const { store, witness, queue } = scene;
   const enqueued = await witness.enqueue(newJobs(scene, limit));
   const take = (leaseMs: number) => store.claim({ queues: [queue], limit, leaseMs, worker: 'one' });
@@ -108,7 +108,7 @@ async function claim(scene: Scene, limit: number): Promise<PreparedCall> {
   return { make: () => take(BRIEF_LEASE_MS), done: async () => (await stored(scene, 'leased')).length, followUp };
 }
 
-async function ack(scene: Scene, limit: number): Promise<PreparedCall> {
+async function ack(scene: CallContext, limit: number): Promise<PreparedCall> {
   const { store, witness, queue } = scene;
   await witness.enqueue(newJobs(scene, limit));
   const leased = await witness.claim({ queues: [queue], limit, leaseMs: HOUR_MS, worker: 'one' });

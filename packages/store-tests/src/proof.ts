@@ -44,7 +44,7 @@ export interface ProofFigures extends StoreAccount {
 const ENQUEUE_JOBS = 2000;
 const FAULT_MS_MIN = 100;
 const FAULT_MS_RANGE = 400;
-const LOOK_MS = 100;
+const POLL_MS = 100;
 const JOB = {
   queue: 'proof',
   name: 'count',
@@ -62,12 +62,12 @@ export async function prove(rig: ProofHarness, plan: ProofPlan): Promise<ProofFi
   for (let left = plan.jobs; left > 0; left -= ENQUEUE_JOBS) {
     await store.enqueue(Array.from({ length: Math.min(left, ENQUEUE_JOBS) }, () => JOB));
   }
-  const crew = new Crew(rig, plan);
+  const crew = new WorkerPool(rig, plan);
   const startedAtMs = performance.now();
   crew.begin();
   const done = async () => ((await store.queues())[0]?.counts.completed ?? 0) >= plan.jobs;
-  const faults = crew.trouble();
-  while (!(await done())) await pause(LOOK_MS);
+  const faults = crew.injectFaults();
+  while (!(await done())) await pause(POLL_MS);
   const seconds = (performance.now() - startedAtMs) / 1000;
   await crew.end();
   const { starts, sharedLeases, completedTwice } = crew.account();
@@ -82,7 +82,7 @@ export async function prove(rig: ProofHarness, plan: ProofPlan): Promise<ProofFi
 }
 
 /** Manages the worker processes and tallies their output. */
-class Crew {
+class WorkerPool {
   readonly #rig: ProofHarness;
   readonly #plan: ProofPlan;
   readonly #random: SeededRandom;
@@ -109,7 +109,7 @@ class Crew {
    * Injects faults until `end` is called.
    * @returns the number of faults injected
    */
-  async trouble(): Promise<number> {
+  async injectFaults(): Promise<number> {
     const { fault } = this.#plan;
     for (let faults = 0; ; faults++) {
       await pause(FAULT_MS_MIN + this.#random.below(FAULT_MS_RANGE));

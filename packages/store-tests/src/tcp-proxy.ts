@@ -82,7 +82,7 @@ export class TcpProxy {
    * Runs `work`, counts its bytes and applies `cut`. Resolves once the server has processed everything that it
    * received.
    */
-  async during<Answer>(work: () => Promise<Answer>, cut?: Cut) {
+  async during<Result>(work: () => Promise<Result>, cut?: Cut) {
     const carried = { toServer: 0, toClient: 0 };
     [this.#carried, this.#cut, this.#serverLeft] = [carried, cut, undefined];
     const [settled] = await Promise.allSettled([work()]);

@@ -5,13 +5,13 @@ import { openLogStore } from '@holdfast/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { describe, it, onTestFinished } from 'vitest';
-import { ABUSE, fuzzAdminApi } from '../src/suites/abuse.js';
+import { FUZZ_TEST, fuzzAdminApi } from '../src/suites/abuse.js';
 
 describe.each([
   { platform: 'Express', Adapter: ExpressAdapter },
   { platform: 'Fastify', Adapter: FastifyAdapter },
 ])('the log store on $platform', ({ Adapter }) => {
-  it(ABUSE.name, { timeout: ABUSE.timeoutMs }, async () => {
+  it(FUZZ_TEST.name, { timeout: FUZZ_TEST.timeoutMs }, async () => {
     const directory = await mkdtemp(join(tmpdir(), 'holdfast-abuse-'));
     onTestFinished(() => rm(directory, { recursive: true, force: true }));
     const store = { location: directory, open: () => openLogStore({ directory }) };

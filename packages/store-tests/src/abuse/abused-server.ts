@@ -43,12 +43,12 @@ export async function startFuzzedServer({ store, adapter }: FuzzSubject) {
     isFastify: adapter?.getType() === 'fastify',
     ask,
     /** Sends a valid request, as a POST if there is a body. */
-    async sendValid<Answer>(path: string, body?: object): Promise<Answer> {
+    async sendValid<Result>(path: string, body?: object): Promise<Result> {
       const headers = { ...OWN_HEADERS, [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: `ada ${actors++}` };
       const method = body === undefined ? 'GET' : 'POST';
       const answer = await ask({ method, path, headers, body: Buffer.from(JSON.stringify(body) ?? '') });
       if (answer === undefined || answer.status >= 300) throw new Error(`${path}: ${answer?.text}`);
-      return JSON.parse(answer.text) as Answer;
+      return JSON.parse(answer.text) as Result;
     },
     close: () => app.close(),
   };

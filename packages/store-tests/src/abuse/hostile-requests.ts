@@ -32,11 +32,11 @@ export const OWN_HEADERS = {
 };
 
 const ROLES = ['viewer', 'operator', 'admin'];
-const SPOILT = 0.2;
+const CORRUPT_RATE = 0.2;
 /** Above the body limit of both Express and Fastify. */
 const GIANT_BYTES = 1_100_000;
 
-type Spoiler = (request: HostileRequest, route: Route, random: SeededRandom) => HostileRequest;
+type Corruption = (request: HostileRequest, route: Route, random: SeededRandom) => HostileRequest;
 
 const withHeader = (request: HostileRequest, name: string, value: string): HostileRequest => ({
   ...request,
@@ -44,7 +44,7 @@ const withHeader = (request: HostileRequest, name: string, value: string): Hosti
 });
 const refused = (request: HostileRequest): HostileRequest => ({ ...request, mustBeRejected: true });
 
-const OF_ANY: readonly Spoiler[] = [
+const OF_ANY: readonly Corruption[] = [
   (request) => refused(withHeader(request, ROLE_HEADER, '')),
   (request, route) =>
     refused(withHeader(request, ROLE_HEADER, ROLES[ROLES.indexOf(route['x-holdfast-role']) - 1] ?? '')),
@@ -57,7 +57,7 @@ const OF_ANY: readonly Spoiler[] = [
   (request, _, random) => withHeader(request, 'last-event-id', random.pick(['-', 'a-1e999', 'x'.repeat(4000)])),
 ];
 
-const OF_POSTS: readonly Spoiler[] = [
+const OF_POSTS: readonly Corruption[] = [
   (request) => refused(withHeader(request, 'x-holdfast-request', '0')),
   (request) => refused(withHeader(request, 'sec-fetch-site', 'cross-site')),
   (request, _, random) => {
@@ -100,7 +100,7 @@ export function hostileRequest(route: Route, actor: string, random: SeededRandom
     headers: { ...(isPost ? OWN_HEADERS : {}), [ROLE_HEADER]: 'admin', [ACTOR_HEADER]: actor },
     body: Buffer.from(isPost ? values.json(schema, 'body') : ''),
   };
-  if (!random.chance(SPOILT)) return request;
+  if (!random.chance(CORRUPT_RATE)) return request;
   return random.pick(isPost ? [...OF_ANY, ...OF_POSTS] : OF_ANY)(request, route, random);
 }
 

@@ -34,11 +34,22 @@ export const HOSTILE_JSON: readonly string[] = [
 /** Invalid percent-encoding, or escapes that are not valid UTF-8. */
 export const BAD_ESCAPES: readonly string[] = ['%', '%f', '%zz', '%ff', '%c0%80', '%ed%a0%80', '%e2%82', '%u0041'];
 
-const PIECES = ['', '0', '1', '-', '.', '-1', '\0', '1-1', '2-1', ...[6, 7, 10, 12, 13, 40].map((n) => 'z'.repeat(n))];
+const FRAGMENTS = [
+  '',
+  '0',
+  '1',
+  '-',
+  '.',
+  '-1',
+  '\0',
+  '1-1',
+  '2-1',
+  ...[6, 7, 10, 12, 13, 40].map((n) => 'z'.repeat(n)),
+];
 
 /** Slightly alters an id, cursor or `asOf` that the server issued, so that it still looks valid. */
 export function forged(given: string, random: SeededRandom): string {
-  const piece = random.chance(0.7) ? random.pick(PIECES) : random.pick(HOSTILE_NUMBERS);
+  const piece = random.chance(0.7) ? random.pick(FRAGMENTS) : random.pick(HOSTILE_NUMBERS);
   const parts = given.split(/([.-])/);
   if (random.chance(0.7)) return parts.with(2 * random.below(Math.ceil(parts.length / 2)), piece).join('');
   const place = random.below(given.length + 1);

@@ -24,7 +24,7 @@ const QUICK = 200;
  * Replaces all jobs with a fresh set in various states, and pauses bulk operations so that only requests change
  * anything.
  */
-export async function restock(server: FuzzedServer): Promise<Known> {
+export async function resetJobs(server: FuzzedServer): Promise<Known> {
   const { store } = server;
   await store.pause(RUNS_QUEUE, BY);
   await clear(store);
@@ -71,7 +71,7 @@ async function fill(store: JobStore): Promise<string[]> {
 }
 
 /** Reads everything that a request can change, except the activity log, which also records rejected actions. */
-export async function stockOf(store: JobStore) {
+export async function readState(store: JobStore) {
   const { rows } = await store.browse({}, { limit: 200 });
   const queues = await store.queues();
   return {

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { type FuzzedServer, type FuzzSubject, startFuzzedServer } from '../abuse/abused-server.js';
 import type { Known } from '../abuse/field-values.js';
 import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } from '../abuse/hostile-requests.js';
-import { drainOperations, restock, stockOf } from '../abuse/stock.js';
+import { drainOperations, readState, resetJobs } from '../abuse/stock.js';
 import type { WireResponse } from '../abuse/wire.js';
 
 /** Set HOLDFAST_RUNS=40 for a longer run. */
@@ -16,7 +16,7 @@ const BODY_BYTES_TAKEN = 100_000;
 const URL_BYTES_TAKEN = 15_000;
 const SEED = chooseSeed();
 
-export const ABUSE = {
+export const FUZZ_TEST = {
   name: `the admin API rejects hostile requests with problem details and changes nothing (HOLDFAST_SEED=${SEED})`,
   timeoutMs: 120_000 + ROUNDS * 20_000,
 };
@@ -27,7 +27,7 @@ export async function fuzzAdminApi(subject: FuzzSubject): Promise<void> {
   const statuses: Record<string, number> = {};
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      const faults = await new Round(server, SEED + round, statuses).run(await restock(server));
+      const faults = await new Round(server, SEED + round, statuses).run(await resetJobs(server));
       expect(faults, `HOLDFAST_SEED=${SEED + round} HOLDFAST_RUNS=1`).toEqual([]);
       await drainOperations(server);
       expect(server.errors.filter((line) => !line.includes('501 NOT_SUPPORTED'))).toEqual([]);
@@ -62,7 +62,7 @@ class Round {
       const length = Math.min(REQUESTS_EACH * fields, REQUESTS_EACH_MAX);
       return Array.from({ length }, () => ({ route, place: random.fraction() }));
     });
-    this.#stock = await stockOf(this.#server.store);
+    this.#stock = await readState(this.#server.store);
     for (const { route, place } of draws.sort((one, other) => one.place - other.place)) {
       await this.#try(hostileRequest(route, `mallory ${this.#seed} ${place}`, random, known));
     }
@@ -90,7 +90,7 @@ class Round {
 
   async #hasChanged(): Promise<boolean> {
     const before = this.#stock;
-    this.#stock = await stockOf(this.#server.store);
+    this.#stock = await readState(this.#server.store);
     return !isDeepStrictEqual(before, this.#stock);
   }
 

@@ -25,7 +25,7 @@ const LOOPS_EACH = 4;
  */
 const SECONDS = Number(process.env.HOLDFAST_AT_ONCE_SECONDS ?? 2);
 const TEST_MS = SECONDS * 1000 + 60_000;
-const TROUBLE_EVERY_MS = 150;
+const FAULT_INTERVAL_MS = 150;
 const LIVE_MAX = 400;
 /** Low limits, so that retention is constantly deleting jobs. */
 const RETENTION = { completed: { count: 20 }, cancelled: { count: 20 }, dead: { count: 20 } };
@@ -40,9 +40,9 @@ export function exerciseConcurrentCalls<Transaction>({
   databaseTest(
     `concurrent calls leave the tables consistent and the counts correct (HOLDFAST_SEED=${seed})`,
     async (rig) => {
-      const crowd = new Crowd(rig, seed);
+      const crowd = new ConcurrentCallers(rig, seed);
       await crowd.run(SECONDS * 1000);
-      expect(crowd.surprises).toEqual([]);
+      expect(crowd.violations).toEqual([]);
       expect(await findInconsistencies(rig)).toEqual([]);
       expect(await crowd.miscounts()).toEqual([]);
     },
@@ -52,9 +52,9 @@ export function exerciseConcurrentCalls<Transaction>({
   databaseTest(
     `concurrent calls leave the tables consistent when connections are terminated (HOLDFAST_SEED=${seed})`,
     async (rig) => {
-      const crowd = new Crowd(rig, seed);
+      const crowd = new ConcurrentCallers(rig, seed);
       await crowd.run(SECONDS * 1000, () => endConnections(rig));
-      expect(crowd.surprises).toEqual([]);
+      expect(crowd.violations).toEqual([]);
       expect(await findInconsistencies(rig)).toEqual([]);
     },
     TEST_MS,
@@ -62,8 +62,8 @@ export function exerciseConcurrentCalls<Transaction>({
 }
 
 /** Concurrent callers that share job ids but do not know the jobs' current states. */
-class Crowd {
-  readonly surprises: string[] = [];
+class ConcurrentCallers {
+  readonly violations: string[] = [];
   readonly #rig: ReadableHarness<unknown>;
   readonly #seed: number;
   readonly #tokens = new Set<string>();
@@ -80,8 +80,8 @@ class Crowd {
   }
 
   /** @param trouble Injects a fault. Called repeatedly during the run. */
-  async run(forMs: number, trouble?: () => Promise<void>): Promise<void> {
-    this.#isTroubled = trouble !== undefined;
+  async run(forMs: number, injectFaults?: () => Promise<void>): Promise<void> {
+    this.#isTroubled = injectFaults !== undefined;
     const stores: JobStore<unknown>[] = [];
     for (let opened = 0; opened < PROCESSES; opened++)
       stores.push(await this.#rig.open({ sweepMs: 100, retention: RETENTION }));
@@ -91,17 +91,17 @@ class Crowd {
         this.#loop(store, new SeededRandom(this.#seed + place * 100 + loop)),
       ),
     );
-    await Promise.all([...loops, trouble === undefined ? undefined : this.#makeTrouble(trouble)]);
+    await Promise.all([...loops, injectFaults === undefined ? undefined : this.#makeTrouble(injectFaults)]);
   }
 
   /**
    * Injects one fault at a time, since that needs a connection too. Stops with the calls, so that the final checks run
    * undisturbed.
    */
-  async #makeTrouble(trouble: () => Promise<void>): Promise<void> {
+  async #makeTrouble(injectFaults: () => Promise<void>): Promise<void> {
     while (performance.now() < this.#untilMs) {
-      await trouble().catch(() => {});
-      await pause(TROUBLE_EVERY_MS);
+      await injectFaults().catch(() => {});
+      await pause(FAULT_INTERVAL_MS);
     }
   }
 
@@ -131,7 +131,7 @@ class Crowd {
       } catch (error) {
         // STORE_FAILED is expected while connections are being terminated.
         const isLost = this.#isTroubled && error instanceof HoldfastError && error.code === 'STORE_FAILED';
-        if (!isLost) this.surprises.push(String((error as Error).stack));
+        if (!isLost) this.violations.push(String((error as Error).stack));
       }
     }
   }
@@ -172,11 +172,11 @@ class Crowd {
     const leases = await store.claim({ queues, limit: 1 + random.below(8), leaseMs, worker: `w${random.below(3)}` });
     this.#counted.claimed += leases.length;
     for (const lease of leases) {
-      if (this.#tokens.has(lease.token)) this.surprises.push(`token ${lease.token} was issued twice`);
-      if (this.#completed.has(lease.id)) this.surprises.push(`${lease.id} was leased after it completed`);
+      if (this.#tokens.has(lease.token)) this.violations.push(`token ${lease.token} was issued twice`);
+      if (this.#completed.has(lease.id)) this.violations.push(`${lease.id} was leased after it completed`);
       if (!(queues as readonly string[]).includes(lease.queue))
-        this.surprises.push(`${lease.id} came from ${lease.queue}`);
-      if (lease.payload !== payloadOf(lease.name)) this.surprises.push(`${lease.id} has the payload of another job`);
+        this.violations.push(`${lease.id} came from ${lease.queue}`);
+      if (lease.payload !== payloadOf(lease.name)) this.violations.push(`${lease.id} has the payload of another job`);
       this.#tokens.add(lease.token);
     }
     this.#held.push(...leases);
@@ -207,7 +207,7 @@ class Crowd {
     for (const [index, { id }] of leases.entries()) {
       if (answers[index] !== 'ok') continue;
       this.#counted.completed++;
-      if (this.#completed.has(id)) this.surprises.push(`${id} completed twice`);
+      if (this.#completed.has(id)) this.violations.push(`${id} completed twice`);
       this.#completed.add(id);
     }
   }

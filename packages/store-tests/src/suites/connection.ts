@@ -10,15 +10,15 @@ const WITHIN = { timeout: 15_000, interval: 20 };
 /** InnoDB keeps returning cached lock waits if they are queried more often than every 100 ms. */
 const SELDOM = { timeout: 15_000, interval: 250 };
 
-export interface ConnectionSuite<Rig> {
+export interface ConnectionSuite<Harness> {
   /** The default port, for URLs without one. */
   readonly port: number;
   /** Whether the database supports notifications between processes. */
   readonly notifies: boolean;
   /** Makes the server terminate the store's session connection. */
-  endSession(rig: Rig): Promise<unknown>;
+  endSession(rig: Harness): Promise<unknown>;
   /** Takes a lock that blocks an enqueue with a request id. */
-  hold(rig: Rig): Promise<Hold>;
+  hold(rig: Harness): Promise<Hold>;
 }
 
 interface Hold {
@@ -27,11 +27,11 @@ interface Hold {
   readonly release: () => Promise<unknown>;
 }
 
-export function exerciseConnection<Transaction, Rig extends ReadableHarness<Transaction>>(
-  databaseTest: (name: string, test: (rig: Rig) => Promise<void>) => void,
-  { port, notifies, endSession, hold }: ConnectionSuite<Rig>,
+export function exerciseConnection<Transaction, Harness extends ReadableHarness<Transaction>>(
+  databaseTest: (name: string, test: (rig: Harness) => Promise<void>) => void,
+  { port, notifies, endSession, hold }: ConnectionSuite<Harness>,
 ): void {
-  const overProxy = (name: string, test: (rig: Rig, url: string, proxy: TcpProxy) => Promise<void>) =>
+  const overProxy = (name: string, test: (rig: Harness, url: string, proxy: TcpProxy) => Promise<void>) =>
     databaseTest(name, async (rig) => {
       const { proxy, url } = await TcpProxy.before(rig.url, port);
       try {

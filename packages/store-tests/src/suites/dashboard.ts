@@ -39,17 +39,17 @@ async function startServer<Transaction>(rig: SqlStoreHarness<Transaction>) {
   await app.listen(0, '127.0.0.1');
   const { port } = app.getHttpServer().address() as AddressInfo;
   const url = (path: string) => `http://127.0.0.1:${port}${API}/${path}`;
-  const answered = async <Answer>(path: string, status: number, request: RequestInit = {}): Promise<Answer> => {
+  const answered = async <Result>(path: string, status: number, request: RequestInit = {}): Promise<Result> => {
     const response = await fetch(url(path), request);
     const answer = await response.json();
     expect([path, response.status, answer]).toEqual([path, status, answer]);
-    return answer as Answer;
+    return answer as Result;
   };
   return {
     url,
-    get: <Answer>(path: string) => answered<Answer>(path, 200),
-    post: <Answer>(path: string, body: object = {}, status = 200) =>
-      answered<Answer>(path, status, { method: 'POST', headers: OWN, body: JSON.stringify(body) }),
+    get: <Result>(path: string) => answered<Result>(path, 200),
+    post: <Result>(path: string, body: object = {}, status = 200) =>
+      answered<Result>(path, status, { method: 'POST', headers: OWN, body: JSON.stringify(body) }),
     close: () => app.close(),
   };
 }
@@ -78,14 +78,16 @@ function ended(server: Server, id: string): Promise<BulkOperation> {
   }, WITHIN);
 }
 
-interface Around {
+interface TestContext {
   readonly rig: SqlStoreHarness<unknown>;
   /** The store kind that the storage report should show. */
   readonly kind: string;
 }
 
 /** The tests, by title. */
-const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>, around: Around) => Promise<void>>> = {
+const TESTS: Readonly<
+  Record<string, (server: Server, store: SqlStore<unknown>, around: TestContext) => Promise<void>>
+> = {
   async 'the dashboard supports all features except latency, and shows the work of other processes'(
     server,
     store,
@@ -213,7 +215,7 @@ const TRIALS: Readonly<Record<string, (server: Server, store: SqlStore<unknown>,
 
 /** Tests the admin API on servers that run no workers. */
 export function exerciseDashboard<Transaction>(databaseTest: DatabaseTest<Transaction>, kind: string): void {
-  for (const [name, trial] of Object.entries(TRIALS)) {
+  for (const [name, trial] of Object.entries(TESTS)) {
     databaseTest(name, async (rig) => {
       const store = await rig.open();
       const server = await startServer(rig);

@@ -5,8 +5,8 @@ import { expect } from 'vitest';
 import type { ReadableHarness } from './at-once.js';
 import type { HarnessOpenOptions } from './trial-rig.js';
 
-type Rig = ReadableHarness<unknown>;
-type DatabaseTest = (name: string, test: (rig: Rig) => Promise<void>) => void;
+type Harness = ReadableHarness<unknown>;
+type DatabaseTest = (name: string, test: (rig: Harness) => Promise<void>) => void;
 
 const HOUR_MS = 3_600_000;
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
@@ -35,13 +35,13 @@ export function exerciseLockedRows(databaseTest: DatabaseTest): void {
 }
 
 /** Opens a store and runs its first sweep, which performs every task. It does not sweep automatically afterwards. */
-async function swept(rig: Rig, options: HarnessOpenOptions = {}) {
+async function swept(rig: Harness, options: HarnessOpenOptions = {}) {
   const store = await rig.open(options);
   await store.sweepNow();
   return store;
 }
 
-function ask(rig: Rig, text: string) {
+function ask(rig: Harness, text: string) {
   return rig.query(text.replaceAll('hf.', `${rig.schema}.`));
 }
 
@@ -49,7 +49,7 @@ function keyed(key: string): NewJob {
   return { ...JOB, dedupe: { key, forMs: HOUR_MS, onConflict: 'replace' } };
 }
 
-async function besideEvent(rig: Rig): Promise<void> {
+async function besideEvent(rig: Harness): Promise<void> {
   const store = await swept(rig);
   await ask(rig, `update hf.listening set until_ms = ${Number.MAX_SAFE_INTEGER}`);
   await store.enqueue([JOB]);
@@ -61,7 +61,7 @@ async function besideEvent(rig: Rig): Promise<void> {
   expect(await ask(rig, 'select id from hf.event')).toHaveLength(1);
 }
 
-async function besideRequest(rig: Rig): Promise<void> {
+async function besideRequest(rig: Harness): Promise<void> {
   const store = await swept(rig);
   for (const requestId of ['again', 'Again', 'again ', '"\\?🙂']) await store.enqueue([JOB], { requestId });
   await ask(rig, 'update hf.request set at_ms = 0');
@@ -72,7 +72,7 @@ async function besideRequest(rig: Rig): Promise<void> {
   expect(await ask(rig, 'select id from hf.request')).toEqual([{ id: 'again' }]);
 }
 
-async function besideWindow(rig: Rig): Promise<void> {
+async function besideWindow(rig: Harness): Promise<void> {
   const store = await swept(rig);
   await store.enqueue(['again', 'Again', 'again ', '"\\?🙂'].map(keyed));
   await store.ack(await store.claim(CLAIM));
@@ -86,7 +86,7 @@ async function besideWindow(rig: Rig): Promise<void> {
   expect(await ask(rig, 'select number from hf.key_window')).toEqual([]);
 }
 
-async function besideAck(rig: Rig): Promise<void> {
+async function besideAck(rig: Harness): Promise<void> {
   const store = await swept(rig);
   await store.enqueue(['a', 'b', 'c', 'd', 'e', 'f'].map((key) => ({ ...keyed(key), maxAttempts: 1 })));
   const leases = await store.claim(CLAIM);
@@ -99,7 +99,7 @@ async function besideAck(rig: Rig): Promise<void> {
   expect((await store.queues())[0]?.counts).toMatchObject({ completed: 2, dead: 1, leased: 0 });
 }
 
-async function pastAck(rig: Rig): Promise<void> {
+async function pastAck(rig: Harness): Promise<void> {
   const store = await swept(rig, { callTimeoutMs: 5000 });
   await store.enqueue([JOB, JOB, JOB, JOB]);
   const leases = await store.claim(CLAIM);
@@ -114,7 +114,7 @@ async function pastAck(rig: Rig): Promise<void> {
   expect(await ask(rig, 'select number from hf.note')).toHaveLength(3);
 }
 
-async function amongNotes(rig: Rig): Promise<void> {
+async function amongNotes(rig: Harness): Promise<void> {
   const store = await swept(rig);
   await store.enqueue([JOB]);
   const { id = '', token = '' } = (await store.claim(CLAIM))[0] ?? {};
@@ -128,7 +128,7 @@ async function amongNotes(rig: Rig): Promise<void> {
 }
 
 /** The query plan, and with it the rows that get locked, depends on the number of rows. */
-async function besideNewJobs(rig: Rig, count: number): Promise<void> {
+async function besideNewJobs(rig: Harness, count: number): Promise<void> {
   const store = await swept(rig);
   const jobs = (name: string, delayMs = 0) =>
     Array.from({ length: count }, (_, index) => ({ ...keyed(`${name} ${index}`), name, delayMs, maxAttempts: 1 }));
@@ -147,7 +147,7 @@ async function besideNewJobs(rig: Rig, count: number): Promise<void> {
   expect((await store.queues())[0]?.counts).toMatchObject({ ready: 1, dead: count, cancelled: count });
 }
 
-async function besideReplace(rig: Rig, delayMs: number): Promise<void> {
+async function besideReplace(rig: Harness, delayMs: number): Promise<void> {
   const store = await swept(rig);
   await store.enqueue([keyed('replaced'), { ...JOB, maxAttempts: 1 }]);
   const leases = await store.claim(CLAIM);
@@ -163,7 +163,7 @@ async function besideReplace(rig: Rig, delayMs: number): Promise<void> {
   expect(await ask(rig, 'select outcome from hf.attempt')).toEqual([{ outcome: 'leaseExpired' }]);
 }
 
-async function manyEvents(rig: Rig): Promise<void> {
+async function manyEvents(rig: Harness): Promise<void> {
   await swept(rig);
   const rows = Array.from({ length: DELETE_BATCH_ROWS + 1 }, () => "(0, 'paused', 1)");
   await ask(rig, `insert into hf.event (at_ms, kind, queue_id) values ${rows.join(', ')}`);
@@ -171,7 +171,7 @@ async function manyEvents(rig: Rig): Promise<void> {
   expect(await ask(rig, 'select id from hf.event')).toEqual([]);
 }
 
-async function manyRequests(rig: Rig): Promise<void> {
+async function manyRequests(rig: Harness): Promise<void> {
   await swept(rig);
   const rows = Object.entries({ a: 1, b: 2, c: 2, d: 3 }).map(
     ([id, order]) => `('${id}', '', ${2 ** 50 + order}, ${STORE_LIMITS.requestJobsKept / 2}, '')`,

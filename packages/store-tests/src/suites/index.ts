@@ -1,4 +1,4 @@
-export { ABUSE, fuzzAdminApi } from './abuse.js';
+export { FUZZ_TEST, fuzzAdminApi } from './abuse.js';
 export { type ConcurrentCallsSuite, exerciseConcurrentCalls, type ReadableHarness } from './at-once.js';
 export { type ConnectionSuite, exerciseConnection } from './connection.js';
 export { exerciseCuts } from './cuts.js';

@@ -7,7 +7,7 @@ const BY = { actor: 'olga' };
 const WITHIN = { timeout: 15_000, interval: 20 };
 
 /** The tests, by title. `notifies`: whether the database supports notifications between processes. */
-const TRIALS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: boolean) => Promise<void>>> = {
+const TESTS: Readonly<Record<string, (rig: SqlStoreHarness<unknown>, notifies: boolean) => Promise<void>>> = {
   async 'a waiting claim receives a job that another process makes ready'(rig, notifies) {
     // With notifications, polling is too slow to explain a wake-up. Without them, it is fast enough to keep the test
     // short.
@@ -153,5 +153,5 @@ export function exerciseManyProcesses<Transaction>(
   databaseTest: DatabaseTest<Transaction>,
   { notifies }: { readonly notifies: boolean },
 ): void {
-  for (const [name, trial] of Object.entries(TRIALS)) databaseTest(name, (rig) => trial(rig, notifies));
+  for (const [name, trial] of Object.entries(TESTS)) databaseTest(name, (rig) => trial(rig, notifies));
 }

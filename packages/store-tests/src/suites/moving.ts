@@ -11,15 +11,15 @@ export interface MovingHarness<Transaction> extends SqlStoreHarness<Transaction>
   query(text: string): Promise<unknown[]>;
 }
 
-export interface MovingSuite<Rig> {
+export interface MovingSuite<Harness> {
   /** The default port, for URLs without one. */
   readonly port: number;
   /** @param url An alternative URL of the server, such as a proxy. */
-  movable(rig: Rig, url?: string): MovableStore;
+  movable(rig: Harness, url?: string): MovableStore;
   /** Updates the row of a ready job. Throws after a short wait if it is locked. */
-  change(rig: Rig): Promise<unknown>;
+  change(rig: Harness): Promise<unknown>;
   /** Interferes with a store while it is being read, in whatever way the database allows. */
-  disturb(rig: Rig): Promise<unknown>;
+  disturb(rig: Harness): Promise<unknown>;
   /** The error code that `disturb` causes. */
   readonly disturbed: 'MOVE_REFUSED' | 'MOVE_INTERRUPTED';
 }
@@ -37,18 +37,18 @@ async function fill(rig: SqlStoreHarness<unknown>): Promise<void> {
 }
 
 /** Opens and closes movable stores for the tests. */
-class Mover<Rig extends MovingHarness<unknown>> {
-  readonly suite: MovingSuite<Rig>;
+class Mover<Harness extends MovingHarness<unknown>> {
+  readonly suite: MovingSuite<Harness>;
 
-  constructor(suite: MovingSuite<Rig>) {
+  constructor(suite: MovingSuite<Harness>) {
     this.suite = suite;
   }
 
   /** Opens each store, through `url` if given, runs `work` and closes them. */
-  async moving<Answer>(
-    rigs: readonly { readonly rig: Rig; readonly url?: string }[],
-    work: (...stores: MovableStore[]) => Promise<Answer>,
-  ): Promise<Answer> {
+  async moving<Result>(
+    rigs: readonly { readonly rig: Harness; readonly url?: string }[],
+    work: (...stores: MovableStore[]) => Promise<Result>,
+  ): Promise<Result> {
     const stores = rigs.map(({ rig, url }) => this.suite.movable(rig, url));
     try {
       return await work(...stores);
@@ -57,18 +57,22 @@ class Mover<Rig extends MovingHarness<unknown>> {
     }
   }
 
-  between<Answer>(
-    source: Rig,
-    target: Rig,
-    work: (from: MovableStore, to: MovableStore) => Promise<Answer>,
-  ): Promise<Answer> {
+  between<Result>(
+    source: Harness,
+    target: Harness,
+    work: (from: MovableStore, to: MovableStore) => Promise<Result>,
+  ): Promise<Result> {
     return this.moving([{ rig: source }, { rig: target }], (from, to) => work(from!, to!));
   }
 }
 
-type Test = <Rig extends MovingHarness<unknown>>(mover: Mover<Rig>, source: Rig, target: Rig) => Promise<void>;
+type Test = <Harness extends MovingHarness<unknown>>(
+  mover: Mover<Harness>,
+  source: Harness,
+  target: Harness,
+) => Promise<void>;
 
-const keepsOthersOut: Test = async (mover, source, target) => {
+const blocksWriters: Test = async (mover, source, target) => {
   await fill(source);
   await mover.between(source, target, async (from) => {
     await from.readWhole(() => expect(mover.suite.change(source)).rejects.toThrow());
@@ -76,7 +80,7 @@ const keepsOthersOut: Test = async (mover, source, target) => {
   });
 };
 
-const showsOneMoment: Test = async (mover, source, target) => {
+const readsSnapshot: Test = async (mover, source, target) => {
   await fill(source);
   await mover.between(source, target, (from) =>
     from.readWhole(async (contents) => {
@@ -89,7 +93,7 @@ const showsOneMoment: Test = async (mover, source, target) => {
   );
 };
 
-const keepsNothingOfARefusedCopy: Test = async (mover, source, target) => {
+const discardsRejectedCopy: Test = async (mover, source, target) => {
   await fill(source);
   const reason = new Error('verification failed');
   const refuse = async (copy: StoreContents) => {
@@ -109,7 +113,7 @@ const keepsNothingOfARefusedCopy: Test = async (mover, source, target) => {
   });
 };
 
-const refusesASecondFiller: Test = async (mover, source, target) => {
+const rejectsConcurrentMove: Test = async (mover, source, target) => {
   await fill(source);
   await mover.moving([{ rig: source }, { rig: target }, { rig: target }], (from, to, other) =>
     from!.readWhole((contents) =>
@@ -120,7 +124,7 @@ const refusesASecondFiller: Test = async (mover, source, target) => {
   );
 };
 
-const refusesWhatIsOpen: Test = async (mover, source, target) => {
+const rejectsOpenTarget: Test = async (mover, source, target) => {
   await fill(source);
   const withoutSession: HarnessOpenOptions = { session: false };
   await mover.between(source, target, async (from, to) => {
@@ -136,7 +140,7 @@ const refusesWhatIsOpen: Test = async (mover, source, target) => {
   });
 };
 
-const tellsOfALostIdentity: Test = async (mover, rig, target) => {
+const reportsMissingIdentity: Test = async (mover, rig, target) => {
   await (await rig.open()).close();
   await rig.query(`update ${rig.schema}.meta set store_id = 'abc'`);
   await expect(rig.open()).rejects.toMatchObject({
@@ -149,7 +153,7 @@ const tellsOfALostIdentity: Test = async (mover, rig, target) => {
   await mover.between(rig, target, (from) => expect(from.readWhole(async () => {})).rejects.toMatchObject(gone));
 };
 
-const countsOnBehindTheSource: Test = async (mover, source, target) => {
+const continuesCounters: Test = async (mover, source, target) => {
   const before = await source.open();
   const jobs = await before.enqueue(Array.from({ length: 5 }, () => ({ queue: 'q', name: 'n', payload: '' })));
   const claim = { queues: ['q'], limit: 2, leaseMs: KEPT_MS, worker: 'w' };
@@ -175,7 +179,7 @@ const countsOnBehindTheSource: Test = async (mover, source, target) => {
   expect(await after.ack([again!])).toEqual(['ok']);
 };
 
-const tellsALossFromAWrongAddress: Test = async (mover, source, target) => {
+const reportsLostConnection: Test = async (mover, source, target) => {
   await fill(source);
   const { proxy, url } = await TcpProxy.before(source.url, mover.suite.port);
   const lost = { code: 'MOVE_INTERRUPTED', message: expect.stringContaining('was lost during the move') };
@@ -220,20 +224,20 @@ const tellsALossFromAWrongAddress: Test = async (mover, source, target) => {
 };
 
 const TESTS: readonly (readonly [name: string, test: Test])[] = [
-  ['blocks changes to jobs while reading, even from a process without a session', keepsOthersOut],
-  ['reads a consistent snapshot in job order and detects concurrent use', showsOneMoment],
-  ['discards a copy that fails verification and rethrows the error', keepsNothingOfARefusedCopy],
-  ['rejects a concurrent move into the same schema', refusesASecondFiller],
-  ['rejects an empty target that a process has open without a session', refusesWhatIsOpen],
-  ['explains what to do if the meta row is missing or invalid', tellsOfALostIdentity],
-  ['continues the counters of the source, including those of deleted jobs', countsOnBehindTheSource],
-  ['distinguishes a connection lost midway from an unreachable address', tellsALossFromAWrongAddress],
+  ['blocks changes to jobs while reading, even from a process without a session', blocksWriters],
+  ['reads a consistent snapshot in job order and detects concurrent use', readsSnapshot],
+  ['discards a copy that fails verification and rethrows the error', discardsRejectedCopy],
+  ['rejects a concurrent move into the same schema', rejectsConcurrentMove],
+  ['rejects an empty target that a process has open without a session', rejectsOpenTarget],
+  ['explains what to do if the meta row is missing or invalid', reportsMissingIdentity],
+  ['continues the counters of the source, including those of deleted jobs', continuesCounters],
+  ['distinguishes a connection lost midway from an unreachable address', reportsLostConnection],
 ];
 
 /** @param databasePairTest Registers a test that receives two empty schemas. */
-export function exerciseMoving<Rig extends MovingHarness<unknown>>(
-  databasePairTest: (name: string, test: (source: Rig, target: Rig) => Promise<void>) => void,
-  suite: MovingSuite<Rig>,
+export function exerciseMoving<Harness extends MovingHarness<unknown>>(
+  databasePairTest: (name: string, test: (source: Harness, target: Harness) => Promise<void>) => void,
+  suite: MovingSuite<Harness>,
 ): void {
   const mover = new Mover(suite);
   for (const [name, test] of TESTS) databasePairTest(name, (source, target) => test(mover, source, target));

@@ -5,19 +5,19 @@ const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' };
 const BY = { actor: 'olga' };
 
-interface Transaction<Value, Answer> {
-  run(text: string, values: readonly Value[]): Promise<Answer>;
+interface Transaction<Value, Result> {
+  run(text: string, values: readonly Value[]): Promise<Result>;
 }
 
 /**
  * Tests races between reading a dedupe key and replacing its job.
  * @param takesJob Matches the statement that locks a ready job in order to replace it.
  */
-export function exerciseReplacing<Value, Answer>(
-  databaseTest: DatabaseTest<Transaction<Value, Answer>>,
+export function exerciseReplacing<Value, Result>(
+  databaseTest: DatabaseTest<Transaction<Value, Result>>,
   takesJob: RegExp,
 ): void {
-  const overtaken = (transaction: Transaction<Value, Answer>, meanwhile: () => Promise<void>): typeof transaction => ({
+  const overtaken = (transaction: Transaction<Value, Result>, meanwhile: () => Promise<void>): typeof transaction => ({
     async run(text, values) {
       if (takesJob.test(text)) await meanwhile();
       return transaction.run(text, values);

@@ -2,19 +2,19 @@ import { Queue, startWorker } from '@holdfast/core';
 import { expect } from 'vitest';
 import type { ReadableHarness } from './at-once.js';
 
-type Rig = ReadableHarness<unknown>;
+type Harness = ReadableHarness<unknown>;
 
 const KEEPS_NONE = { retention: { completed: { count: 0 } }, sweepMs: 50 };
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };
 const PATIENTLY = { timeout: 20_000 };
 
-export function exerciseWaits(databaseTest: (name: string, test: (rig: Rig) => Promise<void>) => void): void {
+export function exerciseWaits(databaseTest: (name: string, test: (rig: Harness) => Promise<void>) => void): void {
   databaseTest('waitFor gets every result from a worker in another process when no completed job is kept', manyWaits);
   databaseTest('retention skips a job that another process awaits, until that hold expires', expiringHold);
 }
 
-async function manyWaits(rig: Rig): Promise<void> {
+async function manyWaits(rig: Harness): Promise<void> {
   const [workerStore, store] = [await rig.open(KEEPS_NONE), await rig.open(KEEPS_NONE)];
   const queue = new Queue('mail', { store });
   const worker = startWorker({ store: workerStore, queue: 'mail', concurrency: 200, handler: (job) => job.payload });
@@ -26,7 +26,7 @@ async function manyWaits(rig: Rig): Promise<void> {
   await expect.poll(() => rig.query(`select number from ${rig.schema}.awaited`), PATIENTLY).toEqual([]);
 }
 
-async function expiringHold(rig: Rig): Promise<void> {
+async function expiringHold(rig: Harness): Promise<void> {
   const store = await rig.open(KEEPS_NONE);
   await store.sweepNow();
   await store.enqueue([{ ...JOB, name: 'awaited' }, JOB]);
