@@ -1,16 +1,16 @@
 import { type JobEnd, type JobId, StoreClosedError, type StoreEventData } from '@holdfast/contract';
 import { EndWaiters, endOfJob } from '@holdfast/contract/rules';
-import type { JobBook } from './jobs/job-table.js';
+import type { JobTable } from './jobs/job-table.js';
 import type { MemoryJob } from './jobs/memory-job.js';
 
 /** The pending `waitForEnd` calls. */
 export class EndWaits {
-  readonly #book: JobBook;
+  readonly #book: JobTable;
   readonly #waiters = new EndWaiters<JobId>();
   /** Awaited jobs that changed in this step. The reference outlives their deletion by retention. */
   readonly #changed = new Map<JobId, MemoryJob | undefined>();
 
-  constructor(book: JobBook) {
+  constructor(book: JobTable) {
     this.#book = book;
   }
 

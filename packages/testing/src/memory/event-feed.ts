@@ -4,7 +4,7 @@ import { type CheckedEvents, EventBuffer, Listening, STORE_LIMITS } from '@holdf
 const PAGE_EVENTS_MAX = 500;
 
 /** The events and subscribers of one run of the store. */
-export class EventBook {
+export class EventFeed {
   readonly #buffer: EventBuffer;
   readonly #now: () => number;
   #ended = false;

@@ -76,12 +76,12 @@ import {
   STORE_LIMITS,
   shortened,
 } from '@holdfast/contract/rules';
-import { actOnSelected } from './jobs/apply-action.js';
-import type { JobAct } from './jobs/job-action.js';
+import { applyToSelected } from './jobs/apply-action.js';
+import type { JobAction } from './jobs/job-action.js';
 import { jobsAhead } from './jobs/job-fields.js';
-import { JobBook } from './jobs/job-table.js';
+import { JobTable } from './jobs/job-table.js';
 import { checkNewJobs } from './jobs/new-job.js';
-import { RequestBook } from './jobs/request-table.js';
+import { RequestTable } from './jobs/request-table.js';
 import type { MemoryStoreOptions } from './memory-store-options.js';
 import { browsePage } from './queries/browse-page.js';
 import { deadGroupList } from './queries/dead-groups.js';
@@ -114,8 +114,8 @@ export class MemoryStore implements JobStore {
   readonly #clock: Clock;
   readonly #ignoresTransactions: boolean;
   readonly #tag: string;
-  readonly #book: JobBook;
-  #requests = new RequestBook();
+  readonly #book: JobTable;
+  #requests = new RequestTable();
   readonly #cancelled = new Listeners<readonly LeaseRef[]>();
   #run: StoreRun;
   #closed = false;
@@ -124,7 +124,7 @@ export class MemoryStore implements JobStore {
     this.#clock = clock;
     this.#ignoresTransactions = ignoresTransactions;
     this.#tag = `m${Buffer.from(random.bytes(TAG_BYTES)).toString('hex')}`;
-    this.#book = new JobBook(this.#tag, random, checkedRetention(retention));
+    this.#book = new JobTable(this.#tag, random, checkedRetention(retention));
     this.#run = new StoreRun(this.#book, clock, 'new');
   }
 
@@ -358,16 +358,16 @@ export class MemoryStore implements JobStore {
   /** Clears request ids and dedupe windows, which outlive their jobs. Use it between tests that share a store. */
   forgetRequestsAndWindows(): void {
     this.#book.keys.forgetWindows();
-    this.#requests = new RequestBook();
+    this.#requests = new RequestTable();
   }
 
-  #act(act: JobAct, selection: Selection, by: ActionOrigin): ActionOutcome {
+  #act(act: JobAction, selection: Selection, by: ActionOrigin): ActionOutcome {
     this.#refuseIfClosed();
     const checked = checkedSelection(selection);
     const actedBy = checkedActor(by);
     const cancelled: LeaseRef[] = [];
     const outcome = this.#run.change((moment) =>
-      actOnSelected(selectedJobs(this.#book, checked, this.#tag), act, (job) => {
+      applyToSelected(selectedJobs(this.#book, checked, this.#tag), act, (job) => {
         if (act.kind === 'cancel' && job.lease !== undefined) cancelled.push({ id: job.id, token: job.lease.token });
         this.#book.act(job, act, actedBy, moment);
       }),

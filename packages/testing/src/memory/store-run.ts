@@ -10,12 +10,12 @@ import type {
 } from '@holdfast/contract';
 import { type CheckedClaim, leaseExpiredError, processEndedError, STORE_LIMITS } from '@holdfast/contract/rules';
 import { EndWaits } from './end-waits.js';
-import { EventBook } from './event-feed.js';
-import { factsOf } from './jobs/job-fields.js';
-import type { JobBook } from './jobs/job-table.js';
-import type { Moment } from './jobs/memory-job.js';
+import { EventFeed } from './event-feed.js';
+import { eventFields } from './jobs/job-fields.js';
+import type { JobTable } from './jobs/job-table.js';
+import type { Instant } from './jobs/memory-job.js';
 import { type WaitingClaim, WaitingClaims } from './waiting-claims.js';
-import { WorkerBook } from './worker-registry.js';
+import { WorkerRegistry } from './worker-registry.js';
 
 /** Timers for wall-clock times are capped at this, so that a clock change is noticed. */
 const WALL_WAIT_MS_MAX = 60_000;
@@ -25,23 +25,23 @@ export class StoreRun {
   /** The most recent lease expiries, oldest first. */
   expiries: LeaseExpiry[] = [];
   readonly recovery: RecoveryReport;
-  readonly events: EventBook;
+  readonly events: EventFeed;
   readonly ends: EndWaits;
-  readonly #book: JobBook;
+  readonly #book: JobTable;
   readonly #clock: Clock;
   readonly #waiting = new WaitingClaims();
-  readonly #workers = new WorkerBook();
+  readonly #workers = new WorkerRegistry();
   #timer: TimerHandle | undefined;
   /** The wall-clock time of the next retention check. */
   #forgetAtMs = Number.POSITIVE_INFINITY;
 
   /** @param former How the previous run ended. */
-  constructor(book: JobBook, clock: Clock, former: 'new' | 'closed' | 'killed') {
+  constructor(book: JobTable, clock: Clock, former: 'new' | 'closed' | 'killed') {
     this.#book = book;
     this.#clock = clock;
     const moment = this.#moment();
     if (former !== 'new') book.beginRun(moment);
-    this.events = new EventBook(book.epoch, () => clock.now());
+    this.events = new EventFeed(book.epoch, () => clock.now());
     this.ends = new EndWaits(book);
     book.emit = (event) => {
       this.events.record(event);
@@ -61,14 +61,14 @@ export class StoreRun {
   }
 
   /** Applies a change, processing everything that is due before and after it. */
-  change<Answer>(change: (moment: Moment) => Answer): Answer {
+  change<Result>(change: (moment: Instant) => Result): Result {
     this.#catchUp();
     const answer = change(this.#moment());
     this.#catchUp();
     return answer;
   }
 
-  read<Answer>(read: (moment: Moment) => Answer): Answer {
+  read<Result>(read: (moment: Instant) => Result): Result {
     this.#catchUp();
     return read(this.#moment());
   }
@@ -101,7 +101,7 @@ export class StoreRun {
     return this.read(({ wallMs }) => this.#workers.list(this.#book.jobs, this.#waiting.workers, wallMs));
   }
 
-  extend(item: ExtendItem, leaseMs: number, moment: Moment): SettleResult {
+  extend(item: ExtendItem, leaseMs: number, moment: Instant): SettleResult {
     const answer = this.#book.extend(item, leaseMs, moment);
     const worker = this.#book.find(item.id)?.lease?.worker;
     if (answer === 'ok' && worker !== undefined) this.#workers.extended(worker, moment.wallMs);
@@ -152,7 +152,7 @@ export class StoreRun {
       const { id, attempts } = job;
       const { queue, name } = job.shape;
       const lateMs = moment.monotonicMs - deadlineMs;
-      this.#book.emit({ kind: 'leaseExpired', ...factsOf(job), attempt: attempts, worker });
+      this.#book.emit({ kind: 'leaseExpired', ...eventFields(job), attempt: attempts, worker });
       this.#book.endAttempt(job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', moment);
       this.#book.totals.leaseExpiries++;
       const then = job.state === 'dead' ? 'dead' : 'scheduled';
@@ -162,7 +162,7 @@ export class StoreRun {
     return overdue.length;
   }
 
-  #failInterruptedLeases(moment: Moment): RecoveryReport['leasesEnded'] {
+  #failInterruptedLeases(moment: Instant): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
     for (const job of this.#book.leasedInOrder()) {
       this.#book.endAttempt(job, 'processEnded', processEndedError(job.lease.worker), 'backoff', moment);
@@ -202,7 +202,7 @@ export class StoreRun {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#book.leased().map(({ lease }) => lease.deadlineMs));
   }
 
-  #moment(): Moment {
+  #moment(): Instant {
     return { wallMs: this.#clock.now(), monotonicMs: this.#clock.monotonicMs() };
   }
 }

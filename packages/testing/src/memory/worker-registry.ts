@@ -10,7 +10,7 @@ interface SeenWorker {
 }
 
 /** Tracks workers through their claims and lease extensions. */
-export class WorkerBook {
+export class WorkerRegistry {
   readonly #seen = new Map<WorkerName, SeenWorker>();
 
   claimed({ worker, queues, names, limit, concurrency = limit }: CheckedClaim, seenAtMs: number): void {

@@ -1,12 +1,12 @@
 import { type ActionOutcome, type JobState, LIFECYCLE } from '@holdfast/contract';
 import type { SelectedJobs } from '../queries/selected-jobs.js';
-import type { JobAct } from './job-action.js';
+import type { JobAction } from './job-action.js';
 import type { MemoryJob } from './memory-job.js';
 
 /** Applies an action to the jobs whose state allows it, and counts the others as skipped. */
-export function actOnSelected(
+export function applyToSelected(
   { jobs, next, changeMax }: SelectedJobs,
-  wanted: JobAct,
+  wanted: JobAction,
   act: (job: MemoryJob) => void,
 ): ActionOutcome {
   const skipped: Partial<Record<JobState | 'missing', number>> = {};
@@ -17,7 +17,7 @@ export function actOnSelected(
   for (const job of jobs) {
     if (job === undefined) skip('missing');
     else if (changeMax !== undefined && job.changeNumber > changeMax) skip(job.state);
-    else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isThere(job, wanted)) skip(job.state);
+    else if (LIFECYCLE[job.state][wanted.kind] === 'refused' || isAlreadyInQueue(job, wanted)) skip(job.state);
     else {
       act(job);
       done++;
@@ -26,6 +26,6 @@ export function actOnSelected(
   return { matched: jobs.length, done, skipped, ...(next === undefined ? {} : { next }) };
 }
 
-function isThere({ shape }: MemoryJob, act: JobAct): boolean {
+function isAlreadyInQueue({ shape }: MemoryJob, act: JobAction): boolean {
   return act.kind === 'transfer' && shape.queue === act.queue;
 }

@@ -13,7 +13,7 @@ export type Conflict =
   | { readonly kind: 'replace'; readonly job: MemoryJob };
 
 /** Tracks dedupe keys, which are held by unfinished jobs and by completed jobs within their window. */
-export class KeyBook {
+export class DedupeKeys {
   readonly #windows = new Map<string, Window>();
 
   /** Returns `undefined` if a new job should be stored. */
@@ -23,7 +23,7 @@ export class KeyBook {
     { key, onConflict }: CheckedDedupe,
     wallMs: number,
   ): Conflict | undefined {
-    const holders = jobs.filter((job) => job.takesKey && job.shape.queue === queue && job.dedupe?.key === key);
+    const holders = jobs.filter((job) => job.holdsKey && job.shape.queue === queue && job.dedupe?.key === key);
     const holder = holders.findLast(({ state }) => state !== 'leased') ?? holders.at(-1);
     if (holder === undefined) {
       const window = this.#windows.get(nameOf(queue, key));
@@ -38,14 +38,14 @@ export class KeyBook {
   /** Gives the job its key, which ends any window for that key. */
   take(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
-    job.takesKey = true;
+    job.holdsKey = true;
     this.#windows.delete(nameOf(job.shape.queue, job.dedupe.key));
   }
 
   /** Starts the window of a completed job. Of two windows for one key, the later end wins, then the newer job. */
   completed(job: MemoryJob, wallMs: number): void {
-    if (!job.takesKey || job.dedupe === undefined) return;
-    job.takesKey = false;
+    if (!job.holdsKey || job.dedupe === undefined) return;
+    job.holdsKey = false;
     const { key, untilMs } = job.dedupe;
     const name = nameOf(job.shape.queue, key);
     const other = this.#windows.get(name);
@@ -60,7 +60,7 @@ export class KeyBook {
   /** Releases the key of a job that is dead, cancelled, removed or transferred. */
   free(job: MemoryJob): void {
     if (job.dedupe === undefined) return;
-    job.takesKey = false;
+    job.holdsKey = false;
     const name = nameOf(job.shape.queue, job.dedupe.key);
     if (this.#windows.get(name)?.id === job.id) this.#windows.delete(name);
   }

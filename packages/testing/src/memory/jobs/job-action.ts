@@ -2,7 +2,7 @@ import type { AttemptOutcome, FailItem, OperatorAction } from '@holdfast/contrac
 import type { MemoryJob } from './memory-job.js';
 
 /** An operator action on a job. */
-export type JobAct =
+export type JobAction =
   | { readonly kind: 'redrive' | 'cancel' | 'remove' | 'runNow' }
   | { readonly kind: 'reprioritise'; readonly priority: number }
   | { readonly kind: 'transfer'; readonly queue: string };
@@ -16,7 +16,7 @@ export type Retried = Exclude<FailItem['then'], 'cancel'>;
 /** The action-specific fields to record in the job's history. */
 export function changesBy(
   { shape }: MemoryJob,
-  act: JobAct,
+  act: JobAction,
 ): Pick<OperatorAction, 'priority' | 'fromQueue' | 'toQueue'> {
   if (act.kind === 'reprioritise') return { priority: act.priority };
   return act.kind === 'transfer' ? { fromQueue: shape.queue, toQueue: act.queue } : {};

@@ -2,7 +2,7 @@ import type { CheckedDedupe } from '@holdfast/contract/rules';
 import type { MemoryJob } from './memory-job.js';
 
 /** The job fields that an event carries. */
-export function factsOf({ id, shape: { queue, name } }: MemoryJob) {
+export function eventFields({ id, shape: { queue, name } }: MemoryJob) {
   return { id, queue, name };
 }
 

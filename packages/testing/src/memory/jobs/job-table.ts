@@ -25,13 +25,13 @@ import {
 } from '@holdfast/contract/rules';
 import { copyOf } from '../queries/job-rows.js';
 import { withNote } from './attempt-notes.js';
-import { KeyBook } from './dedupe-keys.js';
-import { changesBy, type Ending, type JobAct, type Retried } from './job-action.js';
-import { digits, factsOf, inOrder, keptDedupe } from './job-fields.js';
-import { isLeased, type MemoryJob, type MemoryLease, type Moment } from './memory-job.js';
+import { DedupeKeys } from './dedupe-keys.js';
+import { changesBy, type Ending, type JobAction, type Retried } from './job-action.js';
+import { digits, eventFields, inOrder, keptDedupe } from './job-fields.js';
+import { type Instant, isLeased, type MemoryJob, type MemoryLease } from './memory-job.js';
 import { shapeOf, startOf } from './new-job.js';
-import { PauseBook } from './pause-table.js';
-import { keepingAt } from './retention.js';
+import { PauseTable } from './pause-table.js';
+import { applyRetention } from './retention.js';
 import { ThroughputLog } from './throughput-log.js';
 import { NO_TOTALS, type Totals } from './totals.js';
 
@@ -41,13 +41,13 @@ type LiveJob = MemoryJob & { lease: MemoryLease };
  * All jobs in enqueue order, and their state transitions. Every lookup is a linear scan. It is synchronous and takes
  * the time as an argument.
  */
-export class JobBook {
+export class JobTable {
   jobs: MemoryJob[] = [];
   totals: Totals = { ...NO_TOTALS };
   /** One entry for each queue that has held a job. */
   readonly throughput = new Map<string, ThroughputLog>();
-  readonly pauses = new PauseBook();
-  readonly keys = new KeyBook();
+  readonly pauses = new PauseTable();
+  readonly keys = new DedupeKeys();
   readonly #tag: string;
   readonly #random: Random;
   retention: Retention;
@@ -67,7 +67,7 @@ export class JobBook {
   }
 
   /** The jobs must already be validated. */
-  enqueue(newJobs: readonly NewJob[], { wallMs }: Moment): Enqueued[] {
+  enqueue(newJobs: readonly NewJob[], { wallMs }: Instant): Enqueued[] {
     return newJobs.map((newJob) => {
       const dedupe = newJob.dedupe === undefined ? undefined : checkedDedupe(newJob.dedupe, 0);
       const conflict = dedupe === undefined ? undefined : this.keys.conflict(this.jobs, newJob.queue, dedupe, wallMs);
@@ -78,7 +78,7 @@ export class JobBook {
   }
 
   /** Makes due scheduled jobs ready. */
-  becomeDue({ wallMs }: Moment): void {
+  becomeDue({ wallMs }: Instant): void {
     for (const job of this.jobs) {
       if (job.state !== 'scheduled' || job.runAtMs > wallMs) continue;
       job.state = 'ready';
@@ -87,7 +87,7 @@ export class JobBook {
     }
   }
 
-  claim(request: CheckedClaim, moment: Moment): LeasedJob[] {
+  claim(request: CheckedClaim, moment: Instant): LeasedJob[] {
     return this.jobs
       .filter(({ state, shape }) => state === 'ready' && request.queues.includes(shape.queue))
       .filter(({ shape }) => this.pauses.of(shape.queue) === undefined)
@@ -98,20 +98,20 @@ export class JobBook {
   }
 
   /** Results reflect the state before the call, so an item that appears twice is `ok` both times. */
-  ack(items: readonly AckItem[], { wallMs }: Moment): SettleResult[] {
+  ack(items: readonly AckItem[], { wallMs }: Instant): SettleResult[] {
     const answers = items.map((item) => (this.#isRepeated(item) ? 'ok' : this.#settle(item, () => {})));
     for (const item of items) this.#settle(item, (job) => this.#complete(job, item, wallMs));
     return answers;
   }
 
-  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], moment: Moment): SettleResult {
+  fail(ref: LeaseRef, error: JobError, then: FailItem['then'], moment: Instant): SettleResult {
     return this.#settle(ref, (job) => {
       if (then === 'cancel') this.#cancel(job, 'handler', moment.wallMs, error);
       else this.endAttempt(job, 'failed', error, then, moment);
     });
   }
 
-  release(ref: LeaseRef, delayMs: number, { wallMs }: Moment): SettleResult {
+  release(ref: LeaseRef, delayMs: number, { wallMs }: Instant): SettleResult {
     return this.#settle(ref, (job) => {
       job.attempts--;
       job.runAtMs = wallMs + delayMs;
@@ -121,7 +121,7 @@ export class JobBook {
     });
   }
 
-  extend(ref: LeaseRef, leaseMs: number, { monotonicMs }: Moment): SettleResult {
+  extend(ref: LeaseRef, leaseMs: number, { monotonicMs }: Instant): SettleResult {
     return this.#settle(ref, ({ lease }) => {
       lease.leaseMs = leaseMs;
       lease.deadlineMs = monotonicMs + leaseMs;
@@ -136,14 +136,14 @@ export class JobBook {
   }
 
   /** Ends a failed attempt. The job is scheduled for a retry or becomes dead. */
-  endAttempt(job: LiveJob, ending: Ending, error: JobError, then: Retried, { wallMs }: Moment): void {
+  endAttempt(job: LiveJob, ending: Ending, error: JobError, then: Retried, { wallMs }: Instant): void {
     const { maxAttempts, backoff, queue } = job.shape;
     this.totals.failed++;
     this.throughputOf(queue).count('failed', wallMs);
     const isDead = then === 'dead' || (maxAttempts !== null && job.attempts >= maxAttempts);
     const { class: name, message } = error;
     const kind = isDead ? 'dead' : 'retried';
-    this.emit({ kind, ...factsOf(job), attempt: job.attempts, error: { class: name, message } });
+    this.emit({ kind, ...eventFields(job), attempt: job.attempts, error: { class: name, message } });
     if (isDead) {
       job.state = 'dead';
       job.endedNumber = ++this.#ends;
@@ -159,17 +159,17 @@ export class JobBook {
   }
 
   /** Applies an operator action. The caller has checked that the job's state allows it. */
-  act(job: MemoryJob, act: JobAct, { actor, reason }: ActionOrigin, { wallMs }: Moment): void {
+  act(job: MemoryJob, act: JobAction, { actor, reason }: ActionOrigin, { wallMs }: Instant): void {
     const { kind } = act;
     if (kind === 'remove') {
       this.keys.free(job);
-      this.emit({ kind: 'removed', ...factsOf(job) });
+      this.emit({ kind: 'removed', ...eventFields(job) });
       this.jobs = this.jobs.filter((other) => other !== job);
       return;
     }
     const changes = changesBy(job, act);
     job.acts.push({ act: kind, atMs: wallMs, actor, ...(reason === undefined ? {} : { reason }), ...changes });
-    if (kind === 'redrive') this.emit({ kind: 'redriven', ...factsOf(job) });
+    if (kind === 'redrive') this.emit({ kind: 'redriven', ...eventFields(job) });
     if (kind === 'redrive') this.#redrive(job, wallMs);
     else if (kind === 'runNow') this.#runNow(job, wallMs);
     else if (kind === 'reprioritise') job.shape = { ...job.shape, priority: act.priority };
@@ -178,7 +178,7 @@ export class JobBook {
   }
 
   /** Cancels jobs that did not start before their expiry, earliest expiry first. */
-  expire({ wallMs }: Moment): void {
+  expire({ wallMs }: Instant): void {
     const over = ({ expiresAtMs = Number.POSITIVE_INFINITY }: MemoryJob) => expiresAtMs;
     const expired = this.jobs.filter((job) => over(job) <= wallMs);
     expired.sort((one, other) => over(one) - over(other) || one.number - other.number);
@@ -186,7 +186,7 @@ export class JobBook {
   }
 
   /** Enqueues a copy of `origin`. */
-  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, moment: Moment): Enqueued {
+  clone(origin: MemoryJob, payload: Payload | undefined, { actor, reason }: ActionOrigin, moment: Instant): Enqueued {
     const { wallMs } = moment;
     const job: MemoryJob = {
       ...this.#newJob({ ...origin.shape, ...origin.extras, payload: payload ?? origin.payload }, wallMs),
@@ -200,8 +200,8 @@ export class JobBook {
    * Deletes jobs that exceed their retention limits.
    * @returns the wall-clock time of the next check
    */
-  forget({ wallMs }: Moment): number {
-    const { forgotten, nextMs } = keepingAt(this.jobs, this.retention, wallMs);
+  forget({ wallMs }: Instant): number {
+    const { forgotten, nextMs } = applyRetention(this.jobs, this.retention, wallMs);
     if (forgotten.size > 0) this.jobs = this.jobs.filter((job) => !forgotten.has(job));
     return nextMs;
   }
@@ -227,7 +227,7 @@ export class JobBook {
   }
 
   /** Starts a new epoch after a restart. Delayed jobs are scheduled again if the wall clock was set back. */
-  beginRun({ wallMs }: Moment): void {
+  beginRun({ wallMs }: Instant): void {
     this.epoch++;
     this.#lastToken = 0;
     this.totals = { ...NO_TOTALS };
@@ -289,7 +289,7 @@ export class JobBook {
 
   /** Also ends the job's lease, if it has one. */
   #cancel(job: MemoryJob, cause: 'operator' | 'expired' | 'handler', wallMs: number, error?: JobError): void {
-    this.emit({ kind: 'cancelled', ...factsOf(job) });
+    this.emit({ kind: 'cancelled', ...eventFields(job) });
     job.state = 'cancelled';
     this.keys.free(job);
     job.cancelCause = cause;
@@ -309,7 +309,7 @@ export class JobBook {
       payload: copyOf(newJob.payload),
       extras: checkedExtras(newJob, 0) ?? {},
       ...(newJob.dedupe === undefined ? {} : { dedupe: keptDedupe(checkedDedupe(newJob.dedupe, 0), wallMs) }),
-      takesKey: false,
+      holdsKey: false,
       enqueuedAtMs: wallMs,
       state: waits ? 'scheduled' : 'ready',
       attempts: 0,
@@ -325,7 +325,7 @@ export class JobBook {
     };
   }
 
-  #lease(job: MemoryJob, { worker, leaseMs }: CheckedClaim, { wallMs, monotonicMs }: Moment): LeasedJob {
+  #lease(job: MemoryJob, { worker, leaseMs }: CheckedClaim, { wallMs, monotonicMs }: Instant): LeasedJob {
     const { id, payload, enqueuedAtMs, extras } = job;
     const { queue, name, priority, maxAttempts, backoff } = job.shape;
     const named = backoff.name === undefined ? {} : { backoffName: backoff.name };
@@ -347,7 +347,7 @@ export class JobBook {
   }
 
   #complete(job: LiveJob, { result, resultLost }: AckItem, atMs: number): void {
-    this.emit({ kind: 'completed', ...factsOf(job) });
+    this.emit({ kind: 'completed', ...eventFields(job) });
     job.completedBy = job.lease.token;
     if (result !== undefined) job.result = copyOf(result);
     if (resultLost) job.resultLost = true;

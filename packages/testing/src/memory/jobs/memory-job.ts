@@ -2,7 +2,7 @@ import type { Attempt, JobId, JobState, LeaseToken, OperatorAction, Payload } fr
 import type { JobExtras, JobShape } from '@holdfast/contract/rules';
 
 /** One instant on both clocks. */
-export interface Moment {
+export interface Instant {
   readonly wallMs: number;
   readonly monotonicMs: number;
 }
@@ -29,7 +29,7 @@ export interface MemoryJob {
   /** `untilMs` is the end of the key's window, or 0 if it has none. */
   dedupe?: { readonly key: string; readonly untilMs: number };
   /** Whether the job currently holds its dedupe key. */
-  takesKey: boolean;
+  holdsKey: boolean;
   enqueuedAtMs: number;
   state: JobState;
   attempts: number;

@@ -1,7 +1,7 @@
 import type { ActionOrigin, QueuePause } from '@holdfast/contract';
 
 /** Tracks paused queues. The end of a timed pause is derived from the clock, also after a restart. */
-export class PauseBook {
+export class PauseTable {
   readonly #pauses = new Map<string, { readonly pause: QueuePause; holds: boolean }>();
 
   /** Every queue that has been paused. */

@@ -8,7 +8,7 @@ interface Remembered {
 }
 
 /** The results of enqueues with a request id, oldest first. */
-export class RequestBook {
+export class RequestTable {
   readonly #requests = new Map<string, Remembered>();
   #jobs = 0;
 

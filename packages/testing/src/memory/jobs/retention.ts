@@ -3,21 +3,21 @@ import { boundsOf, keptUntilMs, payloadBytes, retentionOf } from '@holdfast/cont
 import type { MemoryJob } from './memory-job.js';
 
 /** The result of applying the retention limits. */
-export interface Keeping {
+export interface RetentionResult {
   readonly forgotten: ReadonlySet<MemoryJob>;
   /** The wall-clock time of the next check, or Infinity if none is needed until another job ends. */
   readonly nextMs: number;
 }
 
 /** Finds the jobs that exceed their retention limits at `wallMs`. */
-export function keepingAt(jobs: readonly MemoryJob[], retention: Retention, wallMs: number): Keeping {
+export function applyRetention(jobs: readonly MemoryJob[], retention: Retention, wallMs: number): RetentionResult {
   const forgotten = new Set<MemoryJob>();
   let nextMs = Number.POSITIVE_INFINITY;
   for (const ended of endedJobs(jobs)) {
     const [{ shape, state }] = ended;
     const bounds = boundsOf(retentionOf(retention, shape.queue), state);
     if (bounds === undefined) continue;
-    nextMs = Math.min(nextMs, lookAt(ended, bounds, wallMs, forgotten));
+    nextMs = Math.min(nextMs, collectExpired(ended, bounds, wallMs, forgotten));
   }
   return { forgotten, nextMs };
 }
@@ -32,7 +32,7 @@ export function keptUntilMsOf({ shape, state, updatedAtMs }: MemoryJob, retentio
  * Adds the jobs to delete to `forgotten`, and returns the time of the next check. If the clock was set back, a job that
  * seems to end in the future is deleted together with the jobs that ended after it.
  */
-function lookAt(ended: Ended, bounds: RetentionBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
+function collectExpired(ended: Ended, bounds: RetentionBounds, wallMs: number, forgotten: Set<MemoryJob>): number {
   const { count, ageMs } = bounds;
   const until = (atMs: number) => (ageMs === null ? Number.POSITIVE_INFINITY : keptUntilMs(atMs, ageMs));
   let bytes = ended.reduce((sum, job) => sum + bytesOf(job), 0);

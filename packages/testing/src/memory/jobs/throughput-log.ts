@@ -3,7 +3,7 @@ import type { QueueThroughput } from '@holdfast/contract';
 const STEP_MS = 10_000;
 const STEPS = 60;
 
-type What = 'enqueued' | 'completed' | 'failed';
+type Counter = 'enqueued' | 'completed' | 'failed';
 
 /** A queue's job counts for the last ten minutes, in ten-second steps. */
 export class ThroughputLog {
@@ -12,7 +12,7 @@ export class ThroughputLog {
   #last = 0;
 
   /** Resets the counts if the wall clock was set back by more than the window. */
-  count(what: What, atMs: number): void {
+  count(what: Counter, atMs: number): void {
     const step = Math.floor(atMs / STEP_MS);
     if (step <= this.#last - STEPS) this.#counts = new Map();
     this.#last = this.#endOf(step);
@@ -25,7 +25,7 @@ export class ThroughputLog {
     const step = Math.floor(nowMs / STEP_MS);
     const first = this.#endOf(step) - STEPS + 1;
     const isAnew = step <= this.#last - STEPS;
-    const series = (what: What) =>
+    const series = (what: Counter) =>
       Array.from({ length: STEPS }, (_, index) => (isAnew ? 0 : (this.#counts.get(keyOf(what, first + index)) ?? 0)));
     return {
       fromMs: first * STEP_MS,
@@ -41,6 +41,6 @@ export class ThroughputLog {
   }
 }
 
-function keyOf(what: What, step: number): string {
+function keyOf(what: Counter, step: number): string {
   return `${what} ${step}`;
 }

@@ -8,7 +8,7 @@ import {
 } from '@holdfast/contract';
 import { isSearch, STORE_LIMITS } from '@holdfast/contract/rules';
 import type { MemoryJob } from '../jobs/memory-job.js';
-import { isInPlace, jobMatches } from './job-matches.js';
+import { jobMatches, matchesScope } from './job-matches.js';
 import { copyOf, toRow } from './job-rows.js';
 
 /** The jobs of one page, and the progress of the scan. */
@@ -37,7 +37,7 @@ export function browsePage(
     ...toRow(job, from.monotonicMs, from.retention),
     ...(page.withPayload ? { payload: copyOf(job.payload) } : {}),
   }));
-  const candidates = jobs.filter((job) => isInPlace(job, filter)).length;
+  const candidates = jobs.filter((job) => matchesScope(job, filter)).length;
   const next = found.next === undefined ? {} : { next: found.next };
   if (isSearch(filter)) {
     const total = { value: rows.length, relation: isWhole ? ('exact' as const) : ('atLeast' as const) };
@@ -55,7 +55,7 @@ export function findJobs(
   tag: string,
 ): FoundJobs {
   const below = cursor === undefined ? Number.POSITIVE_INFINITY : numberOf(cursor, tag);
-  const rest = jobs.filter((job) => job.number < below && isInPlace(job, filter)).toReversed();
+  const rest = jobs.filter((job) => job.number < below && matchesScope(job, filter)).toReversed();
   const found: MemoryJob[] = [];
   let last: string | undefined;
   let scanned = 0;

@@ -3,11 +3,11 @@ import { errorKind, isInternalQueue, payloadHas, TextSearch } from '@holdfast/co
 import type { MemoryJob } from '../jobs/memory-job.js';
 
 export function jobMatches(job: MemoryJob, filter: JobFilter): boolean {
-  return isInPlace(job, filter) && hasTimes(job, filter) && hasError(job, filter) && hasContents(job, filter);
+  return matchesScope(job, filter) && hasTimes(job, filter) && hasError(job, filter) && hasContents(job, filter);
 }
 
 /** Whether state, queue and name match. */
-export function isInPlace({ state, shape }: MemoryJob, filter: JobFilter): boolean {
+export function matchesScope({ state, shape }: MemoryJob, filter: JobFilter): boolean {
   return (
     (filter.state === undefined || filter.state === state) &&
     (filter.queue === undefined ? !isInternalQueue(shape.queue) : filter.queue === shape.queue) &&

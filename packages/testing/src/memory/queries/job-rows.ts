@@ -23,7 +23,7 @@ export function toRow(job: MemoryJob, monotonicMs: number, retention: Retention)
     payloadBytes: payloadBytes([job.payload]),
     ...(job.expiresAtMs === undefined ? {} : { expiresAtMs: job.expiresAtMs }),
     ...(until === undefined ? {} : { keptUntilMs: until }),
-    ...(job.lease === undefined ? {} : { lease: toFacts(job.lease, monotonicMs) }),
+    ...(job.lease === undefined ? {} : { lease: toLeaseFacts(job.lease, monotonicMs) }),
     ...(lastError === undefined ? {} : { lastError }),
   };
 }
@@ -56,14 +56,26 @@ export function toLeaseRow(job: MemoryJob & { lease: MemoryLease }, monotonicMs:
   const { queue, name, maxAttempts } = job.shape;
   const { extensions } = lease;
   const progress = progressOf(job);
-  return { id, queue, name, attempt: attempts, maxAttempts, ...toFacts(lease, monotonicMs), extensions, ...progress };
+  return {
+    id,
+    queue,
+    name,
+    attempt: attempts,
+    maxAttempts,
+    ...toLeaseFacts(lease, monotonicMs),
+    extensions,
+    ...progress,
+  };
 }
 
 export function copyOf(payload: Payload): Payload {
   return typeof payload === 'string' ? payload : Uint8Array.from(payload);
 }
 
-function toFacts({ worker, token, leasedAtMs, leaseMs, deadlineMs }: MemoryLease, monotonicMs: number): LeaseFacts {
+function toLeaseFacts(
+  { worker, token, leasedAtMs, leaseMs, deadlineMs }: MemoryLease,
+  monotonicMs: number,
+): LeaseFacts {
   return { worker, token, leasedAtMs, leaseMs, remainingMs: deadlineMs - monotonicMs };
 }
 

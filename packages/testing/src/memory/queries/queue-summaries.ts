@@ -1,9 +1,9 @@
 import { JOB_STATES, type JobState, type QueueSummary } from '@holdfast/contract';
-import type { JobBook } from '../jobs/job-table.js';
+import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 
 /** Summarizes every queue that has held a job or was paused, sorted by name. */
-export function queueSummaries(book: JobBook, wallMs: number): QueueSummary[] {
+export function queueSummaries(book: JobTable, wallMs: number): QueueSummary[] {
   const names = [...new Set([...book.throughput.keys(), ...book.pauses.names])].sort((one, other) =>
     one < other ? -1 : 1,
   );

@@ -8,13 +8,13 @@ import {
   type SelectionPlan,
 } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
-import type { JobBook } from '../jobs/job-table.js';
+import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
 import { findJobs } from './browse-page.js';
 import { jobMatches } from './job-matches.js';
 
 const AS_OF = /^change-(\d+)$/;
-const WHOLE_ID = /-[1-9]\d*$/;
+const COMPLETE_ID = /-[1-9]\d*$/;
 const SAMPLES_MAX = 5;
 
 export interface SelectedJobs {
@@ -30,17 +30,17 @@ export interface SelectedJobs {
  * Resolves a selection. Ids keep their given order, a state selection is oldest first, and a planned batch is newest
  * first.
  */
-export function selectedJobs(book: JobBook, selection: Selection, tag: string): SelectedJobs {
+export function selectedJobs(book: JobTable, selection: Selection, tag: string): SelectedJobs {
   if ('ids' in selection) {
     const jobs = [...new Set(selection.ids)].map((id) => book.find(id));
     return selection.asOf === undefined ? { jobs } : { jobs, changeMax: changeAt(book, selection.asOf) };
   }
-  if ('asOf' in selection) return pieceOf(book, selection, tag);
+  if ('asOf' in selection) return plannedBatch(book, selection, tag);
   return { jobs: book.jobs.filter((job) => jobMatches(job, selection.all)) };
 }
 
 /** Counts the jobs that an action would affect. `asOf` encodes the latest change number. */
-export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
+export function planOf(book: JobTable, planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): SelectionPlan {
   const newest = 'ids' in planned ? [] : jobsWithId(book, planned.all).toReversed();
   const looked = 'ids' in planned ? [...new Set(planned.ids)].map((id) => book.find(id)) : newest.slice(0, scanMax);
   const jobs = 'ids' in planned ? looked : looked.filter((job) => job !== undefined && jobMatches(job, planned.all));
@@ -59,7 +59,7 @@ export function planOf(book: JobBook, planned: PlanRequest, scanMax = Number.POS
   };
 }
 
-function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
+function plannedBatch(book: JobTable, { all, asOf, limit, cursor }: PlannedBatch, tag: string): SelectedJobs {
   const change = changeAt(book, asOf);
   const unchanged = jobsWithId(book, all).filter(({ changeNumber }) => changeNumber <= change);
   const page = { limit, scanMax: Number.POSITIVE_INFINITY, ...(cursor === undefined ? {} : { cursor }) };
@@ -68,11 +68,11 @@ function pieceOf(book: JobBook, { all, asOf, limit, cursor }: PlannedBatch, tag:
 }
 
 /** In a plan, a well-formed id is never treated as a prefix. */
-function jobsWithId({ jobs }: JobBook, { id }: JobFilter): readonly MemoryJob[] {
-  return id !== undefined && WHOLE_ID.test(id) ? jobs.filter((job) => job.id === id) : jobs;
+function jobsWithId({ jobs }: JobTable, { id }: JobFilter): readonly MemoryJob[] {
+  return id !== undefined && COMPLETE_ID.test(id) ? jobs.filter((job) => job.id === id) : jobs;
 }
 
-function changeAt(book: JobBook, asOf: string): number {
+function changeAt(book: JobTable, asOf: string): number {
   const change = Number(asOf.match(AS_OF)?.[1] ?? Number.NaN);
   if (!(change <= book.changes)) throw new InvalidArgumentError('selection.asOf', asOf, 'a value returned by plan()');
   return change;
