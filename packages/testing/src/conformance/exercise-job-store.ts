@@ -1,6 +1,6 @@
 import type { RetentionOptions } from '@holdfast/contract';
 import { describe, it } from 'vitest';
-import { BENCH_RETENTION, Bench } from './fixture.js';
+import { FIXTURE_RETENTION, Fixture } from './fixture.js';
 import { groups } from './groups/index.js';
 import type { OpenedStore } from './opened-store.js';
 import { type Skip, skippedTests } from './skips.js';
@@ -45,11 +45,11 @@ export function exerciseJobStore(exercise: JobStoreExercise): void {
 async function onStore(
   exercise: JobStoreExercise,
   skip: (reason: string) => never,
-  run: (bench: Bench) => Promise<void>,
+  run: (bench: Fixture) => Promise<void>,
 ): Promise<void> {
-  const opened = await exercise.open({ retention: BENCH_RETENTION });
+  const opened = await exercise.open({ retention: FIXTURE_RETENTION });
   try {
-    await run(new Bench(opened, skip));
+    await run(new Fixture(opened, skip));
   } finally {
     await opened.close();
   }

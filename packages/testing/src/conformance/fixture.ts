@@ -28,7 +28,7 @@ export const CLAIM: ClaimRequest = { queues: ['mail'], limit: 10, leaseMs: 2000,
 export const FAILURE = { class: 'TypeError', message: 'no such thing' };
 
 /** Three queues with tight retention limits. All others use the defaults. */
-export const BENCH_RETENTION = {
+export const FIXTURE_RETENTION = {
   queues: {
     'keeps two': { completed: { count: 2 }, cancelled: { count: 2 }, dead: { count: 2 } },
     'keeps a second': { completed: { ageMs: 1000 }, cancelled: { ageMs: 1000 }, dead: { ageMs: 1000 } },
@@ -40,7 +40,7 @@ export const BENCH_RETENTION = {
 export const SWEEP_MS = 3000;
 
 /** The store under test, with shorthands for common test steps. */
-export class Bench {
+export class Fixture {
   store: JobStore;
   readonly time: TestTime;
   readonly #opened: OpenedStore;

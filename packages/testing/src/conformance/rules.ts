@@ -1,4 +1,4 @@
-import type { Bench } from './fixture.js';
+import type { Fixture } from './fixture.js';
 
 /** The tests of one group, by title. */
-export type Rules = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
+export type TestGroup = Readonly<Record<string, (bench: Fixture) => Promise<void>>>;

@@ -1,5 +1,5 @@
-import type { Rules } from '../rules.js';
-import { actingRules } from './actions/operator-actions.js';
+import type { TestGroup } from '../rules.js';
+import { operatorActionRules } from './actions/operator-actions.js';
 import { pausingRules } from './actions/pause.js';
 import { planningRules } from './actions/plans.js';
 import { redrivingRules } from './actions/redrive.js';
@@ -9,31 +9,31 @@ import { enqueueRules } from './enqueueing/enqueue.js';
 import { headerRules } from './enqueueing/headers.js';
 import { jobExpiryRules } from './enqueueing/job-expiry.js';
 import { requestRules } from './enqueueing/request-ids.js';
-import { endingRules } from './enqueueing/wait-for-end.js';
+import { waitForEndRules } from './enqueueing/wait-for-end.js';
 import { claimRules } from './processing/claim.js';
 import { orderRules } from './processing/claim-order.js';
 import { failingRules } from './processing/failures.js';
 import { expiryRules } from './processing/lease-expiry.js';
 import { leaseRules } from './processing/leases.js';
-import { notingRules } from './processing/notes.js';
+import { noteRules } from './processing/notes.js';
 import { releasingRules } from './processing/release.js';
 import { settlingRules } from './processing/settling.js';
 import { waitingRules } from './processing/waiting-claims.js';
 import { browsingRules } from './queries/browse.js';
 import { deadGroupRules } from './queries/dead-groups.js';
 import { eventRules } from './queries/events.js';
-import { findingRules } from './queries/optional-search.js';
+import { optionalSearchRules } from './queries/optional-search.js';
 import { searchingRules } from './queries/search.js';
-import { readingRules } from './queries/status.js';
+import { statusRules } from './queries/status.js';
 import { closingRules } from './store/close.js';
-import { racingRules } from './store/concurrency.js';
+import { concurrencyRules } from './store/concurrency.js';
 import { hostileValueRules } from './store/hostile-values.js';
 import { reopeningRules } from './store/reopen.js';
 import { retentionRules } from './store/retention.js';
 import { validationRules } from './store/validation.js';
 
 /** All test groups, in the order in which a store author is likely to implement them. */
-export const groups: Readonly<Record<string, Rules>> = {
+export const groups: Readonly<Record<string, TestGroup>> = {
   enqueue: enqueueRules,
   dedupe: dedupeRules,
   'request ids': requestRules,
@@ -43,27 +43,27 @@ export const groups: Readonly<Record<string, Rules>> = {
   'a waiting claim': waitingRules,
   leases: leaseRules,
   'settling a lease': settlingRules,
-  notes: notingRules,
+  notes: noteRules,
   'a failed job': failingRules,
   release: releasingRules,
   'lease expiry': expiryRules,
   redrive: redrivingRules,
-  'operator actions': actingRules,
+  'operator actions': operatorActionRules,
   transfer: transferringRules,
   'a paused queue': pausingRules,
   'job expiry': jobExpiryRules,
   'headers and timeout': headerRules,
   retention: retentionRules,
   events: eventRules,
-  waitForEnd: endingRules,
+  waitForEnd: waitForEndRules,
   browse: browsingRules,
   search: searchingRules,
-  find: findingRules,
+  find: optionalSearchRules,
   deadGroups: deadGroupRules,
   plan: planningRules,
-  queries: readingRules,
+  queries: statusRules,
   'hostile values': hostileValueRules,
-  concurrency: racingRules,
+  concurrency: concurrencyRules,
   close: closingRules,
   reopen: reopeningRules,
 };

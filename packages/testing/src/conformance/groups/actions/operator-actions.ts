@@ -1,14 +1,14 @@
 import type { ActionOutcome, JobState, LeaseRef, Selection } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, present, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga', reason: 'asked for' };
 
-type Act = (bench: Bench, selection: Selection) => Promise<ActionOutcome>;
+type Action = (bench: Fixture, selection: Selection) => Promise<ActionOutcome>;
 
 /** Each action other than redrive, with the states that it skips. */
-const acts: Readonly<Record<string, { readonly act: Act; readonly refused: readonly JobState[] }>> = {
+const acts: Readonly<Record<string, { readonly act: Action; readonly refused: readonly JobState[] }>> = {
   cancel: { act: ({ store }, jobs) => store.cancel(jobs, BY), refused: ['completed', 'dead', 'cancelled'] },
   remove: { act: ({ store }, jobs) => store.remove(jobs, BY), refused: ['leased'] },
   runNow: {
@@ -24,7 +24,7 @@ const acts: Readonly<Record<string, { readonly act: Act; readonly refused: reado
 const STATES = ['scheduled', 'ready', 'leased', 'completed', 'dead', 'cancelled'] as const;
 
 /** Creates one job in each state in `queue`. */
-async function oneOfEach(bench: Bench, queue: string): Promise<Record<JobState, string>> {
+async function oneOfEach(bench: Fixture, queue: string): Promise<Record<JobState, string>> {
   const dead = await bench.dead({ queue });
   const done = await bench.leased({ queue });
   await bench.ack(done);
@@ -36,7 +36,7 @@ async function oneOfEach(bench: Bench, queue: string): Promise<Record<JobState, 
   return { dead, completed: done.id, leased: leased.id, cancelled, scheduled, ready };
 }
 
-export const actingRules: Rules = {
+export const operatorActionRules: TestGroup = {
   async 'apply to jobs in an allowed state and count the others as skipped'(bench) {
     for (const [name, { act, refused }] of Object.entries(acts)) {
       const jobs = await oneOfEach(bench, name);

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga', reason: 'the printer is out' };
 
-export const pausingRules: Rules = {
+export const pausingRules: TestGroup = {
   async 'yields no jobs, while other queues do'(bench) {
     const [mail, print] = await bench.enqueue({ queue: 'mail' }, { queue: 'print' });
     const pause = await bench.store.pause('print', BY);

@@ -1,19 +1,19 @@
 import type { ActionOutcome, JobFilter, JobState, PlanRequest, SelectionPlan } from '@holdfast/contract';
 import { CursorInvalidError, InvalidArgumentError } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { Bench } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { Fixture } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga', reason: 'the printer is back' };
 
-async function planned(bench: Bench, jobs: PlanRequest, scanMax?: number): Promise<SelectionPlan> {
+async function planned(bench: Fixture, jobs: PlanRequest, scanMax?: number): Promise<SelectionPlan> {
   const plan = bench.store.plan?.bind(bench.store) ?? bench.skip('does not support plan');
   return plan(jobs, scanMax === undefined ? {} : { scanMax });
 }
 
 /** Runs a planned redrive in batches. Calls `between` after each batch. */
 async function redriven(
-  bench: Bench,
+  bench: Fixture,
   all: JobFilter & { readonly state: JobState },
   asOf: string,
   limit: number,
@@ -34,13 +34,13 @@ async function redriven(
   return { matched, done, skipped: {} };
 }
 
-async function deadJobs(bench: Bench, count: number, queue = 'mail'): Promise<string[]> {
+async function deadJobs(bench: Fixture, count: number, queue = 'mail'): Promise<string[]> {
   const ids: string[] = [];
   for (let n = 0; n < count; n++) ids.push(await bench.dead({ queue }));
   return ids;
 }
 
-export const planningRules: Rules = {
+export const planningRules: TestGroup = {
   async 'counts the matching jobs by state and queue'(bench) {
     const dead = await deadJobs(bench, 2);
     await bench.dead({ queue: 'print' });

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga' };
 
-export const redrivingRules: Rules = {
+export const redrivingRules: TestGroup = {
   async 'makes a dead job ready with 0 attempts and records the actor'(bench) {
     const id = await bench.dead({ maxAttempts: 2 });
     const outcome = await bench.store.redrive({ ids: [id] }, { actor: 'olga', reason: 'the printer is back' });

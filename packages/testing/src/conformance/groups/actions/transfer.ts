@@ -1,20 +1,20 @@
 import { type ActionOrigin, InvalidArgumentError, type Selection } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, JOB, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, JOB, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga', reason: 'mail is slow today' };
 
-function transfer(bench: Bench, selection: Selection, queue: string, by: ActionOrigin = BY) {
+function transfer(bench: Fixture, selection: Selection, queue: string, by: ActionOrigin = BY) {
   const call = bench.store.transfer?.bind(bench.store) ?? bench.skip('does not support transfer');
   return call(selection, queue, by);
 }
 
-async function countsOf(bench: Bench, name: string) {
+async function countsOf(bench: Fixture, name: string) {
   return (await bench.store.queues()).find((queue) => queue.name === name)?.counts;
 }
 
-export const transferringRules: Rules = {
+export const transferringRules: TestGroup = {
   async 'moves waiting jobs unchanged to a new queue and records the actor'(bench) {
     const ready = await bench.add({ payload: 'first', priority: 3, name: 'send' });
     const later = await bench.add({ delayMs: 60_000 });

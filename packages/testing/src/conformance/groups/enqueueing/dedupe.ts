@@ -1,20 +1,20 @@
 import type { Dedupe, Enqueued, NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Bench, JOB, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, JOB, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 type Conflict = NonNullable<Dedupe['onConflict']>;
 
-async function add(bench: Bench, dedupe: Dedupe, job: Partial<NewJob> = {}): Promise<Enqueued> {
+async function add(bench: Fixture, dedupe: Dedupe, job: Partial<NewJob> = {}): Promise<Enqueued> {
   return present((await bench.enqueue({ ...job, dedupe }))[0]);
 }
 
-async function jobCount({ store }: Bench): Promise<number> {
+async function jobCount({ store }: Fixture): Promise<number> {
   return (await store.browse({}, { limit: 100 })).rows.length;
 }
 
-export const dedupeRules: Rules = {
+export const dedupeRules: TestGroup = {
   async 'returns the id and state of the job that holds the key'(bench) {
     const first = await add(bench, { key: 'a' });
     expect(first).toEqual({ id: first.id, state: 'ready', outcome: 'created' });

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { JOB, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
-export const enqueueRules: Rules = {
+export const enqueueRules: TestGroup = {
   async 'returns an id and state for each job, in input order'({ store }) {
     const answers = await store.enqueue([
       { ...JOB, payload: 'a' },

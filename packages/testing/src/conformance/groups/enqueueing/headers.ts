@@ -1,10 +1,10 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const HEADERS = { traceparent: '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01', empty: '', ключ: 'значение' };
 
-export const headerRules: Rules = {
+export const headerRules: TestGroup = {
   async 'are returned by claim and job'(bench) {
     const job = await bench.leased({ headers: HEADERS, timeoutMs: 30_000.5 });
     expect(job).toMatchObject({ timeoutMs: 30_001 });

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
-export const jobExpiryRules: Rules = {
+export const jobExpiryRules: TestGroup = {
   async 'automatically cancels a job that has not started in time'(bench) {
     const id = await bench.add({ expiresInMs: 500.5 });
     const before = await bench.job(id);

@@ -2,14 +2,14 @@ import { InvalidArgumentError, RequestMismatchError } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { JOB, untyped } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const JOBS = [
   { ...JOB, payload: 'a' },
   { ...JOB, payload: 'b', delayMs: 60_000 },
 ];
 
-export const requestRules: Rules = {
+export const requestRules: TestGroup = {
   async 'a repeated request stores nothing and returns the original result'({ store }) {
     const first = await store.enqueue(JOBS, { requestId: 'one' });
     expect(first.map(({ state }) => state)).toEqual(['ready', 'scheduled']);

@@ -1,16 +1,16 @@
 import { type JobEnd, StoreClosedError } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, FAILURE, JOB, refOf, untyped } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { FAILURE, type Fixture, JOB, refOf, untyped } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga' };
 const MISSING = { state: 'missing' };
 
-function waitForEnd(bench: Bench, id: string, queue = JOB.queue, signal?: AbortSignal): Promise<JobEnd> {
+function waitForEnd(bench: Fixture, id: string, queue = JOB.queue, signal?: AbortSignal): Promise<JobEnd> {
   return bench.store.waitForEnd?.(queue, id, signal) ?? bench.skip('does not support waitForEnd');
 }
 
-export const endingRules: Rules = {
+export const waitForEndRules: TestGroup = {
   async 'returns the result to callers that wait before and after completion'(bench) {
     const job = await bench.leased();
     const waits = [waitForEnd(bench, job.id), waitForEnd(bench, job.id)];

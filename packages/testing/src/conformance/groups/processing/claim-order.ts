@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Bench } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { Fixture } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Claims jobs one at a time and returns their payloads in order. */
-async function oneByOne(bench: Bench, queues: readonly string[] = ['mail']): Promise<unknown[]> {
+async function oneByOne(bench: Fixture, queues: readonly string[] = ['mail']): Promise<unknown[]> {
   const payloads: unknown[] = [];
   for (;;) {
     const [job] = await bench.claim({ queues, limit: 1 });
@@ -12,7 +12,7 @@ async function oneByOne(bench: Bench, queues: readonly string[] = ['mail']): Pro
   }
 }
 
-export const orderRules: Rules = {
+export const orderRules: TestGroup = {
   async 'is the enqueue order by default'(bench) {
     await bench.enqueue({ payload: '1' }, { payload: '2' });
     await bench.enqueue({ payload: '3' });

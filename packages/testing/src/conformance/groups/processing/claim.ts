@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
-export const claimRules: Rules = {
+export const claimRules: TestGroup = {
   async 'returns the job with its payload, options and token'(bench) {
     const id = await bench.add({ payload: 'hello', priority: 3, maxAttempts: 4 });
     const { enqueuedAtMs } = await bench.job(id);

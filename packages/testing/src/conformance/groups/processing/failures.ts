@@ -1,11 +1,11 @@
 import type { Backoff } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Bench, FAILURE, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { FAILURE, type Fixture, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Fails a job `attempts` times and returns the delay before each retry. */
-async function delaysOf(bench: Bench, backoff: Backoff, attempts: number): Promise<number[]> {
+async function delaysOf(bench: Fixture, backoff: Backoff, attempts: number): Promise<number[]> {
   const delays: number[] = [];
   let job = await bench.leased({ backoff, maxAttempts: null });
   for (let attempt = 1; attempt <= attempts; attempt++) {
@@ -23,7 +23,7 @@ async function delaysOf(bench: Bench, backoff: Backoff, attempts: number): Promi
   return delays;
 }
 
-export const failingRules: Rules = {
+export const failingRules: TestGroup = {
   async 'waits for the delay of a fixed backoff'(bench) {
     expect(await delaysOf(bench, { kind: 'fixed', baseMs: 70, maxMs: 1000, jitter: 'none' }, 3)).toEqual([70, 70, 70]);
     expect(await delaysOf(bench, { kind: 'fixed', baseMs: 70, maxMs: 30, jitter: 'none' }, 2)).toEqual([30, 30]);

@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
-import { type Bench, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const LEASE_MS = 500;
 
 /** Waits for the job's lease to expire, without making a claim. */
-async function runOut(bench: Bench, id: string, leaseMs: number = LEASE_MS): Promise<void> {
+async function runOut(bench: Fixture, id: string, leaseMs: number = LEASE_MS): Promise<void> {
   await bench.time.advance(leaseMs);
   await bench.eventually(async () => expect(await bench.state(id)).not.toBe('leased'));
 }
 
-export const expiryRules: Rules = {
+export const expiryRules: TestGroup = {
   async 'does not happen before the deadline'(bench) {
     const job = await bench.leased({}, { leaseMs: 1000 });
     await bench.time.advance(1000 - bench.time.graceMs);

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
-export const leaseRules: Rules = {
+export const leaseRules: TestGroup = {
   async 'have tokens that increase as strings'(bench) {
     const tokens: string[] = [];
     for (let round = 0; round < 12; round++) {

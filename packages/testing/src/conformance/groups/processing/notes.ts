@@ -1,8 +1,8 @@
 import { InvalidArgumentError, type LeaseRef, type NoteItem } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Bench, refOf, untyped } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, refOf, untyped } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const AT_MS = 1_700_000_000_000;
 
@@ -15,11 +15,11 @@ function numbered(from: number, to: number) {
   return Array.from({ length: to - from }, (_, index) => line(`line ${from + index}`, AT_MS + from + index));
 }
 
-async function note(bench: Bench, ref: LeaseRef, told: Omit<NoteItem, keyof LeaseRef>) {
+async function note(bench: Fixture, ref: LeaseRef, told: Omit<NoteItem, keyof LeaseRef>) {
   return (await bench.note([{ ...refOf(ref), ...told }]))[0];
 }
 
-async function attempts(bench: Bench, id: string) {
+async function attempts(bench: Fixture, id: string) {
   return (await bench.job(id)).attemptLog.map(({ progress, lines, droppedLines }) => ({
     progress,
     lines: lines?.map(({ text }) => text),
@@ -27,7 +27,7 @@ async function attempts(bench: Bench, id: string) {
   }));
 }
 
-export const notingRules: Rules = {
+export const noteRules: TestGroup = {
   async 'expose progress and log lines while the job runs, and change nothing else'(bench) {
     const job = await bench.leased();
     const before = await bench.job(job.id);

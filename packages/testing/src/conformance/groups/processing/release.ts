@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
-export const releasingRules: Rules = {
+export const releasingRules: TestGroup = {
   async 'makes the job ready without counting the attempt'(bench) {
     const job = await bench.leased();
     expect(await bench.release(job)).toBe('ok');

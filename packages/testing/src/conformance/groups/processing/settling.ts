@@ -1,9 +1,9 @@
 import type { LeaseRef, SettleResult } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, FAILURE, present, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { FAILURE, type Fixture, present, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
-type Settle = (bench: Bench, refs: readonly LeaseRef[]) => Promise<SettleResult[]>;
+type Settle = (bench: Fixture, refs: readonly LeaseRef[]) => Promise<SettleResult[]>;
 
 /** Each call that takes a lease, with arguments whose effect is easy to detect. */
 const settleCalls: Readonly<Record<string, Settle>> = {
@@ -17,7 +17,7 @@ const settleCalls: Readonly<Record<string, Settle>> = {
 const UNKNOWN = ['unknown', '', '1', 'zzzzz-1', "'; drop table jobs; --", '\u0000', 'é'.repeat(300)];
 
 /** Ways to end a lease. Each makes its token stale. */
-const endings: Readonly<Record<string, (bench: Bench, ref: LeaseRef) => Promise<unknown>>> = {
+const endings: Readonly<Record<string, (bench: Fixture, ref: LeaseRef) => Promise<unknown>>> = {
   // A long delay keeps the job from becoming ready during the test.
   fail: (bench, ref) => bench.fail(ref, 60_000),
   death: (bench, ref) => bench.fail(ref, 'dead'),
@@ -29,11 +29,11 @@ const endings: Readonly<Record<string, (bench: Bench, ref: LeaseRef) => Promise<
   },
 };
 
-async function settleWith(bench: Bench, call: string, refs: readonly LeaseRef[]): Promise<SettleResult[]> {
+async function settleWith(bench: Fixture, call: string, refs: readonly LeaseRef[]): Promise<SettleResult[]> {
   return present(settleCalls[call])(bench, refs);
 }
 
-export const settlingRules: Rules = {
+export const settlingRules: TestGroup = {
   async 'returns missing for any unknown id'(bench) {
     for (const call of Object.keys(settleCalls)) {
       const answers = await settleWith(

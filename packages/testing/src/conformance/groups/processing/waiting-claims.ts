@@ -1,35 +1,35 @@
 import type { LeasedJob } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { Bench } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { Fixture } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const WAIT_MS = 10_000;
 
 /** Starts a claim that has to wait, and tracks whether it has resolved. */
-async function waitingClaim(bench: Bench, request: Parameters<Bench['claim']>[0] = {}) {
-  const waiting: { answered: boolean; answer: Promise<LeasedJob[]> } = {
-    answered: false,
+async function waitingClaim(bench: Fixture, request: Parameters<Fixture['claim']>[0] = {}) {
+  const waiting: { resolved: boolean; answer: Promise<LeasedJob[]> } = {
+    resolved: false,
     answer: bench.claim({ waitMs: WAIT_MS, ...request }).finally(() => {
-      waiting.answered = true;
+      waiting.resolved = true;
     }),
   };
   await bench.time.settle();
-  expect(waiting.answered).toBe(false);
+  expect(waiting.resolved).toBe(false);
   return waiting;
 }
 
 /** Starts a waiting claim, calls `makeReady`, and returns the job that the claim receives. */
-async function wokenBy(bench: Bench, makeReady: () => Promise<unknown>, advanceMs = 0): Promise<LeasedJob> {
+async function wokenBy(bench: Fixture, makeReady: () => Promise<unknown>, advanceMs = 0): Promise<LeasedJob> {
   const waiting = await waitingClaim(bench);
   await makeReady();
   await bench.time.advance(advanceMs);
-  await bench.eventually(async () => expect(waiting.answered).toBe(true));
+  await bench.eventually(async () => expect(waiting.resolved).toBe(true));
   const jobs = await waiting.answer;
   expect(jobs).toHaveLength(1);
   return jobs[0]!;
 }
 
-export const waitingRules: Rules = {
+export const waitingRules: TestGroup = {
   async 'returns immediately if a job is ready'(bench) {
     const id = await bench.add();
     expect(await bench.claim({ waitMs: WAIT_MS })).toMatchObject([{ id }]);
@@ -38,9 +38,9 @@ export const waitingRules: Rules = {
   async 'returns an empty list after waitMs, not before'(bench) {
     const waiting = await waitingClaim(bench, { waitMs: 1000 });
     await bench.time.advance(1000 - bench.time.graceMs);
-    expect(waiting.answered).toBe(false);
+    expect(waiting.resolved).toBe(false);
     await bench.time.advance(bench.time.graceMs);
-    await bench.eventually(async () => expect(waiting.answered).toBe(true), 500);
+    await bench.eventually(async () => expect(waiting.resolved).toBe(true), 500);
     expect(await waiting.answer).toEqual([]);
   },
 
@@ -79,7 +79,7 @@ export const waitingRules: Rules = {
     const waiting = await waitingClaim(bench, { names: ['send'] });
     await bench.enqueue({ queue: 'print' }, { name: 'bounce' });
     await bench.time.settle();
-    expect(waiting.answered).toBe(false);
+    expect(waiting.resolved).toBe(false);
     const id = await bench.add();
     expect(await waiting.answer).toMatchObject([{ id }]);
   },

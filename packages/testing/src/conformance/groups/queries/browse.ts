@@ -1,11 +1,11 @@
 import { CursorInvalidError, type JobFilter } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Collects the ids from all pages. Calls `between` after each page. */
 async function allIds(
-  bench: Bench,
+  bench: Fixture,
   filter: JobFilter,
   limit: number,
   between: () => Promise<unknown> = async () => {},
@@ -22,7 +22,7 @@ async function allIds(
   return ids;
 }
 
-export const browsingRules: Rules = {
+export const browsingRules: TestGroup = {
   async 'lists the newest jobs first'(bench) {
     const ids = (await bench.enqueue({}, { priority: 5 }, {})).map(({ id }) => id);
     const { rows, total, ...rest } = await bench.store.browse({}, { limit: 10 });

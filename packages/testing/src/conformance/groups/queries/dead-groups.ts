@@ -1,8 +1,8 @@
 import { CursorInvalidError, type DeadGroupFilter, type JobError } from '@holdfast/contract';
 import { errorKind } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const FULL: JobError = {
   class: 'TypeError',
@@ -13,18 +13,18 @@ const FULL_TOO: JobError = { ...FULL, message: 'mailbox 12 is full' };
 const GONE: JobError = { class: 'RangeError', message: '' };
 const BY = { actor: 'olga' };
 
-async function dead(bench: Bench, error: JobError, queue = 'mail', name = 'send'): Promise<string> {
+async function dead(bench: Fixture, error: JobError, queue = 'mail', name = 'send'): Promise<string> {
   const leased = await bench.leased({ queue, name });
   await bench.fail(leased, 'dead', error);
   return leased.id;
 }
 
-async function groups(bench: Bench, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
+async function groups(bench: Fixture, filter: DeadGroupFilter = {}, limit = 50, cursor?: string) {
   const list = bench.store.deadGroups?.bind(bench.store) ?? bench.skip('does not support deadGroups');
   return list(filter, { limit, ...(cursor === undefined ? {} : { cursor }) });
 }
 
-export const deadGroupRules: Rules = {
+export const deadGroupRules: TestGroup = {
   async 'groups dead jobs by cause'(bench) {
     expect(await groups(bench)).toEqual({ groups: [], total: { value: 0, relation: 'exact' } });
     const first = await dead(bench, FULL);

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { type Bench, CLAIM, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { CLAIM, type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga' };
 /** A database can take seconds to cancel thousands of jobs, and the contract sets no limit. */
@@ -11,7 +11,7 @@ function kindsOf(seen: readonly { readonly kind: string }[]): string[] {
   return seen.map(({ kind }) => kind).filter((kind) => kind !== 'enqueued');
 }
 
-async function liveThrough(bench: Bench): Promise<void> {
+async function triggerEachEvent(bench: Fixture): Promise<void> {
   await bench.ack(await bench.leased());
   const failing = await bench.leased({ maxAttempts: 2 });
   await bench.fail(failing, 0);
@@ -24,13 +24,13 @@ async function liveThrough(bench: Bench): Promise<void> {
   await bench.store.resume('mail', BY);
 }
 
-const LIFE = ['completed', 'retried', 'dead', 'redriven', 'cancelled', 'removed', 'paused', 'resumed'];
+const EXPECTED_KINDS = ['completed', 'retried', 'dead', 'redriven', 'cancelled', 'removed', 'paused', 'resumed'];
 
-export const eventRules: Rules = {
+export const eventRules: TestGroup = {
   async 'report changes in order, with increasing cursors'(bench) {
     const { seen, stop, ended } = bench.listen();
-    await liveThrough(bench);
-    await bench.eventually(async () => expect(kindsOf(seen)).toEqual(LIFE));
+    await triggerEachEvent(bench);
+    await bench.eventually(async () => expect(kindsOf(seen)).toEqual(EXPECTED_KINDS));
     const cursors = seen.map(({ cursor }) => cursor);
     expect(cursors).toEqual(cursors.toSorted());
     expect(new Set(cursors).size).toBe(cursors.length);

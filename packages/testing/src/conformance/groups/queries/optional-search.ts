@@ -1,17 +1,17 @@
 import type { JobFilter, NewJob } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 import { found } from './search.js';
 
 const BY = { actor: 'olga' };
 
-async function addMany(bench: Bench, count: number, job: Partial<NewJob> = {}): Promise<string[]> {
+async function addMany(bench: Fixture, count: number, job: Partial<NewJob> = {}): Promise<string[]> {
   return (await bench.enqueue(...Array.from({ length: count }, () => job))).map(({ id }) => id);
 }
 
 /** In a store that numbers its jobs from 1, `short` is both the id of a job and the beginning of the `longer` ids. */
-async function nestedIds(bench: Bench): Promise<{ whole: string; short: string; longer: string[] }> {
+async function nestedIds(bench: Fixture): Promise<{ whole: string; short: string; longer: string[] }> {
   const ids = await addMany(bench, 100);
   const last = present(ids.at(-1));
   const short = last.slice(0, -1);
@@ -20,7 +20,7 @@ async function nestedIds(bench: Bench): Promise<{ whole: string; short: string; 
 }
 
 /** Tests of the optional browsing capabilities. Each is skipped unless the store declares its capability. */
-export const findingRules: Rules = {
+export const optionalSearchRules: TestGroup = {
   async 'returns a full first page of old jobs, whatever scanMax is'(bench) {
     bench.needs('fillsPages');
     const old = await addMany(bench, 3, { queue: 'print', name: 'label' });

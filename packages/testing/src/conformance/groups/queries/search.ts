@@ -1,10 +1,10 @@
 import type { JobFilter } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Runs a search to its end. Returns the matching ids, oldest first, and the number of jobs scanned. */
-async function search(bench: Bench, filter: JobFilter, scanMax = 1000, limit = 3) {
+async function search(bench: Fixture, filter: JobFilter, scanMax = 1000, limit = 3) {
   const ids: string[] = [];
   let scanned = 0;
   let cursor: string | undefined;
@@ -20,17 +20,17 @@ async function search(bench: Bench, filter: JobFilter, scanMax = 1000, limit = 3
   return { ids, scanned };
 }
 
-export async function found(bench: Bench, filter: JobFilter): Promise<string[]> {
+export async function found(bench: Fixture, filter: JobFilter): Promise<string[]> {
   return (await search(bench, filter)).ids;
 }
 
-async function deadOf(bench: Bench, error: { class: string; message: string }, queue = 'mail'): Promise<string> {
+async function deadOf(bench: Fixture, error: { class: string; message: string }, queue = 'mail'): Promise<string> {
   const leased = await bench.leased({ queue });
   await bench.fail(leased, 'dead', error);
   return leased.id;
 }
 
-export const searchingRules: Rules = {
+export const searchingRules: TestGroup = {
   async 'finds jobs by id or id prefix'(bench) {
     const ids = (await bench.enqueue({}, {}, {})).map(({ id }) => id);
     const [first] = ids;

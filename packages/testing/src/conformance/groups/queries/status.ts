@@ -1,10 +1,10 @@
 import { JOB_STATES } from '@holdfast/contract';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Fills two queues with jobs in a variety of states. */
-async function variousJobs(bench: Bench): Promise<void> {
+async function variousJobs(bench: Fixture): Promise<void> {
   for (const queue of ['print', 'mail']) {
     await bench.dead({ queue });
     await bench.ack(await bench.leased({ queue }));
@@ -19,7 +19,7 @@ function sum(series: readonly number[]): number {
   return series.reduce((total, count) => total + count, 0);
 }
 
-export const readingRules: Rules = {
+export const statusRules: TestGroup = {
   async 'job returns undefined for an unknown id'({ store }) {
     for (const id of ['', 'unknown', '1', 'zzzzz-1', '\u0000', "' or 1=1 --", 'é'.repeat(300)]) {
       expect(await store.job(id), id.slice(0, 9)).toBeUndefined();

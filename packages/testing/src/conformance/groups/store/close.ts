@@ -1,7 +1,7 @@
 import { type JobStore, StoreClosedError } from '@holdfast/contract';
 import { expect } from 'vitest';
 import { CLAIM, FAILURE, JOB } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const REF = { id: 'x', token: 'x' };
 
@@ -36,7 +36,7 @@ const everyCall: Readonly<Record<string, (store: JobStore) => Promise<unknown>>>
   storage: (store) => store.storage(),
 };
 
-export const closingRules: Rules = {
+export const closingRules: TestGroup = {
   async 'rejects all later calls'({ store }) {
     await store.close();
     for (const [name, call] of Object.entries(everyCall)) {

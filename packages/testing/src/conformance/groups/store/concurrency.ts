@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { type Bench, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Claims and acks jobs until none is left. */
-async function workThrough(bench: Bench, worker: string, taken: string[]): Promise<void> {
+async function drainQueue(bench: Fixture, worker: string, taken: string[]): Promise<void> {
   for (;;) {
     const jobs = await bench.claim({ worker, limit: 7, leaseMs: 60_000 });
     if (jobs.length === 0) return;
@@ -13,11 +13,11 @@ async function workThrough(bench: Bench, worker: string, taken: string[]): Promi
   }
 }
 
-export const racingRules: Rules = {
+export const concurrencyRules: TestGroup = {
   async 'gives each job to exactly one of sixteen workers'(bench) {
     const ids = (await bench.enqueue(...Array.from({ length: 500 }, () => ({})))).map(({ id }) => id);
     const taken: string[] = [];
-    await Promise.all(Array.from({ length: 16 }, (_, worker) => workThrough(bench, `worker-${worker}`, taken)));
+    await Promise.all(Array.from({ length: 16 }, (_, worker) => drainQueue(bench, `worker-${worker}`, taken)));
     expect(taken.toSorted()).toEqual(ids.toSorted());
     expect((await bench.store.metrics()).totals).toMatchObject({ claimed: 500, completed: 500, failed: 0 });
   },

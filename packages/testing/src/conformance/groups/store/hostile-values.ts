@@ -1,7 +1,7 @@
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
-import { type Bench, present } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, present } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 /** Distinct names that may confuse code, SQL, patterns, collations or terminals. */
 const NAMES = [
@@ -65,7 +65,7 @@ const TEXTS = [
 
 const everyByte = Uint8Array.from({ length: 256 }, (_, index) => index);
 
-async function throughStore(bench: Bench, payload: string | Uint8Array): Promise<unknown[]> {
+async function throughStore(bench: Fixture, payload: string | Uint8Array): Promise<unknown[]> {
   const id = await bench.add({ payload });
   const job = await bench.claimOne();
   await bench.store.ack([{ id, token: job.token, result: payload }]);
@@ -73,7 +73,7 @@ async function throughStore(bench: Bench, payload: string | Uint8Array): Promise
   return [job.payload, kept, result];
 }
 
-export const hostileValueRules: Rules = {
+export const hostileValueRules: TestGroup = {
   async 'keeps queues apart whose names differ in anything'(bench) {
     const answers = await bench.enqueue(...NAMES.map((queue) => ({ queue, payload: queue })));
     expect((await bench.store.queues()).map(({ name }) => name)).toEqual(NAMES.toSorted());

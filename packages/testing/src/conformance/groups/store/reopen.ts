@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
-import { type Bench, refOf } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import { type Fixture, refOf } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const WAYS = ['closed', 'killed'] as const;
 
 /** Reads the details of every job. */
-async function allJobs(bench: Bench) {
+async function allJobs(bench: Fixture) {
   const { rows } = await bench.store.browse({}, { limit: 200 });
   return Promise.all(rows.map(({ id }) => bench.job(id)));
 }
 
-export const reopeningRules: Rules = {
+export const reopeningRules: TestGroup = {
   async 'restores every acknowledged job unchanged'(bench) {
     for (const way of WAYS) {
       await bench.dead({ queue: way, payload: 'a', priority: 3 });

@@ -1,12 +1,12 @@
 import type { NewJob } from '@holdfast/contract';
 import { expect } from 'vitest';
-import type { Bench } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { Fixture } from '../../fixture.js';
+import type { TestGroup } from '../../rules.js';
 
 const BY = { actor: 'olga' };
 
 /** Creates a finished job and returns its id. */
-type End = (bench: Bench, job: Partial<NewJob>) => Promise<string>;
+type End = (bench: Fixture, job: Partial<NewJob>) => Promise<string>;
 
 const ENDS: Readonly<Record<'completed' | 'cancelled' | 'dead', End>> = {
   async completed(bench, job) {
@@ -24,12 +24,12 @@ const ENDS: Readonly<Record<'completed' | 'cancelled' | 'dead', End>> = {
 
 const ALL = Object.entries(ENDS) as [keyof typeof ENDS, End][];
 
-async function knownOf(bench: Bench, ids: readonly string[]): Promise<boolean[]> {
+async function knownOf(bench: Fixture, ids: readonly string[]): Promise<boolean[]> {
   const jobs = await Promise.all(ids.map((id) => bench.store.job(id)));
   return jobs.map((job) => job !== undefined);
 }
 
-export const retentionRules: Rules = {
+export const retentionRules: TestGroup = {
   async 'retains the newest jobs up to the count limit of each queue and state'(bench) {
     bench.needsRetention();
     for (const [state, end] of ALL) {

@@ -8,7 +8,7 @@ import {
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { expect } from 'vitest';
 import { CLAIM, JOB, refOf, untyped } from '../../fixture.js';
-import type { Rules } from '../../rules.js';
+import type { TestGroup } from '../../rules.js';
 
 const BACKOFF = { kind: 'fixed', baseMs: 1, maxMs: 1, jitter: 'none' } as const;
 
@@ -132,7 +132,7 @@ async function refused(call: () => Promise<unknown>): Promise<unknown> {
   );
 }
 
-export const validationRules: Rules = {
+export const validationRules: TestGroup = {
   async 'rejects an invalid job, names its index and field, and stores nothing'({ store }) {
     for (const [field, change] of badJobs) {
       const bad = typeof change === 'object' && change !== null ? { ...JOB, ...change } : change;
