@@ -31,7 +31,7 @@ export class ClaimGate {
    * Resets the attempt count. Call it before advancing the clock.
    * @throws EndlessWorkError if the limit was already exceeded
    */
-  countAnew(): void {
+  resetCount(): void {
     if (this.#endless !== undefined) throw this.#endless;
     this.#attempts = 0;
   }

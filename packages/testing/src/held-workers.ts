@@ -110,7 +110,7 @@ export class HeldWorkers {
         const restMs = endMs - this.#clock.monotonicMs();
         if (restMs <= 0) return;
         const stepMs = Math.min(restMs, Math.max(0, this.#clock.nextTimerMs));
-        if (stepMs > 0) this.#gate.countAnew();
+        if (stepMs > 0) this.#gate.resetCount();
         this.#clock.advanceNow(stepMs);
         await settled();
       }

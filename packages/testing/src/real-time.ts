@@ -2,12 +2,12 @@
 const { setImmediate, setTimeout } = globalThis;
 const { hrtime } = process;
 
-const PATIENT_TURNS = 50;
+const FAST_TURNS = 50;
 
 /** Yields to the event loop. After many turns, it sleeps for a millisecond to wait for I/O without spinning. */
 export function realTurn(turn = 0): Promise<void> {
   return new Promise((resolve) => {
-    if (turn < PATIENT_TURNS) setImmediate(resolve);
+    if (turn < FAST_TURNS) setImmediate(resolve);
     else setTimeout(resolve, 1);
   });
 }
