@@ -132,13 +132,13 @@ export interface MovableStore {
    * Calls `read` with a snapshot of the entire store.
    * @throws MoveRejectedError if the store is in use
    */
-  readWhole<Answer>(read: (contents: StoreContents) => Promise<Answer>): Promise<Answer>;
+  readWhole<Result>(read: (contents: StoreContents) => Promise<Result>): Promise<Result>;
   /**
    * Atomically imports another store's contents and identity. `check` verifies the copy before it is committed; if it
    * throws, nothing is kept.
    * @throws MoveRejectedError if this store is not empty or is in use
    */
-  take<Answer>(contents: StoreContents, check: (copy: StoreContents) => Promise<Answer>): Promise<Answer>;
+  take<Result>(contents: StoreContents, check: (copy: StoreContents) => Promise<Result>): Promise<Result>;
   close(): Promise<void>;
 }
 

@@ -2,9 +2,9 @@
 const KEPT = 32;
 
 /** Memoizes a pure function of a string for its most recent distinct arguments. */
-export function memoizeRecent<Answer>(answerTo: (text: string) => Answer): (text: string) => Answer {
+export function memoizeRecent<Result>(answerTo: (text: string) => Result): (text: string) => Result {
   const texts: string[] = [];
-  const answers: Answer[] = [];
+  const answers: Result[] = [];
   let oldest = 0;
   return (text) => {
     const known = texts.indexOf(text);

@@ -88,7 +88,7 @@ export function checkedSelection(selection: Selection): Selection {
   if (typeof all !== 'object' || all === null) {
     throw new InvalidArgumentError('selection', selection, '{ ids } or { all }');
   }
-  if ('asOf' in selection) return checkedPiece(selection);
+  if ('asOf' in selection) return checkedBatch(selection);
   const { state, queue, name, ...more } = checkedFilter(all, 'selection.all');
   for (const [field, value] of Object.entries(more)) {
     throw new InvalidArgumentError(
@@ -112,7 +112,7 @@ function checkedNamed({ ids, asOf }: NamedJobs): NamedJobs {
   return { ids: checkedIds(ids), asOf };
 }
 
-function checkedPiece({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch {
+function checkedBatch({ all, asOf, limit, cursor }: PlannedBatch): PlannedBatch {
   const { state, ...more } = checkedFilter(all, 'selection.all');
   checkText('selection.asOf', asOf, LIMITS.searchTextBytesMax);
   checkInteger('selection.limit', limit, 1, LIMITS.pieceJobsMax);
