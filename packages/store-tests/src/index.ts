@@ -1,7 +1,8 @@
-export { hasOpenssl, NO_OPENSSL, writeCertificate } from './certificates.js';
 export { compareWithMemoryStore, type Subject, type SubjectEnvironment } from './differential/compare-stores.js';
 export { sqlSubject } from './differential/sql-subject.js';
-export { freePort } from './free-port.js';
+export { hasOpenssl, NO_OPENSSL, writeCertificate } from './network/certificates.js';
+export { freePort } from './network/free-port.js';
+export { TcpProxy } from './network/tcp-proxy.js';
 export {
   type Fault,
   faultsOf,
@@ -10,6 +11,5 @@ export {
   type ProofPlan,
   prove,
   type WorkerOpening,
-} from './proof.js';
-export { findInconsistencies, type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
-export { TcpProxy } from './tcp-proxy.js';
+} from './proof/proof.js';
+export { findInconsistencies, type ReadableStore, type StoreAccount, storeAccount } from './table-checks.js';

@@ -1,8 +1,8 @@
 import { StoreFailedError } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
-import { TcpProxy } from '../tcp-proxy.js';
-import type { ReadableHarness } from './at-once.js';
-import type { SqlStoreHarness } from './trial-rig.js';
+import { TcpProxy } from '../network/tcp-proxy.js';
+import type { ReadableHarness } from './concurrent-calls.js';
+import type { SqlStoreHarness } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };

@@ -19,7 +19,7 @@ import { HoldfastAdminModule, HoldfastModule } from '@holdfast/nestjs';
 import type { SqlStore } from '@holdfast/sql-store';
 import { Test } from '@nestjs/testing';
 import { expect, vi } from 'vitest';
-import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 const API = '/queues/api/v1';
 const OWN = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1', 'Sec-Fetch-Site': 'same-origin' };

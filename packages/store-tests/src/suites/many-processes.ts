@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
+import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 10, leaseMs: 60_000, worker: 'one' };

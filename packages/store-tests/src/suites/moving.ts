@@ -1,7 +1,7 @@
 import type { ExportedJob, MovableStore, StoreContents } from '@holdfast/contract/moving';
 import { expect } from 'vitest';
-import { TcpProxy } from '../tcp-proxy.js';
-import type { HarnessOpenOptions, SqlStoreHarness } from './trial-rig.js';
+import { TcpProxy } from '../network/tcp-proxy.js';
+import type { HarnessOpenOptions, SqlStoreHarness } from './harness.js';
 
 const JOBS = 700;
 const KEPT_MS = 3_600_000;

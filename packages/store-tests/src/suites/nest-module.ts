@@ -4,8 +4,8 @@ import type { Queue } from '@holdfast/core';
 import { getQueueToken, HoldfastModule, Process, Processor } from '@holdfast/nestjs';
 import { Test } from '@nestjs/testing';
 import { expect, vi } from 'vitest';
-import { TcpProxy } from '../tcp-proxy.js';
-import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
+import { TcpProxy } from '../network/tcp-proxy.js';
+import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 interface SumJobs {
   add: { a: number; b: number };

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { expect, vi } from 'vitest';
-import { TcpProxy } from '../tcp-proxy.js';
-import type { DatabaseTest, SqlStoreHarness } from './trial-rig.js';
+import { TcpProxy } from '../network/tcp-proxy.js';
+import type { DatabaseTest, SqlStoreHarness } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const KEYED = { ...JOB, dedupe: { key: 'k' } };

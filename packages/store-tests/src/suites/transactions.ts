@@ -1,7 +1,7 @@
 import { type LeasedJob, RequestMismatchError } from '@holdfast/contract';
 import type { SqlStore } from '@holdfast/sql-store';
 import { expect } from 'vitest';
-import type { DatabaseTest } from './trial-rig.js';
+import type { DatabaseTest } from './harness.js';
 
 /** The payload contains sequences that libraries may mistake for parameters. */
 const JOB = { queue: 'mail', name: 'send', payload: '{"a":"it\'s ?$1 ?? :a"}' };

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { JobStore } from '@holdfast/contract';
 import { SeededRandom } from '@holdfast/testing';
-import { type ReadableStore, type StoreAccount, storeAccount } from './store-account.js';
+import { type ReadableStore, type StoreAccount, storeAccount } from '../table-checks.js';
 import { WorkerProcess } from './worker-process.js';
 
 /** The fault to inject: none, SIGKILL of one worker after another, or termination of their connections. */

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { type FuzzedServer, type FuzzSubject, startFuzzedServer } from '../abuse/abused-server.js';
-import type { Known } from '../abuse/field-values.js';
-import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } from '../abuse/hostile-requests.js';
-import { drainOperations, readState, resetJobs } from '../abuse/stock.js';
-import type { WireResponse } from '../abuse/wire.js';
+import type { Known } from '../fuzz/field-values.js';
+import { type FuzzedServer, type FuzzSubject, startFuzzedServer } from '../fuzz/fuzzed-server.js';
+import { type HostileRequest, hostileRequest, type OpenApiDocument, routesOf } from '../fuzz/hostile-requests.js';
+import type { WireResponse } from '../fuzz/raw-http.js';
+import { drainOperations, readState, resetJobs } from '../fuzz/seed-jobs.js';
 
 /** Set HOLDFAST_RUNS=40 for a longer run. */
 const ROUNDS = Number(process.env.HOLDFAST_RUNS ?? 1);

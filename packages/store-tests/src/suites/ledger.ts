@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { ReadableHarness } from './at-once.js';
+import type { ReadableHarness } from './concurrent-calls.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 /** How often the ledger's rows are doubled, to far exceed one batch. */

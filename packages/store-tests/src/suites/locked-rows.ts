@@ -2,8 +2,8 @@ import type { NewJob } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/rules';
 import { DELETE_BATCH_ROWS } from '@holdfast/sql-store';
 import { expect } from 'vitest';
-import type { ReadableHarness } from './at-once.js';
-import type { HarnessOpenOptions } from './trial-rig.js';
+import type { ReadableHarness } from './concurrent-calls.js';
+import type { HarnessOpenOptions } from './harness.js';
 
 type Harness = ReadableHarness<unknown>;
 type DatabaseTest = (name: string, test: (rig: Harness) => Promise<void>) => void;

@@ -2,9 +2,9 @@ import type { JobStore } from '@holdfast/contract';
 import type { SqlStore } from '@holdfast/sql-store';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect, vi } from 'vitest';
-import { CUT_CALLS, type CutCall } from '../cut-calls.js';
-import { type Cut, type Direction, TcpProxy } from '../tcp-proxy.js';
-import type { ConcurrentCallsSuite, ReadableHarness } from './at-once.js';
+import { CUT_CALLS, type CutCall } from '../network/cut-calls.js';
+import { type Cut, type Direction, TcpProxy } from '../network/tcp-proxy.js';
+import type { ConcurrentCallsSuite, ReadableHarness } from './concurrent-calls.js';
 
 /**
  * The number of random cut positions per direction, in addition to the last bytes. HOLDFAST_CUTS=all tries every byte.

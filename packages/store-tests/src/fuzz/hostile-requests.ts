@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { SeededRandom } from '@holdfast/testing';
 import { FieldValues, type Known, type Schema } from './field-values.js';
-import type { WireRequest } from './wire.js';
+import type { WireRequest } from './raw-http.js';
 
 interface Operation {
   readonly 'x-holdfast-role': string;

@@ -5,7 +5,7 @@ import { openLogStore } from '@holdfast/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
 import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { describe, it, onTestFinished } from 'vitest';
-import { FUZZ_TEST, fuzzAdminApi } from '../src/suites/abuse.js';
+import { FUZZ_TEST, fuzzAdminApi } from '../src/suites/admin-fuzz.js';
 
 describe.each([
   { platform: 'Express', Adapter: ExpressAdapter },

@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { HoldfastError, type JobStore, type LeasedJob, type NewJob } from '@holdfast/contract';
 import { chooseSeed, SeededRandom } from '@holdfast/testing';
 import { expect } from 'vitest';
-import { findInconsistencies, type ReadableStore } from '../store-account.js';
-import type { SqlStoreHarness } from './trial-rig.js';
+import { findInconsistencies, type ReadableStore } from '../table-checks.js';
+import type { SqlStoreHarness } from './harness.js';
 
 export type ReadableHarness<Transaction> = SqlStoreHarness<Transaction> & ReadableStore;
 

@@ -1,6 +1,6 @@
 import { Queue, startWorker } from '@holdfast/core';
 import { expect } from 'vitest';
-import type { ReadableHarness } from './at-once.js';
+import type { ReadableHarness } from './concurrent-calls.js';
 
 type Harness = ReadableHarness<unknown>;
 

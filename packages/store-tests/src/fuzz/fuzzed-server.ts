@@ -5,7 +5,7 @@ import { type AdminContext, getStoreToken, HoldfastAdminModule, HoldfastModule }
 import type { AbstractHttpAdapter } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { ACTOR_HEADER, OWN_HEADERS, ROLE_HEADER } from './hostile-requests.js';
-import { send, type WireRequest } from './wire.js';
+import { send, type WireRequest } from './raw-http.js';
 
 export interface FuzzSubject {
   readonly store: { readonly location: string; open(): Promise<JobStore> };

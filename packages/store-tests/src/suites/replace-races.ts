@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { DatabaseTest } from './trial-rig.js';
+import type { DatabaseTest } from './harness.js';
 
 const JOB = { queue: 'mail', name: 'send', payload: '{}' };
 const CLAIM = { queues: ['mail'], limit: 1, leaseMs: 60_000, worker: 'one' };

@@ -8,8 +8,8 @@ import type {
   JobsResponse,
 } from '@holdfast/contract';
 import { expect, vi } from 'vitest';
-import type { FuzzedServer } from './abused-server.js';
 import type { Known } from './field-values.js';
+import type { FuzzedServer } from './fuzzed-server.js';
 
 const BY = { actor: 'olga' };
 const NOTES_QUEUE = 'holdfast.operations';
